@@ -55,7 +55,7 @@ qs_module(views/znodes/actions USES engine/base engine/base/io engine/zookeeper/
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
           views/znodes/actions)
 qs_module(views/clients USES common ui/widgets model/* views/common)
-qs_module(views/messages USES engine/trace/command ui/* model/*)
+qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
 qs_module(views/faults USES engine/base engine/trace/* ui/* model/* views/messages)
 qs_module(views/playback USES engine/base engine/trace/command common ui/* model/* views/common)
 qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
@@ -74,7 +74,8 @@ target_link_libraries(app_cli PRIVATE CLI11::CLI11)
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/platform engine/simulation/simulator engine/simulation/scenario
           common ui/* backend/net backend/local backend/daemon model/store)
-qs_module(workspaces/learn USES engine/trace/* common ui/* model/* views/topology views/playback)
+qs_module(workspaces/learn USES engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
+          views/common views/topology views/playback)
 qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology views/faults views/playback views/history/sequence views/history/txn_log)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)

@@ -41,7 +41,8 @@ function(qs_add_test name labels)
     set(seconds 2400)
   endif()
   add_test(NAME ${name} COMMAND ${arg_UNPARSED_ARGUMENTS})
-  set(environment QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 QTEST_FUNCTION_TIMEOUT=${seconds}000 ${arg_ENVIRONMENT})
+  set(environment QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 QTEST_FUNCTION_TIMEOUT=${seconds}000
+                  XDG_DATA_HOME=${CMAKE_BINARY_DIR}/test-data ${arg_ENVIRONMENT})
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}")
 endfunction()
 

@@ -16,6 +16,7 @@ struct Lesson {
     QString file;
     BilingualText name;
     std::vector<LessonPage> pages;  ///< at least one
+    LessonRecap recap = {};
 };
 
 class LessonState : public QObject {

@@ -17,6 +17,11 @@ bool StopCondition::isMetBy(const trace::Record& record) const {
             const auto* committed = trace::as<trace::Committed>(record);
             return committed && committed->zxid == zxid;
         }
+        case Kind::BlockedProposal: {
+            const auto* sent = trace::as<trace::MessageSent>(record);
+            return nodeMatches && sent && sent->kind == MessageKind::Proposal && !sent->opensSession &&
+                   sent->expectedAt.isNever();
+        }
         case Kind::Time:
         case Kind::Violation:
         case Kind::ScenarioEnd:

@@ -10,12 +10,13 @@ namespace qs::app {
 
 struct StopCondition {
     enum class Kind {
-        Time,         ///< virtual time has reached `time`
-        Event,        ///< a record with type index `eventTypeIndex` occurred
-        RoleChange,   ///< a replica changed its role (phase changes do not count)
-        Committed,    ///< a leader committed `zxid`
-        Violation,    ///< an invariant was violated
-        ScenarioEnd,  ///< the scenario has completed or a step has failed
+        Time,             ///< virtual time has reached `time`
+        Event,            ///< a record with type index `eventTypeIndex` occurred
+        RoleChange,       ///< a replica changed its role (phase changes do not count)
+        Committed,        ///< a leader committed `zxid`
+        BlockedProposal,  ///< `node` sent the proposal of a write, and a fault blocks that message
+        Violation,        ///< an invariant was violated
+        ScenarioEnd,      ///< the scenario has completed or a step has failed
     };
     Kind kind = Kind::Time;
     VirtualTime time = {};

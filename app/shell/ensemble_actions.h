@@ -34,6 +34,8 @@ public:
     /// Enables or disables Undo in a challenge. Requires: addUndoActionsTo() has been called.
     void setCanUndoMove(bool enabled);
 
+    FaultTrigger& faultTrigger() { return *m_faultTrigger; }
+
 signals:
     /// Emitted when the user confirms that the background cluster should stop.
     void stopServersRequested();

@@ -25,6 +25,15 @@ namespace {
 
 constexpr int FrameMs = 16;
 
+/// Tells the student what to do instead of an action that the lesson refused.
+QString offTaskHint(const LessonState& lesson) {
+    const LessonPosition::Stage stage = lesson.position().stage;
+    if (stage == LessonPosition::Stage::Task)
+        return MainWindow::tr("That is not part of this step. Your task is to %1").arg(translated(lesson.page()->task));
+    return stage == LessonPosition::Stage::Question ? MainWindow::tr("Answer the lesson's question first")
+                                                    : MainWindow::tr("Wait until the lesson has shown the answer");
+}
+
 LaunchOptions initialOptionsOf(const AnyBackendOptions& backendOptions) {
     if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) return *local;
     const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);
@@ -65,6 +74,11 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
     if (m_info.challenge.kind != Challenge::Kind::None) m_window->frame().panelColumn().setOpenPanels({u"inbox"_s});
     if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
     if (m_info.lesson) m_window->frame().open(u"learn"_s);
+    // The Recipes and Debug tabs stay open when a new ZAB ensemble replaces the run.
+    const QString& previous = hostWindow.previousWorkspace();
+    const bool isNewZab =
+        m_run.index.settings().protocol == Protocol::Zab && m_info.title.text.empty() && !m_info.lesson;
+    if (isNewZab && (previous == u"recipes" || previous == u"debug")) m_window->frame().open(previous);
     restorePresenterMode();
     m_nextBatch.setSingleShot(true);
     connect(&m_nextBatch, &QTimer::timeout, this, &LiveSession::applyNextBatch);
@@ -93,6 +107,7 @@ void LiveSession::start() {
 
 void LiveSession::saveLayout() {
     m_hostWindow.setRestoresPresenterMode(m_window->presenterMode().isPresenting());
+    m_hostWindow.setPreviousWorkspace(m_window->frame().currentWorkspace().name);
     m_window->saveLayout();
     m_hostWindow.saveGeometryToSettings();
 }
@@ -202,7 +217,9 @@ void LiveSession::connectBackendSignals() {
         const QString message = translated(text);
         m_live.reportCommandResult(command, ok, message);
         if (ok) m_run.markModifiedBy(command.toStdString());
-        if (!ok) emit m_live.noticePosted(MainWindow::tr("Failed: %1").arg(message));
+        if (ok) return;
+        const bool isOffTask = m_info.lesson && text.english == scenario::OffTaskError;
+        emit m_live.noticePosted(isOffTask ? offTaskHint(*m_info.lesson) : MainWindow::tr("Failed: %1").arg(message));
     });
     connect(&backend, &Backend::messageLogged, this, [this](const Text& line) {
         const QString message = translated(line);

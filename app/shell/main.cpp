@@ -135,13 +135,13 @@ int renderScreenshot(const CommandLineOptions& options) {
 /// scenario is invalid or has no questions.
 int printWorksheet(const CommandLineOptions& options) {
     const LanguageManager language(options.language);
+    applyTheme(lightTheme());
     const auto scenario = readScenario(options.scenarioPath, qs::io::PipePolicy::Allow);
     if (!scenario) return failWith(scenario.error().message());
-    const Lesson lesson{options.scenarioPath, scenario->name, lessonPages(*scenario)};
-    if (lesson.pages.empty())
+    if (!isLesson(*scenario))
         return failWith(options.scenarioPath.toStdString() +
                         ": cannot create a worksheet because the scenario has no questions");
-    const QString problem = saveWorksheet(lesson, options.worksheetPath);
+    const QString problem = saveWorksheet(*scenario, options.worksheetPath);
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 

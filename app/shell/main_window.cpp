@@ -23,6 +23,7 @@
 #include "app/views/faults/fault_history.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/playback/caption_controller.h"
+#include "app/views/playback/fault_trigger.h"
 #include "app/views/playback/playback_controller.h"
 #include "app/views/playback/proposal_controller.h"
 #include "app/views/playback/quick_write_controller.h"
@@ -90,6 +91,10 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
             [this](const command::Command& it) { m_sink.submit(it); });
     connect(&m_live, &LiveStatus::ensembleFailed, this, [this] { m_files->setSavingDisabled(true); });
     connect(&m_live, &LiveStatus::connectionsChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
+    connect(&m_live, &LiveStatus::divergingWriteRequested, this, [this] {
+        m_actions->faultTrigger().isolateLeaderDuringWrite(
+            QuickWriteController::DefaultPath, [this](NodeId leader) { m_writer->writeNextValueToNode(leader); });
+    });
     connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
     connect(&m_run.viewState, &ViewState::cursorChanged, this, &MainWindow::seekToCursor);
     connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->readNewRecords(); });
@@ -161,7 +166,8 @@ void MainWindow::addWorkspaces() {
     const Workspace recipes = recipesWorkspace(
         m_context, {[this](const command::RunRecipe& recipe) { startRecipe(recipe); },
                     [this] { m_frame->open(u"explore"_s); }, [this] { m_playback->setPaused(false); },
-                    [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }});
+                    [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); },
+                    !m_info.title.text.empty()});
     m_frame->addWorkspace(
         learnWorkspace(m_context, m_info.lesson.get(), makeLearnHooks(*m_files, explore.createView, recipes)));
     m_frame->addWorkspace(explore);
@@ -170,16 +176,19 @@ void MainWindow::addWorkspaces() {
     constexpr int DefaultVoters = 3;
     const bool isZab = m_run.index.settings().protocol == Protocol::Zab;
     const auto startZab = [this] { m_files->startSimulator(DefaultVoters); };
-    m_frame->addWorkspace(isZab ? recipes : recipesPlaceholderWorkspace(startZab));
+    // A lesson owns its run, so recipes need another one.
+    const bool canRunRecipes = isZab && !m_info.lesson;
+    m_frame->addWorkspace(canRunRecipes ? recipes : recipesPlaceholderWorkspace(startZab));
     const DebugHooks debug{advertisedHost(m_info.listenAddress),
                            [this] { return m_frame->panelColumn().releasePanel(u"znodes"_s); },
                            [this](const std::string& path) { m_panels->znodePanel().revealZnode(path); },
                            [this](const std::string& path) {
                                m_frame->open(u"recipes"_s);
-                               qobject_cast<RecipePage*>(m_frame->currentView())->showLock(path);
+                               if (auto* page = qobject_cast<RecipePage*>(m_frame->currentView())) page->showLock(path);
                            }};
     m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
-    connect(m_frame, &WindowFrame::workspaceOpened, this, [this](const Workspace& workspace) {
+    connect(m_frame, &WindowFrame::workspaceOpened, this, [this, canRunRecipes, startZab](const Workspace& workspace) {
+        if (workspace.name == u"recipes"_s && !canRunRecipes) startZab();
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
         findChild<TimeBand*>()->setShowLockHolders(hasLocks);
         m_narrator->dismissStaleNotice();
@@ -187,9 +196,8 @@ void MainWindow::addWorkspaces() {
     m_frame->open(u"explore"_s);
 }
 
-/// Starts the recipe's clients and fast-forwards to their first result. Does nothing while a scenario is playing.
+/// Starts the recipe's clients and fast-forwards to their first result.
 void MainWindow::startRecipe(const command::RunRecipe& recipe) {
-    if (!m_info.title.text.empty()) return;
     m_run.markCommandAsAutomatic(recipe);
     m_context.sink.submit(recipe);
     m_playback->fastForwardTo(firstResultOf(recipe.recipe));

@@ -12,7 +12,7 @@ namespace qs::app {
 namespace {
 
 constexpr QLatin1StringView MotionKey("window/reducedMotion");
-constexpr QLatin1StringView AskKey("window/askBeforeEnding");
+constexpr QLatin1StringView AskKey("window/askBeforeStopping");
 constexpr QLatin1StringView PortKey("ensemble/clientPort");
 
 }  // namespace
@@ -20,7 +20,7 @@ constexpr QLatin1StringView PortKey("ensemble/clientPort");
 Preferences::Preferences(QObject* parent) : QObject(parent) {
     const QSettings settings;
     m_reducedMotion = settings.value(MotionKey, false).toBool();
-    m_askBeforeEnding = settings.value(AskKey, true).toBool();
+    m_askBeforeStopping = settings.value(AskKey, true).toBool();
     const quint16 defaultPort = EnsembleOptions{}.clientPort;
     const uint stored = settings.value(PortKey, defaultPort).toUInt();
     m_clientPort = stored >= 1 && stored <= MaxPort ? static_cast<quint16>(stored) : defaultPort;
@@ -35,8 +35,8 @@ void Preferences::setReducedMotion(bool on) {
     if (std::exchange(m_reducedMotion, on) != on) saveSetting(MotionKey, on);
 }
 
-void Preferences::setConfirmBeforeEndingRun(bool on) {
-    if (std::exchange(m_askBeforeEnding, on) != on) saveSetting(AskKey, on);
+void Preferences::setConfirmBeforeStoppingCluster(bool on) {
+    if (std::exchange(m_askBeforeStopping, on) != on) saveSetting(AskKey, on);
 }
 
 void Preferences::setClientPort(quint16 port) {

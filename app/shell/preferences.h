@@ -14,9 +14,9 @@ public:
     /// Returns whether the topology view shows message counts instead of moving messages, and skips layout animations.
     bool reducedMotion() const { return m_reducedMotion; }
     void setReducedMotion(bool on);
-    /// Returns whether to ask for confirmation before ending a run with unsaved changes.
-    bool confirmBeforeEndingRun() const { return m_askBeforeEnding; }
-    void setConfirmBeforeEndingRun(bool on);
+    /// Returns whether to ask for confirmation before stopping a local cluster.
+    bool confirmBeforeStoppingCluster() const { return m_askBeforeStopping; }
+    void setConfirmBeforeStoppingCluster(bool on);
     /// Returns the client port of replica 1, from 1 to 65535. The --client-port option overrides it.
     quint16 clientPort() const { return m_clientPort; }
     void setClientPort(quint16 port);
@@ -28,7 +28,7 @@ private:
     void saveSetting(const QString& key, const QVariant& value);
 
     bool m_reducedMotion;
-    bool m_askBeforeEnding;
+    bool m_askBeforeStopping;
     quint16 m_clientPort;
 };
 

@@ -36,7 +36,7 @@ void PresenterMode::setPresenting(bool on) {
 }
 
 bool PresenterMode::isShortcutActive(const Shortcut& key) const {
-    const Workspace& open = m_frame.workspaces().at(m_frame.currentIndex());
+    const Workspace& open = m_frame.currentWorkspace();
     return key.requiredWorkspace.isEmpty() ? open.hasTimeBar || !key.requiresRunWorkspace
                                            : key.requiredWorkspace == open.name;
 }

@@ -1,8 +1,10 @@
 #include "app/shell/recent_files.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QHash>
 #include <QSettings>
+#include <QStandardPaths>
 #include <algorithm>
 
 namespace qs::app {
@@ -49,6 +51,26 @@ void RecentFiles::remove(const QString& path) {
 void RecentFiles::clear() {
     m_files.clear();
     store();
+}
+
+void RecentFiles::pruneKeptRuns() const {
+    const QFileInfoList newestFirst = QDir(keptRunsFolder()).entryInfoList({u"*.scenario"_s}, QDir::Files, QDir::Time);
+    for (const QFileInfo& file : newestFirst.mid(qsizetype{2} * MaxRecentFiles))
+        if (std::ranges::count(m_files, file.absoluteFilePath(), &RecentFile::path) == 0)
+            QFile::remove(file.filePath());
+}
+
+QString keptRunsFolder() {
+    return QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + u"/recent-runs"_s;
+}
+
+QString newKeptRunPath(const QString& baseName) {
+    QDir().mkpath(keptRunsFolder());
+    const QString stem = keptRunsFolder() + u'/' + baseName;
+    QString path = stem + u".scenario"_s;
+    for (int number = 2; QFileInfo::exists(path); ++number)
+        path = u"%1-%2.scenario"_s.arg(stem, QString::number(number));
+    return path;
 }
 
 QStringList uniqueDisplayNames(const QStringList& paths) {

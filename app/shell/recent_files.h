@@ -25,12 +25,19 @@ public:
     void add(const QString& path, bool replay, qint64 seconds = 0);
     void remove(const QString& path);
     void clear();
+    /// Deletes the oldest files in keptRunsFolder() beyond twice MaxRecentFiles, except those that are listed.
+    void pruneKeptRuns() const;
 
 private:
     void store() const;
 
     QList<RecentFile> m_files;
 };
+
+/// Returns the folder in which runs are kept when they end without having been saved.
+QString keptRunsFolder();
+/// Creates keptRunsFolder(), and returns the path of a scenario file in it that does not exist yet.
+QString newKeptRunPath(const QString& baseName);
 
 /// Returns each file name with just enough parent folders to make it unique. Requires: all paths differ.
 QStringList uniqueDisplayNames(const QStringList& paths);

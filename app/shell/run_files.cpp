@@ -1,7 +1,6 @@
 #include "app/shell/run_files.h"
 
 #include <QAction>
-#include <QCheckBox>
 #include <QDateTime>
 #include <QFileInfo>
 #include <QInputDialog>
@@ -15,6 +14,7 @@
 #include "app/backend/daemon/daemon_socket.h"
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/built_in_scenarios.h"
 #include "app/common/plain_text.h"
 #include "app/shell/branch_dialog.h"
 #include "app/ui/widgets/file_dialog.h"
@@ -80,10 +80,8 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
 }
 
 QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
-    m_save = menu.addAction(tr("&Save run..."), QKeySequence(u"Ctrl+Shift+S"_s), this, [this] {
-        m_afterSave = {};
-        emit scenarioTextRequested();
-    });
+    m_save =
+        menu.addAction(tr("&Save run..."), QKeySequence(u"Ctrl+Shift+S"_s), this, &RunFiles::scenarioTextRequested);
     // Bind the standard Save shortcut only for Paxos. With ZAB and the AP store, that shortcut saves a znode's data.
     if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
@@ -98,6 +96,8 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
 void RunFiles::setSavingDisabled(bool savingDisabled) {
     m_savingDisabled = savingDisabled;
     if (m_save) m_save->setEnabled(!savingDisabled);
+    // A simulator that has failed never returns its scenario text.
+    if (savingDisabled && m_afterKeeping) std::exchange(m_afterKeeping, {})();
 }
 
 void RunFiles::fillRecent() {
@@ -222,8 +222,9 @@ void RunFiles::exportConfigs() {
 // --- Files ---------------------------------------------------------------------------------------------------------
 
 void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
+    if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Start tab lists these already.
     m_files.add(file, replay, seconds);
-    rememberFolderOf(file);
+    if (QFileInfo(file).absolutePath() != keptRunsFolder()) rememberFolderOf(file);
     fillRecent();
 }
 
@@ -250,16 +251,13 @@ void RunFiles::promptForNewEnsemble() {
     if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
     m_dialog = new NewEnsembleDialog(defaults, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
-    m_dialog->setHasUnsavedChanges(hasUnsaved());
-    connect(m_dialog, &NewEnsembleDialog::saveRequested, this, &RunFiles::scenarioTextRequested);
     connect(m_dialog, &QDialog::accepted, this, [this] {
         const EnsembleOptions chosen = m_dialog->options();
         QSettings settings;
         saveEnsembleOptions(settings, chosen);
         if (chosen.clientPort != 0 && chosen.clientPort != defaultPort())
             m_preferences.setClientPort(chosen.clientPort);
-        confirmDisconnectClients(
-            [this, chosen] { confirmDiscardEdits([this, chosen] { emit openRequested(chosen); }); });
+        confirmEndRun([this, chosen] { emit openRequested(chosen); });
     });
     m_dialog->open();
 }
@@ -358,25 +356,32 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
 }
 
 void RunFiles::continueRun(const scenario::Scenario& run) {
-    confirmEndRun(
-        [this, what = ScenarioFile{run, true}] { emit openRequested(what); },
-        tr("The run on the Explore tab will be lost. The comparison is not affected. You can save the run as a "
-           "scenario file and replay it later."));
+    confirmEndRun([this, what = ScenarioFile{run, true}] { emit openRequested(what); });
 }
 
-void RunFiles::confirmEndRun(std::function<void()> onConfirmed, const QString& question) {
+void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
     // Check for unsaved edits last, because the user can keep typing while the run is being saved.
-    auto leave = [this, onConfirmed = std::move(onConfirmed)] {
-        confirmDisconnectClients([this, onConfirmed] { confirmDiscardEdits(onConfirmed); });
-    };
-    if (!hasUnsaved() || !m_preferences.confirmBeforeEndingRun()) return leave();
-    m_onEndConfirmed = std::move(leave);
-    askToEndRun(question);
+    auto leave = [this, onConfirmed = std::move(onConfirmed)] { confirmDiscardEdits(onConfirmed); };
+    if (!hasUnsaved()) return confirmStopCluster(leave);
+    if (!std::exchange(m_afterKeeping, std::move(leave))) emit scenarioTextRequested();
 }
 
-QStringList RunFiles::affectedClients() const {
-    const auto* local = m_initialOptions ? std::get_if<LocalBackendOptions>(&*m_initialOptions) : nullptr;
-    if (!local || local->detach) return {};
+void RunFiles::keepRun(const QString& text) {
+    const auto onKept = std::exchange(m_afterKeeping, {});
+    const QString file = newKeptRunPath(defaultFileName());
+    if (const auto problem = writeScenario(file, text)) {
+        const QString reason = QString::fromStdString(problem->message());
+        return m_confirmLoseRun.ask(tr("Not saved"),
+                                    tr("The current run could not be added to the recent files: %1").arg(reason),
+                                    tr("&End without saving"), onKept);
+    }
+    m_run.markSaved();
+    addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
+    m_files.pruneKeptRuns();
+    onKept();
+}
+
+QStringList RunFiles::connectedClients() const {
     QStringList out;
     for (const auto& [connection, client] : m_run.index.liveState().clients())
         if (client.isExternal && client.session) out << shortSessionName(client.session, m_run.clients.requests);
@@ -384,13 +389,20 @@ QStringList RunFiles::affectedClients() const {
     return out;
 }
 
-void RunFiles::confirmDisconnectClients(std::function<void()> onConfirmed) {
+void RunFiles::confirmStopCluster(std::function<void()> onConfirmed) {
     constexpr int MaxListed = 5;
-    const QStringList programs = affectedClients();
-    if (programs.isEmpty() || !m_preferences.confirmBeforeEndingRun()) return onConfirmed();
-    QString names = programs.mid(0, MaxListed).join(tr(", "));
-    if (programs.size() > MaxListed) names += u" ..."_s;
-    const QString text = tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names);
+    const auto* local = m_initialOptions ? std::get_if<LocalBackendOptions>(&*m_initialOptions) : nullptr;
+    const bool stopsServers =
+        local && !local->detach &&
+        std::ranges::any_of(m_run.index.liveState().nodes(), [](const auto& node) { return node.second.isAlive; });
+    if (!stopsServers || !m_preferences.confirmBeforeStoppingCluster()) return onConfirmed();
+    QString text = tr("The servers of the local cluster will stop. Their data will be kept.");
+    if (const QStringList clients = connectedClients(); !clients.isEmpty()) {
+        const QString names =
+            clients.mid(0, MaxListed).join(tr(", ")) + (clients.size() > MaxListed ? u" ..."_s : QString());
+        text +=
+            u"\n\n"_s + tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(clients.size())).arg(names);
+    }
     m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"), std::move(onConfirmed));
 }
 
@@ -420,41 +432,14 @@ void RunFiles::Confirmation::ask(const QString& title, const QString& text, cons
     box->open();
 }
 
-void RunFiles::askToEndRun(const QString& question) {
-    if (m_endRunDialog) return m_endRunDialog->activateWindow();  // the open dialog now applies to the latest request
-    auto* box = new QMessageBox(
-        QMessageBox::Question, tr("End the run?"),
-        !question.isEmpty() ? question
-                            : tr("This run will be lost. You can save it as a scenario file and replay it later."),
-        QMessageBox::Cancel, &m_window);
-    m_endRunDialog = box;
-    box->setObjectName(u"endRun"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton* save = box->addButton(tr("&Save run..."), QMessageBox::AcceptRole);
-    QPushButton* discard = box->addButton(tr("&End without saving"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(save);
-    auto* dontAskAgain = new QCheckBox(tr("Do not ask &again"), box);
-    box->setCheckBox(dontAskAgain);
-    connect(box, &QDialog::finished, this, [this, box, save, discard, dontAskAgain] {
-        m_endRunDialog.clear();
-        ignoreSecondClick();
-        const QAbstractButton* button = box->clickedButton();
-        const bool isConfirmed = button == save || button == discard;
-        if (isConfirmed && dontAskAgain->isChecked()) m_preferences.setConfirmBeforeEndingRun(false);
-        auto onConfirmed = std::exchange(m_onEndConfirmed, {});
-        if (button == discard) return onConfirmed();
-        if (button != save) return;
-        m_afterSave = std::move(onConfirmed);
-        emit scenarioTextRequested();
-    });
-    box->open();
+QString RunFiles::defaultFileName() const {
+    const QString ensemble = isPaxos() ? u"paxos"_s : u"%1-nodes"_s.arg(m_run.index.nodes().size());
+    return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }
 
 void RunFiles::save(const QString& text) {
-    const auto onConfirmed = std::exchange(m_afterSave, {});
-    const QString ensemble = isPaxos() ? u"paxos"_s : u"%1-nodes"_s.arg(m_run.index.nodes().size());
-    const QString now = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s);
-    const QString defaultName = u"%1-%2.scenario"_s.arg(ensemble, now);
+    if (m_afterKeeping) return keepRun(text);
+    const QString defaultName = defaultFileName() + u".scenario"_s;
     const QString file = FileDialog(&m_window, tr("Save run"), tr("Scenarios (*.scenario)"), defaultName).getFileName();
     if (file.isEmpty()) return;
     if (const auto problem = writeScenario(file, text)) {
@@ -462,10 +447,8 @@ void RunFiles::save(const QString& text) {
         return;
     }
     m_run.markSaved();
-    if (m_dialog) m_dialog->setHasUnsavedChanges(false);
     addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
     emit noticePosted(tr("Saved: %1").arg(file));
-    if (onConfirmed) onConfirmed();
 }
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
 // Implements the File menu entries that start or save a run: new ensembles, scenarios, saved runs, profiles and recent
-// files. It also asks for confirmation before ending a run with unsaved changes.
+// files. A simulated run with unsaved changes is kept in the recent files when it ends.
 #pragma once
 
 #include <QList>
@@ -51,15 +51,12 @@ public:
     /// none.
     void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
 
-    /// Asks the user to confirm ending the current run, and then calls `onConfirmed`. The user is asked, as applicable,
-    /// to:
-    /// - save or discard an unsaved run, if Preferences::confirmBeforeEndingRun() is set;
-    /// - confirm stopping servers that still have clients;
-    /// - confirm discarding unsaved znode edits.
-    /// Pass `question` to replace the default prompt, such as when the run is not on screen.
-    void confirmEndRun(std::function<void()> onConfirmed, const QString& question = {});
-    /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the save, the
-    /// confirmation sequence then resumes.
+    /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
+    /// the recent files. The user is asked only before a local cluster stops and before unsaved znode edits are
+    /// discarded.
+    void confirmEndRun(std::function<void()> onConfirmed);
+    /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
+    /// to the folder of recent runs instead.
     void save(const QString& text);
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
@@ -86,13 +83,13 @@ public:
     void startPaxos();
     /// Starts an attempt at the challenge.
     void startChallenge(const Challenge& challenge);
-    /// Sets whether saving is disabled. If it is, the user is not asked to save the run before it ends. Saving is
+    /// Sets whether saving is disabled. If it is, the run is not kept when it ends. Saving is
     /// disabled for a local cluster, which cannot be replayed. It is also disabled after an internal error, when the
     /// commands have already been saved. Discarding unsaved znode edits still needs confirmation.
     void setSavingDisabled(bool savingDisabled);
-    /// Marks the run as a lesson, which ends without confirmation because it can always be replayed.
+    /// Marks the run as a lesson, which is not kept because it can always be replayed.
     void markAsLesson() { m_isLesson = true; }
-    /// Marks the run as a challenge attempt, so that starting another attempt needs no confirmation.
+    /// Marks the run as a challenge attempt, which is not kept when another attempt starts.
     void markAsChallengeAttempt() { m_isAttempt = true; }
 
 signals:
@@ -126,12 +123,13 @@ private:
     CurrentRunResources closingRun() const;
     bool isPaxos() const { return m_run.index.settings().protocol == Protocol::Paxos; }
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
-    void askToEndRun(const QString& question);
-    /// Returns the names of the external clients that are connected to servers that stop with the run.
-    QStringList affectedClients() const;
-    /// Calls `onConfirmed` after the user agrees to disconnect the external clients, or immediately if none are
-    /// connected.
-    void confirmDisconnectClients(std::function<void()> onConfirmed);
+    QString defaultFileName() const;
+    void keepRun(const QString& text);
+    /// Returns the names of the connected external clients.
+    QStringList connectedClients() const;
+    /// Calls `onConfirmed` after the user agrees to stop the local cluster, or immediately if no server stops with the
+    /// run.
+    void confirmStopCluster(std::function<void()> onConfirmed);
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
 
@@ -148,8 +146,7 @@ private:
     std::optional<quint16> m_port;
     QList<ReplicaEndpoint> m_endpoints;
     QPointer<NewEnsembleDialog> m_dialog;
-    std::function<void()> m_onEndConfirmed;  ///< Called if the user agrees to end the run.
-    std::function<void()> m_afterSave;       ///< Called after the run is saved. May be empty.
+    std::function<void()> m_afterKeeping;  ///< Set while confirmEndRun() waits for the scenario text.
     std::function<QString()> m_unsavedTexts = [] { return QString(); };
     bool m_savingDisabled = false;
     bool m_isLesson = false;
@@ -157,7 +154,7 @@ private:
     QPointer<ScenarioLoader> m_loader;  ///< Set while a large file is loading.
     QAction* m_save = nullptr;
     QPointer<QDialog> m_local;
-    QPointer<QDialog> m_endRunDialog;
+    Confirmation m_confirmLoseRun{*this, QStringLiteral("loseRun")};
     Confirmation m_confirmStop{*this, QStringLiteral("endServers")};
     Confirmation m_confirmDiscard{*this, QStringLiteral("discardText")};
 };

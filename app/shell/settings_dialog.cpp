@@ -25,7 +25,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
       m_themes(makeComboBox(ThemeManager::availableThemes(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeComboBox(LanguageManager::availableLanguages(), u"settingsLanguage"_s, tr("Language"))),
       m_motion(new QCheckBox(tr("Reduced &motion"), this)),
-      m_ask(new QCheckBox(tr("&Ask before ending an unsaved run"), this)),
+      m_ask(new QCheckBox(tr("&Ask before stopping a local cluster"), this)),
       m_port(new QSpinBox(this)) {
     setWindowTitle(tr("Settings"));
     m_motion->setObjectName(u"settingsMotion"_s);
@@ -48,7 +48,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
     connect(m_motion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);
-    connect(m_ask, &QCheckBox::toggled, &m_preferences, &Preferences::setConfirmBeforeEndingRun);
+    connect(m_ask, &QCheckBox::toggled, &m_preferences, &Preferences::setConfirmBeforeStoppingCluster);
     connect(m_port, &QSpinBox::valueChanged, &m_preferences,
             [this](int port) { m_preferences.setClientPort(static_cast<quint16>(port)); });
     connect(m_languages, &QComboBox::activated, this,
@@ -74,7 +74,7 @@ void SettingsDialog::refresh() {
     m_themes->setCurrentIndex(m_themes->findData(m_theme.themeName()));
     m_languages->setCurrentIndex(m_languages->findData(m_language.languageName()));
     m_motion->setChecked(m_preferences.reducedMotion());
-    m_ask->setChecked(m_preferences.confirmBeforeEndingRun());
+    m_ask->setChecked(m_preferences.confirmBeforeStoppingCluster());
     if (m_port->value() != m_preferences.clientPort()) m_port->setValue(m_preferences.clientPort());
 }
 

@@ -23,7 +23,8 @@ SnapshotWindow::SnapshotWindow(const ScenarioPlaybackResult& played, const Setti
         settings.logFiles.empty() ? SimulatorCapabilities : Capabilities{.hasServerLogs = true};
     WindowInfo info{played.name, played.seed, folder, settings.logFiles, capabilities, played.question};
     if (!played.pages.empty())
-        info.lesson = std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages});
+        info.lesson =
+            std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages, played.recap});
     m_window = std::make_unique<MainWindow>(info, ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
     if (settings.size.isValid()) m_window->resize(settings.size);
     m_window->show();

@@ -33,10 +33,7 @@ public:
         for (const RecentFile& file : recent)
             paths << file.path;
         const QStringList names = uniqueDisplayNames(paths);
-        const QString builtInFolder = builtInScenarioDirectory();
         for (qsizetype i = 0; i < recent.size(); ++i) {
-            // Skip built-in scenarios, which the start page already lists.
-            if (QFileInfo(paths.at(i)).path() == builtInFolder) continue;
             QString name = names.at(i);
             if (name.endsWith(u".scenario")) name.chop(9);
             out.recentFiles.append({name, descriptionOf(recent.at(i)), paths.at(i)});
@@ -58,10 +55,16 @@ private:
 
 LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lockWorkspace) {
     const auto list = [] {
-        QList<LessonList::Entry> out;
-        for (const BuiltInScenario& each : listBuiltInScenarios())
-            if (each.pageCount > 0)
-                out.append({translated(each.question), each.file, static_cast<int>(each.pageCount)});
+        QList<LessonEntry> out;
+        const QHash<QString, QString> keywords = searchKeywords();
+        for (const BuiltInScenario& each : listBuiltInScenarios()) {
+            if (each.pageCount == 0) continue;
+            QStringList terms;
+            for (const LessonTerm& term : each.terms)
+                terms << translated(term.name);
+            out.append({translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter, terms,
+                        keywords.value(each.file)});
+        }
         return out;
     };
     const auto open = [&files](const QString& file, int page) {

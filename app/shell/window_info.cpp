@@ -40,8 +40,9 @@ WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     out.title = titleOf(scenario, simulator.isReplay);
     out.question = scenario.question;
     if (simulator.lessonPage > 0)
-        out.lesson = std::make_shared<LessonState>(
-            Lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario)});
+        out.lesson =
+            std::make_shared<LessonState>(Lesson{QString::fromStdString(scenario.file), titleOf(scenario, false),
+                                                 scenario::lessonPages(scenario), scenario.recap});
     return out;
 }
 

@@ -7,6 +7,7 @@
 #include <QPlainTextEdit>
 #include <QTextEdit>
 
+#include "app/backend/simulator/scenario_file.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/guide_window.h"
 #include "app/shell/language_manager.h"
@@ -54,7 +55,7 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Less
     addViewMenu();
     addHelpMenu();
     connect(&targets.frame, &WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
-    const auto refresh = [this] { updateFor(m_targets.frame.workspaces().at(m_targets.frame.currentIndex())); };
+    const auto refresh = [this] { updateFor(m_targets.frame.currentWorkspace()); };
     // The connection is queued so that the main view has switched by the time the menu is updated.
     connect(&targets.viewState, &ViewState::mainViewChanged, this, refresh, Qt::QueuedConnection);
     refresh();
@@ -68,7 +69,8 @@ void WindowMenus::updateFor(const Workspace& workspace) {
     m_runActions.setEnabled(workspace.hasTimeBar);
     m_panelActions.setEnabled(workspace.hasRail);
     if (m_znodeMenu) m_znodeMenu->menuAction()->setEnabled(workspace.showsEnsemble);
-    m_find->setEnabled(workspace.hasRail || dynamic_cast<Searchable*>(m_targets.frame.currentView()));
+    m_find->setEnabled(workspace.hasRail || workspace.name == u"learn" ||
+                       dynamic_cast<Searchable*>(m_targets.frame.currentView()));
     m_canvasMenu->clear();
     if (canvas()) m_canvasMenu->addActions(canvas()->viewActions());
     m_canvasMenu->setEnabled(canvas());
@@ -93,7 +95,9 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
     const QString defaultName = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
     const QString file = FileDialog(&m_window, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName).getFileName();
     if (file.isEmpty()) return;
-    const QString problem = saveWorksheet(lesson, file);
+    const auto scenario = readScenario(lesson.file);
+    const QString problem =
+        scenario ? saveWorksheet(*scenario, file) : QString::fromStdString(scenario.error().message());
     emit m_targets.live.noticePosted(problem.isEmpty() ? tr("Saved: %1").arg(file)
                                                        : tr("Could not save %1").arg(problem));
 }
@@ -222,6 +226,7 @@ void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
         if (auto* here = dynamic_cast<Searchable*>(at)) return here->focusSearchField();
     if (auto* here = dynamic_cast<Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
+    if (!m_panelActions.isEnabled()) return;
     m_targets.frame.panelColumn().open(u"events"_s);
     m_targets.panels.eventsPanel().list().focusSearchField();
 }

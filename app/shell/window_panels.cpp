@@ -151,6 +151,10 @@ QList<Panel> WindowPanels::describePanels() {
                          [this] { return makeCharts(); }},
                         {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),
                          [this] { return makeInvariants(); }, violated}};
+    // These panels are tables with five columns. The Messages panel of Paxos is a list.
+    constexpr int TableExtraWidth = 240;
+    for (Panel& panel : panels)
+        if (panel.name == u"events"_s || (panel.name == u"inbox"_s && !isPaxos())) panel.extraWidth = TableExtraWidth;
     if (isPaxos()) {
         const std::map<QString, QString> reasons{
             {u"znodes"_s, tr("Paxos chooses a single value and has no znodes.")},

@@ -38,7 +38,7 @@ private:
     QWidget* makeInvariants();
     /// Opens the panel, switching to the Explore tab first if the current workspace has no sidebar.
     void reveal(const QString& name);
-    bool hasRail() const { return m_frame.workspaces().at(m_frame.currentIndex()).hasRail; }
+    bool hasRail() const { return m_frame.currentWorkspace().hasRail; }
     bool isPaxos() const { return m_index.settings().protocol == Protocol::Paxos; }
 
     const WindowInfo& m_info;

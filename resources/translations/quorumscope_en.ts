@@ -408,6 +408,13 @@
             <numerusform>and %n more</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n client(s)</source>
+        <translation>
+            <numerusform>%n client</numerusform>
+            <numerusform>%n clients</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>EventLogModel</name>
@@ -487,16 +494,6 @@
         <translation>
             <numerusform>%n not tested yet</numerusform>
             <numerusform>%n not tested yet</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>LessonList</name>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n step</numerusform>
-            <numerusform>%n steps</numerusform>
         </translation>
     </message>
 </context>

@@ -1552,14 +1552,6 @@
         <translation>%1，zxid 为 %2。</translation>
     </message>
     <message>
-        <source>The leader commits the write once %1 of %2 nodes have it on disk.</source>
-        <translation>%1 个节点（共 %2 个）确认落盘后，Leader 即提交该写入。</translation>
-    </message>
-    <message>
-        <source>The leader commits the write once a quorum has it on disk.</source>
-        <translation>多数派确认落盘后，Leader 即提交该写入。</translation>
-    </message>
-    <message>
         <source>Node %1 cannot commit</source>
         <translation>节点 %1 无法提交</translation>
     </message>
@@ -1865,16 +1857,52 @@
         <translation>通知不包含数据，客户端须重新读取，且可能错过中间的变更。</translation>
     </message>
     <message>
-        <source>Node %1 synchronizes</source>
-        <translation>节点 %1 开始同步</translation>
-    </message>
-    <message>
-        <source>Nodes %1 synchronize</source>
-        <translation>节点 %1 开始同步</translation>
-    </message>
-    <message>
         <source>No writes are missing, so the leader, node %1, sends an empty DIFF.</source>
         <translation>没有缺失的写入，因此 Leader（节点 %1）发送空的 DIFF。</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>已确认</translation>
+    </message>
+    <message>
+        <source>Node %1 accepted a write to %2.</source>
+        <translation>节点 %1 接受了对 %2 的写入。</translation>
+    </message>
+    <message>
+        <source>Node %1 is synchronizing</source>
+        <translation>节点 %1 正在同步</translation>
+    </message>
+    <message>
+        <source>Nodes %1 are synchronizing</source>
+        <translation>节点 %1 正在同步</translation>
+    </message>
+    <message>
+        <source>Node %1 truncated its log to %2, which discarded the later writes.</source>
+        <translation>节点 %1 将日志截断到 %2，丢弃了之后的写入。</translation>
+    </message>
+    <message>
+        <source>Node %1 replaced its data and its log with the leader&apos;s snapshot.</source>
+        <translation>节点 %1 用 Leader 的快照替换了自己的数据和日志。</translation>
+    </message>
+    <message>
+        <source>Node %1 found a leader</source>
+        <translation>节点 %1 找到了 Leader</translation>
+    </message>
+    <message>
+        <source>It connects to node %1.</source>
+        <translation>它正在连接节点 %1。</translation>
+    </message>
+    <message>
+        <source>The leader commits the write once %1 of %2 nodes have acknowledged it.</source>
+        <translation>%2 个节点中有 %1 个确认后，Leader 即提交该写入。</translation>
+    </message>
+    <message>
+        <source>The leader commits the write once a quorum has acknowledged it.</source>
+        <translation>多数派确认后，Leader 即提交该写入。</translation>
+    </message>
+    <message>
+        <source>Node %1 responded to a read of %2.</source>
+        <translation>节点 %1 响应了对 %2 的读取。</translation>
     </message>
 </context>
 <context>
@@ -1928,10 +1956,6 @@
     <message>
         <source>pending</source>
         <translation>等待响应</translation>
-    </message>
-    <message>
-        <source>refused: node is read-only</source>
-        <translation>被拒绝：节点只读</translation>
     </message>
     <message>
         <source>done</source>
@@ -1993,6 +2017,14 @@
     <message>
         <source>watching %1</source>
         <translation>正在监听 %1</translation>
+    </message>
+    <message>
+        <source>refused: read-only</source>
+        <translation>被拒绝：只读</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
     </message>
 </context>
 <context>
@@ -5369,6 +5401,12 @@ Select one of the last two items in the Partition menu.</source>
         <source>Node %1</source>
         <translation>节点 %1</translation>
     </message>
+    <message numerus="yes">
+        <source>%n client(s)</source>
+        <translation>
+            <numerusform>%n 个客户端</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>EventList</name>
@@ -5403,10 +5441,6 @@ Select one of the last two items in the Partition menu.</source>
 </context>
 <context>
     <name>EventLogModel</name>
-    <message>
-        <source>node %1: %2</source>
-        <translation>节点 %1：%2</translation>
-    </message>
     <message numerus="yes">
         <source>%1 (and %n more)</source>
         <translation>
@@ -5418,8 +5452,20 @@ Select one of the last two items in the Partition menu.</source>
         <translation>时间</translation>
     </message>
     <message>
-        <source>Event</source>
-        <translation>事件</translation>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>Detail</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -5843,6 +5889,14 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Votes from node %1 are held until another node wins.</source>
         <translation>暂扣节点 %1 的选票，直到其他节点当选。</translation>
+    </message>
+    <message>
+        <source>There is no leader to isolate.</source>
+        <translation>没有可隔离的 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1, the leader, will be isolated when it proposes the write.</source>
+        <translation>Leader（节点 %1）将在提议该写入时被隔离。</translation>
     </message>
 </context>
 <context>
@@ -6414,21 +6468,28 @@ Select one of the last two items in the Partition menu.</source>
         <translation>%1，%2</translation>
     </message>
     <message>
-        <source>%1, %2 times</source>
-        <comment>a heartbeat</comment>
-        <translation>%1，共 %2 条</translation>
-    </message>
-    <message>
-        <source>Recipient</source>
-        <translation>接收方</translation>
-    </message>
-    <message>
         <source>From</source>
         <translation>发送方</translation>
     </message>
     <message>
-        <source>State</source>
-        <translation>状态</translation>
+        <source>timer</source>
+        <translation>定时器</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Detail</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -6518,24 +6579,33 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>LessonCard</name>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+</context>
+<context>
     <name>LessonList</name>
     <message>
         <source>Learn</source>
         <translation>学习</translation>
     </message>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n 步</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Return to lesson</source>
         <translation>返回课程</translation>
-    </message>
-    <message>
-        <source>Select a question, predict the answer, then watch the simulation. Press F5 for presenter mode.</source>
-        <translation>选择一个问题，先预测答案，再通过模拟验证。按 F5 可进入演示模式。</translation>
     </message>
     <message>
         <source>Lessons</source>
@@ -6548,6 +6618,66 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>%1 of %2 steps</source>
         <translation>%1/%2 步</translation>
+    </message>
+    <message>
+        <source>ZAB: replication and recovery</source>
+        <translation>ZAB：复制与恢复</translation>
+    </message>
+    <message>
+        <source>How a leader orders every write.</source>
+        <translation>Leader 如何为每次写入排序。</translation>
+    </message>
+    <message>
+        <source>Paxos</source>
+        <translation>Paxos</translation>
+    </message>
+    <message>
+        <source>How nodes agree on one value.</source>
+        <translation>节点如何就一个值达成一致。</translation>
+    </message>
+    <message>
+        <source>CAP and consistency</source>
+        <translation>CAP 与一致性</translation>
+    </message>
+    <message>
+        <source>What a read can guarantee.</source>
+        <translation>读取能提供哪些保证。</translation>
+    </message>
+    <message>
+        <source>Sessions and watches</source>
+        <translation>会话与 Watch</translation>
+    </message>
+    <message>
+        <source>How clients track changes and failures.</source>
+        <translation>客户端如何感知变更和故障。</translation>
+    </message>
+    <message>
+        <source>Recipes</source>
+        <translation>典型应用</translation>
+    </message>
+    <message>
+        <source>Coordination patterns built on znodes.</source>
+        <translation>基于 znode 的协调模式。</translation>
+    </message>
+    <message>
+        <source>Search lessons and terms</source>
+        <translation>搜索课程和术语</translation>
+    </message>
+    <message>
+        <source>No lessons match the search.</source>
+        <translation>没有匹配的课程。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 completed</source>
+        <translation>已完成 %1/%2</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2</translation>
     </message>
 </context>
 <context>
@@ -6585,10 +6715,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>单击“下一步”查看结果。</translation>
     </message>
     <message>
-        <source>Paused until you answer.</source>
-        <translation>模拟已暂停，请作答。</translation>
-    </message>
-    <message>
         <source>Watch the simulation to see the answer.</source>
         <translation>请观察模拟过程，答案即将揭晓。</translation>
     </message>
@@ -6609,16 +6735,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>单击“后退”可重放本步骤。</translation>
     </message>
     <message>
-        <source>Lesson complete.</source>
-        <translation>本课结束。</translation>
-    </message>
-    <message>
         <source>You answered %1 of %2 correctly.</source>
         <translation>共 %2 题，答对 %1 题。</translation>
-    </message>
-    <message>
-        <source>The simulation keeps running, so feel free to experiment. Right-click a node to inject a fault, or open the Explore tab for more tools.</source>
-        <translation>模拟仍在运行，可以随意尝试。右键单击节点可注入故障，“探索”页中还有更多工具。</translation>
     </message>
     <message>
         <source>Finish</source>
@@ -6651,6 +6769,18 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Answer key: %1</source>
         <translation>参考答案：%1</translation>
+    </message>
+    <message>
+        <source>Further reading</source>
+        <translation>延伸阅读</translation>
+    </message>
+    <message>
+        <source>Recap</source>
+        <translation>小结</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
     </message>
 </context>
 <context>
@@ -7143,12 +7273,12 @@ token (czxid) %4</source>
         <translation>事务日志</translation>
     </message>
     <message>
-        <source>Show or hide each node&apos;s transaction log</source>
-        <translation>显示或隐藏各节点的事务日志</translation>
-    </message>
-    <message>
         <source>Commit point</source>
         <translation>提交点</translation>
+    </message>
+    <message>
+        <source>Show or hide each node&apos;s writes</source>
+        <translation>显示或隐藏各节点的写入</translation>
     </message>
 </context>
 <context>
@@ -7309,6 +7439,18 @@ token (czxid) %4</source>
     <message>
         <source>Local cluster - %1</source>
         <translation>本地集群 - %1</translation>
+    </message>
+    <message>
+        <source>That is not part of this step. Your task is to %1</source>
+        <translation>该操作不属于当前步骤。你的任务是：%1</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first</source>
+        <translation>请先回答课程中的问题</translation>
+    </message>
+    <message>
+        <source>Wait until the lesson has shown the answer</source>
+        <translation>请等待课程演示完答案</translation>
     </message>
 </context>
 <context>
@@ -7526,14 +7668,6 @@ token (czxid) %4</source>
     <message>
         <source>Copy: %1</source>
         <translation>复制：%1</translation>
-    </message>
-    <message>
-        <source>The current run will be lost.</source>
-        <translation>本次运行的记录将会丢失。</translation>
-    </message>
-    <message>
-        <source>Sa&amp;ve run...</source>
-        <translation>保存运行(&amp;V)...</translation>
     </message>
 </context>
 <context>
@@ -7798,6 +7932,14 @@ token (czxid) %4</source>
     <message>
         <source>Pause</source>
         <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Virtual time is stopped while you read or answer. Click to keep it paused afterward (Space).</source>
+        <translation>阅读或答题期间，虚拟时间处于停止状态。单击可在之后保持暂停（空格键）。</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待中</translation>
     </message>
 </context>
 <context>
@@ -8293,6 +8435,10 @@ token (czxid) %4</source>
     <message>
         <source>It has lost its value, but never reuses a ballot.</source>
         <translation>该提议者丢失了待提议的值，但不会重复使用提案编号。</translation>
+    </message>
+    <message>
+        <source>It does not start another ballot.</source>
+        <translation>它不会再发起新的提案。</translation>
     </message>
 </context>
 <context>
@@ -10516,10 +10662,6 @@ token (czxid) %4</source>
         <translation>单步</translation>
     </message>
     <message>
-        <source>Pause, or run to the next non-heartbeat message if already paused (F11)</source>
-        <translation>暂停；已暂停时运行到下一条非心跳消息（F11）</translation>
-    </message>
-    <message>
         <source>Record your actions (F9). Click again to save them as a scenario that reproduces this run.</source>
         <translation>录制你的操作（F9）。再次单击可将这些操作保存为场景，用于重现本次运行。</translation>
     </message>
@@ -10604,6 +10746,10 @@ token (czxid) %4</source>
     <message>
         <source>Save &amp;recording...</source>
         <translation>保存录制内容(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Pause, or run to the next request, message, fsync or response if already paused (F11)</source>
+        <translation>暂停；如已暂停，则运行到下一个请求、消息、落盘或响应（F11）</translation>
     </message>
 </context>
 <context>
@@ -10761,6 +10907,49 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Node</source>
         <translation>节点(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Watch here</source>
+        <translation>在此设置 Watch</translation>
+    </message>
+    <message>
+        <source>Set a one-time watch on %1</source>
+        <translation>在 %1 上设置一次性 Watch</translation>
+    </message>
+</context>
+<context>
+    <name>QuorumDiagram</name>
+    <message>
+        <source>Quorums</source>
+        <translation>多数派</translation>
+    </message>
+    <message>
+        <source>Voted for node %1</source>
+        <translation>投票给节点 %1</translation>
+    </message>
+    <message>
+        <source>Accepted %1 in %2</source>
+        <translation>在 %2 中接受了 %1</translation>
+    </message>
+    <message>
+        <source>Promised %1</source>
+        <translation>承诺了 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2</translation>
+    </message>
+    <message>
+        <source>Outlined: in both quorums</source>
+        <translation>带框的节点同属两个多数派</translation>
+    </message>
+    <message>
+        <source>First ACKs for %1</source>
+        <translation>最先确认 %1</translation>
     </message>
 </context>
 <context>
@@ -11217,10 +11406,6 @@ token (czxid) %4</source>
 <context>
     <name>Recipes</name>
     <message>
-        <source>This ensemble cannot run recipes</source>
-        <translation>此集群无法运行典型应用</translation>
-    </message>
-    <message>
         <source>Locks, leader election and service discovery rely on sessions, ephemeral znodes and totally ordered writes. A ZAB ensemble provides all three.</source>
         <translation>分布式锁、Leader 选举和服务发现依赖会话、临时节点和全局有序的写入。ZAB 集群支持这三项特性。</translation>
     </message>
@@ -11231,6 +11416,10 @@ token (czxid) %4</source>
     <message>
         <source>Recipes</source>
         <translation>典型应用</translation>
+    </message>
+    <message>
+        <source>Recipes need their own ZAB ensemble</source>
+        <translation>典型应用需要单独的 ZAB 集群</translation>
     </message>
 </context>
 <context>
@@ -11935,10 +12124,6 @@ token (czxid) %4</source>
         <translation>无法播放文件</translation>
     </message>
     <message>
-        <source>The run on the Explore tab will be lost. The comparison is not affected. You can save the run as a scenario file and replay it later.</source>
-        <translation>“探索”页的运行记录将会丢失，对比结果不受影响。可以先将运行记录保存为场景文件，以便之后重放。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -11965,20 +12150,8 @@ token (czxid) %4</source>
         <translation>放弃</translation>
     </message>
     <message>
-        <source>End the run?</source>
-        <translation>结束运行？</translation>
-    </message>
-    <message>
-        <source>This run will be lost. You can save it as a scenario file and replay it later.</source>
-        <translation>当前运行记录将会丢失。可以先保存为场景文件，以便之后重放。</translation>
-    </message>
-    <message>
         <source>&amp;End without saving</source>
         <translation>不保存并结束(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Do not ask &amp;again</source>
-        <translation>不再询问(&amp;A)</translation>
     </message>
     <message>
         <source>Save run</source>
@@ -11995,6 +12168,14 @@ token (czxid) %4</source>
     <message>
         <source>This build has no local clusters, which require Linux.</source>
         <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
+    </message>
+    <message>
+        <source>The current run could not be added to the recent files: %1</source>
+        <translation>无法将当前运行加入最近打开的文件：%1</translation>
+    </message>
+    <message>
+        <source>The servers of the local cluster will stop. Their data will be kept.</source>
+        <translation>本地集群的服务器将停止，数据会保留。</translation>
     </message>
 </context>
 <context>
@@ -12690,10 +12871,6 @@ token (czxid) %4</source>
         <translation>减少动效(&amp;M)</translation>
     </message>
     <message>
-        <source>&amp;Ask before ending an unsaved run</source>
-        <translation>结束未保存的运行前先询问(&amp;A)</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>设置</translation>
     </message>
@@ -12720,6 +12897,10 @@ token (czxid) %4</source>
     <message>
         <source>First client &amp;port</source>
         <translation>首个客户端端口(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Ask before stopping a local cluster</source>
+        <translation>停止本地集群前询问(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -13326,6 +13507,10 @@ token (czxid) %4</source>
     <message>
         <source>Right-click, then %1</source>
         <translation>右键单击，选择“%1”</translation>
+    </message>
+    <message>
+        <source>Double-click its %1</source>
+        <translation>双击它的 %1</translation>
     </message>
 </context>
 <context>
@@ -14199,6 +14384,10 @@ token (czxid) %4</source>
     <message>
         <source>No quorum yet. The proposal can still be discarded.</source>
         <translation>尚未达到多数派，该提案仍可能被丢弃。</translation>
+    </message>
+    <message>
+        <source>%1 ACKs, only %2 on disk</source>
+        <translation>%1 个 ACK，仅 %2 个已落盘</translation>
     </message>
 </context>
 <context>
@@ -15117,6 +15306,25 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>VersionGrid</name>
+    <message>
+        <source>Stored writes</source>
+        <translation>已存储的写入</translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation>已存储</translation>
+    </message>
+    <message>
+        <source>Overwritten</source>
+        <translation>已被覆盖</translation>
+    </message>
+    <message>
+        <source>%1, node %2</source>
+        <translation>%1，节点 %2</translation>
+    </message>
+</context>
+<context>
     <name>WatchView</name>
     <message>
         <source>Watches on this znode</source>
@@ -15480,6 +15688,14 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>There is no leader.</source>
         <translation>当前没有 Leader。</translation>
+    </message>
+    <message>
+        <source>Isolate the leader during a &amp;write</source>
+        <translation>在写入过程中隔离 Leader(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Only the leader logs the write. After the next election, click Heal to see it truncated.</source>
+        <translation>只有 Leader 将该写入记入日志。下一次选举后，单击“恢复”即可看到它被截断。</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,7 @@
 // and the dialogs. Covers small and large screens, both themes and languages, and 100% and 200% scale. The images in
 // resources/readme are generated here.
 //
-// Usage: gallery FOLDER [NAME...]
+// Usage: gallery FOLDER [NAME...], where a NAME can contain wildcards.
 #include <QAbstractButton>
 #include <QApplication>
 #include <QComboBox>
@@ -388,6 +388,31 @@ QList<Shot> shotsOfLessons() {
            lesson(u"list"_s, partition, {1, Stage::Question}, lessonList);
 }
 
+/// The question and the explanation of every lesson page, and every recap, for checking each text against its picture.
+QList<Shot> shotsOfLessonPages() {
+    using Stage = LessonPosition::Stage;
+    QList<Shot> out;
+    for (const BuiltInScenario& lesson : listBuiltInScenarios()) {
+        const QString name = QFileInfo(lesson.file).baseName();
+        const auto add = [&](std::size_t page, Stage stage, const QString& part) {
+            out.append({u"page-%1-%2-%3"_s.arg(name).arg(page).arg(part),
+                        name,
+                        0,
+                        wholeWindow,
+                        u"light"_s,
+                        u"en"_s,
+                        {1280, 720}});
+            out.last().lesson = {page, stage};
+        };
+        for (std::size_t page = 1; page <= lesson.pageCount; ++page) {
+            add(page, Stage::Question, u"ask"_s);
+            add(page, Stage::Explanation, u"explain"_s);
+            if (page == lesson.pageCount) add(page, Stage::Finished, u"recap"_s);
+        }
+    }
+    return out;
+}
+
 /// The Recipes tab: each recipe in the middle of its scenario.
 QList<Shot> shotsOfRecipes() {
     QList<Shot> out;
@@ -450,7 +475,8 @@ QList<Shot> shots() {
     const QString partition = u"minority_partition"_s;
     ManagedClusterOptions servers;
     servers.directory = u"/srv/ensemble"_s;
-    return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfRecipes() + shotsOfDebug() +
+    return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfLessonPages() +
+           shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
                {u"window-light"_s, overview, 172, wholeWindow},
                {u"window-dark"_s, partition, 6000, wholeWindow, u"dark"_s},
@@ -458,6 +484,8 @@ QList<Shot> shots() {
                {u"window-chinese"_s, overview, 172, wholeWindow, u"light"_s, u"zh_CN"_s},
                {u"stage-light"_s, overview, 172, presenterMode, u"light"_s, u"en"_s, {1280, 800}},
                {u"stage-small-dark"_s, partition, 3000, presenterMode, u"dark"_s, u"zh_CN"_s, {1024, 768}},
+               {u"stage-paxos"_s, u"dueling_proposers"_s, 30, presenterMode, u"light"_s, u"en"_s, {1280, 720}},
+               {u"debug-partition"_s, u"five_nodes_split"_s, 3000, debugging, u"light"_s, u"en"_s, {1280, 720}},
                {u"stage-spotlight"_s, overview, 172, presenterModeWithSpotlight, u"light"_s, u"en"_s, {1280, 800}},
                {u"settings-200-percent-dark"_s, overview, 172, settings, u"dark"_s, u"en"_s, {1440, 900}, 2},
                {u"settings-chinese"_s, overview, 172, settings, u"light"_s, u"zh_CN"_s},
@@ -536,8 +564,10 @@ int main(int argc, char** argv) {
         QTextStream(stderr) << "gallery: cannot create " << folder.path() << '\n';
         return 1;
     }
+    const QStringList patterns = all ? QStringList{u"*"_s} : names;
     for (const Shot& each : shots()) {
-        if (!all && !names.removeOne(each.name)) continue;
+        if (!QDir::match(patterns, each.name)) continue;
+        names.removeIf([&each](const QString& name) { return QDir::match(name, each.name); });
         const bool here = each.scale == 1 || qFuzzyCompare(qApp->devicePixelRatio(), each.scale);
         if (here ? draw(each, folder) : drawAtScale(each, folder)) continue;
         QTextStream(stderr) << "gallery: cannot render " << each.name << '\n';

@@ -1,5 +1,5 @@
-// Gives a test private settings in a temporary directory, isolated from the user's settings and from parallel runs of
-// the same test.
+// Gives a test private settings and application data in a temporary directory, isolated from the user's files and from
+// parallel runs of the same test.
 #pragma once
 
 #include <QCoreApplication>
@@ -15,6 +15,7 @@ public:
     TemporarySettings() {
         QCoreApplication::setOrganizationName(QStringLiteral("quorumscope-test"));
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_directory.path());
+        qputenv("XDG_DATA_HOME", m_directory.path().toLocal8Bit());
     }
 
 private:

@@ -26,11 +26,18 @@ std::vector<BuiltInScenario> listBuiltInScenarios() {
     QFile order(directory.filePath(QStringLiteral("order.txt")));
     std::vector<BuiltInScenario> out;
     if (!order.open(QIODevice::ReadOnly)) return out;
+    QString chapter;
     for (const QString& line : QString::fromUtf8(order.readAll()).split(u'\n')) {
         if (line.isEmpty() || line.startsWith(u'#')) continue;
+        if (line.startsWith(u'[')) {
+            chapter = line.sliced(1).chopped(1);
+            continue;
+        }
         const QString file = directory.filePath(line + QStringLiteral(".scenario"));
         const auto scenario = readScenario(file);
-        if (scenario) out.push_back({file, scenario->name, scenario->question, lessonPages(*scenario).size()});
+        if (scenario)
+            out.push_back({file, scenario->name, scenario->question, lessonPages(*scenario).size(), chapter,
+                           scenario->recap.terms});
     }
     return out;
 }
@@ -87,6 +94,18 @@ std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
 
 namespace {
 
+/// Limits the trace of a run that is played only to render an image.
+constexpr std::uint64_t MaxRenderedRecords = 2'000'000;
+
+/// Acts as the student until the lesson reaches `stage` or ends.
+void advanceLesson(scenario::ScenarioRunner& runner, LessonPosition::Stage stage) {
+    while (runner.lessonPosition().stage != stage && !runner.finished()) {
+        runner.continueLesson();
+        runner.completeTaskForStudent();
+        runner.step();
+    }
+}
+
 ScenarioPlaybackResult resultOf(scenario::ScenarioRunner& runner) {
     const scenario::Scenario& scenario = runner.scenario();
     return {scenario.name, scenario.question, scenario.config.seed, runner.simulator().ensembleSettings(),
@@ -99,8 +118,7 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
     const auto branches = readBranches(file);
     if (!branches) return branches.error();
     scenario::ScenarioRunner runner(branches->front(), scenario::ScenarioRunner::TranscriptMode::Narration);
-    constexpr std::uint64_t MaxRecords = 2'000'000;
-    runner.setTraceLimit(MaxRecords, "for a screenshot");
+    runner.setTraceLimit(MaxRenderedRecords, "for a screenshot");
     runner.runUntil(until);
     if (const auto exceeded = runner.exceededLimit()) return Error{file.toStdString(), *exceeded};
     return resultOf(runner);
@@ -111,15 +129,21 @@ Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page,
     if (!lesson) return lesson.error();
     scenario::ScenarioRunner runner(*lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
     runner.startLesson(page);
-    while (runner.lessonPosition().stage != stage && !runner.finished()) {
-        runner.continueLesson();
-        runner.completeTaskForStudent();
-        runner.step();
-    }
+    advanceLesson(runner, stage);
     ScenarioPlaybackResult out = resultOf(runner);
     out.pages = lessonPages(*lesson);
+    out.recap = lesson->recap;
     out.position = runner.lessonPosition();
     return out;
+}
+
+void playLessonQuestions(const scenario::Scenario& lesson, const std::function<void(const trace::Batch&)>& onQuestion) {
+    scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
+    runner.setTraceLimit(MaxRenderedRecords, "for a worksheet");
+    for (runner.startLesson(1); !runner.finished(); runner.continueLesson()) {
+        onQuestion(runner.takeBatch());
+        advanceLesson(runner, LessonPosition::Stage::Explanation);
+    }
 }
 
 }  // namespace qs::app

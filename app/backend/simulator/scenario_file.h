@@ -21,6 +21,8 @@ struct BuiltInScenario {
     BilingualText name;
     BilingualText question;     ///< the question that the scenario answers
     std::size_t pageCount = 0;  ///< number of lesson pages, or 0 if it is not a lesson
+    QString chapter;            ///< the name of its section in order.txt
+    std::vector<LessonTerm> terms;
 };
 /// Returns the built-in scenarios in the order given by order.txt. Skips unreadable files.
 std::vector<BuiltInScenario> listBuiltInScenarios();
@@ -50,6 +52,7 @@ struct ScenarioPlaybackResult {
     trace::EnsembleSettings settings;
     trace::Batch batch;
     std::vector<LessonPage> pages = {};  ///< the lesson's pages, if it was played as a lesson
+    LessonRecap recap = {};
     LessonPosition position = {};
 };
 /// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for screenshots. The
@@ -59,5 +62,9 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
 /// Like playScenario(), but plays a lesson up to the given page and stage. The page must exist, and the lesson must
 /// wait at that stage.
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
+
+/// Plays a lesson, and calls `onQuestion` at each question with the trace since the previous question. Stops early if a
+/// step fails.
+void playLessonQuestions(const scenario::Scenario& lesson, const std::function<void(const trace::Batch&)>& onQuestion);
 
 }  // namespace qs::app

@@ -21,6 +21,14 @@ constexpr qint64 FrameUs = 16'000;
 constexpr qint64 QuietFrameUs = 250'000;
 constexpr std::size_t LargeBatchRecords = 4'000;
 
+/// Returns true if the record ends a step of a request other than a message between nodes: the request's arrival, an
+/// fsync of the log, or the response's arrival.
+bool isLocalStep(const trace::Record& record) {
+    const auto* persisted = trace::as<trace::Persisted>(record);
+    return trace::as<trace::ClientCall>(record) || trace::as<trace::ResponseReceived>(record) ||
+           (persisted && persisted->what == trace::PersistedKind::Txn);
+}
+
 /// Limits how long the simulation runs without returning to the event loop.
 QDeadlineTimer timeSlice() {
     return QDeadlineTimer(std::chrono::milliseconds{12}, Qt::PreciseTimer);
@@ -234,16 +242,20 @@ void SimulatorBackend::stepMessage() {
     stepWhilePaused([this] {
         const QDeadlineTimer deadline = timeSlice();
         const std::uint64_t before = simulator().activity().deliveredCount;
-        const auto delivered = [&] { return simulator().activity().deliveredCount > before; };
+        bool isDone = false;
         const VirtualTime latest = simulator().now() + VirtualTime::ofMs(1000);
-        const bool arrives = m_run->willDeliverMessageBy(latest);
-        while (arrives && !delivered() && m_run->nextEventTime().value_or(VirtualTime::never()) <= latest &&
-               m_run->step()) {
+        const bool willDeliver = m_run->willDeliverMessageBy(latest);
+        while (!isDone && (willDeliver || simulator().activity().isActive()) &&
+               m_run->nextEventTime().value_or(VirtualTime::never()) <= latest) {
+            const bool wasActive = simulator().activity().isActive();
+            if (!m_run->step()) break;
+            isDone = simulator().activity().deliveredCount > before ||
+                     (wasActive && std::ranges::any_of(collect().records, isLocalStep));
             propagate();
             if (m_gateway->nextPingAt() <= simulator().now()) m_gateway->tick(simulator().now());
             serveRequests(deadline);
         }
-        if (!delivered()) emit messageLogged(qs::makeText<Phrase::NoMessagesInFlight>());
+        if (!isDone) emit messageLogged(qs::makeText<Phrase::NoMessagesInFlight>());
     });
 }
 
@@ -442,6 +454,7 @@ void SimulatorBackend::checkGoal() {
             return;
         case StopCondition::Kind::Event:
         case StopCondition::Kind::RoleChange:
+        case StopCondition::Kind::BlockedProposal:
         case StopCondition::Kind::Committed:
             break;
     }

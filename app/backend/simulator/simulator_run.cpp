@@ -174,10 +174,12 @@ bool isClientCommand(const command::Command& command) {
 }  // namespace
 
 Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
+    const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
+    if (m_runner && source == trace::CommandSource::User && m_runner->isOffTask(resolved))
+        return Error{{}, scenario::OffTaskError};
     takeCommands();
     // Log the command before executing it, so that a failure report ends with the command that caused it.
     m_log.add(scenario::makeExecutedCommand(simulator(), command, source), keepAlive);
-    const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     auto response = simulator().execute(command, source);
     if (!response) m_log.dropLast();
     if (response) recordRename(command, source);

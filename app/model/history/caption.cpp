@@ -143,6 +143,8 @@ public:
                 [&](const trace::NodeThawed&) { return make(CaptionKind::Thawed); },
                 [&](const trace::LinkChanged& e) { return link(e); },
                 [&](const trace::HoldChanged& e) {
+                    if (!e.on && !m_before.node(e.to).isAlive)
+                        return none();  // The held messages were lost in the crash.
                     return onLink(e.on ? CaptionKind::HoldStarted : CaptionKind::HoldEnded, {e.from, e.to});
                 },
                 [&](const trace::LinkDelayed& e) {
@@ -174,7 +176,7 @@ public:
                 [&](const trace::ServingStarted&) { return serving(); },
                 [&](const trace::ClientConnected&) { return clientAdded(); },
                 [&](const trace::ClientDisconnected& e) { return disconnected(e); },
-                [&](const trace::ClientReturn& e) { return readServed(e); },
+                [&](const trace::ClientReturn& e) { return responded(e); },
                 [&](const trace::RequestAbandoned&) { return abandoned(); },
                 [&](const trace::ValueSubmitted&) {
                     // Caption the request only if a ballot is in progress. An idle proposer starts a new ballot, which
@@ -314,11 +316,15 @@ private:
         return out;
     }
 
-    /// Returns a caption for a getData response to a built-in client.
-    std::optional<Caption> readServed(const trace::ClientReturn& e) const {
-        if (e.opcode != static_cast<std::int32_t>(codec::Opcode::GetData)) return none();
-        if (m_before.recipes().clientOf(e.session)) return none();
-        if (m_before.isLeaderless()) return none();  // ClusterState does not track the data of an AP store
+    /// Returns a caption for a response to a built-in client: a read, or a write in an AP store. ZAB writes have
+    /// their own captions.
+    std::optional<Caption> responded(const trace::ClientReturn& e) const {
+        using enum codec::Opcode;
+        const auto opcode = static_cast<codec::Opcode>(e.opcode);
+        const bool isWritten = e.error == tree::ErrorCode::Ok &&
+                               (opcode == Create || opcode == Create2 || opcode == SetData || opcode == Delete);
+        if ((opcode != GetData && !(isWritten && m_before.isLeaderless())) || m_before.recipes().clientOf(e.session))
+            return none();
         const auto client = m_before.clients().find(e.connection);
         if (client == m_before.clients().end() || client->second.isExternal) return none();
         constexpr std::uint64_t MaxSearchDepth = 256;
@@ -326,7 +332,7 @@ private:
              --seq) {
             const auto* call = trace::as<trace::ClientCall>(m_context.records.at(seq));
             if (!call || call->connection != e.connection || call->xid != e.xid) continue;
-            std::optional<Caption> out = make(CaptionKind::ReadServed);
+            std::optional<Caption> out = make(isWritten ? CaptionKind::WriteAcknowledged : CaptionKind::ReadServed);
             out->text = call->path;
             const auto* znode = m_before.node(m_r.node).tree.find(m_context.records.tables().text(call->path));
             if (znode) out->data = znode->data;
@@ -392,7 +398,10 @@ private:
             return out;
         }
         if (e.role == Role::Leading && e.phase == Phase::Discovery && node.zab.role == Role::Looking) return elected();
-        return none();
+        if (node.zab.role != Role::Looking || (e.role != Role::Following && e.role != Role::Observing)) return none();
+        std::optional<Caption> out = make(CaptionKind::LeaderFound);
+        out->otherNode = e.leader;
+        return out;
     }
 
     std::optional<Caption> serving() const {
@@ -417,7 +426,7 @@ private:
     /// no caption.
     std::optional<Caption> vote(const trace::VoteChanged& e) const {
         const VoteState& vote = m_before.node(m_r.node).zab.vote;
-        if (!e.voteFor || e.voteFor == m_r.node || !vote.leader || vote.leader == e.voteFor) return none();
+        if (!e.voteFor || !vote.leader || vote.leader == e.voteFor) return none();
         std::optional<Caption> out = make(CaptionKind::VotesChanged);
         out->otherNode = e.voteFor;
         return out;

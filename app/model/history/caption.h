@@ -17,6 +17,7 @@ enum class CaptionKind : std::uint8_t {
     ElectionStarted,  ///< `nodes` entered LOOKING.
     VotesChanged,     ///< `nodes` now vote for `otherNode`.
     LeaderElected,    ///< `node` won the election with the votes of `nodes`.
+    LeaderFound,      ///< `node` left LOOKING to connect to `otherNode`.
     EpochEstablished,
     SyncChosen,      ///< `node` synchronizes `nodes`.
     LearnersJoined,  ///< `nodes` started serving as learners of `otherNode`.
@@ -25,9 +26,10 @@ enum class CaptionKind : std::uint8_t {
     Committed,
     SessionClosed,  ///< The leader closed a session and deleted its ephemeral znodes.
     SessionExpired,
-    SessionMoved,      ///< A session moved from `otherNode` to `node`, or resumed after losing responses.
-    ReadServed,        ///< `node` responded to a read from a built-in client.
-    RequestAbandoned,  ///< A built-in client abandoned a request to `node`.
+    SessionMoved,       ///< A session moved from `otherNode` to `node`, or resumed after losing responses.
+    ReadServed,         ///< `node` responded to a read from a built-in client.
+    WriteAcknowledged,  ///< `node`, a server of an AP store, acknowledged a write from a built-in client.
+    RequestAbandoned,   ///< A built-in client abandoned a request to `node`.
     WatchFired,
     ResponsesLost,  ///< Client connections to `node` closed with writes still pending.
     Killed,
@@ -144,7 +146,8 @@ struct Caption {
         /// Whether a built-in client sent the write, for FirstProposal, ProposalWithoutQuorum and Committed captions.
         false;
     PaxosStepInfo paxos = {};
-    /// The znode path for a ReadServed caption, or the command that started the client for a ClientAdded caption.
+    /// The znode path for a ReadServed or WriteAcknowledged caption, or the command that started the client for a
+    /// ClientAdded caption.
     trace::TextRef text;
     tree::Data data;  ///< The data that `node` returned, for a ReadServed caption.
 

@@ -112,6 +112,8 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
                 return node.zab.role == trace::Role::Looking && node.isAlive;
             case CaptionKind::VotesChanged:
                 return node.zab.role == trace::Role::Looking && node.zab.vote.leader == older.otherNode;
+            case CaptionKind::SyncChosen:
+                return node.isAlive && !node.isServing;
             case CaptionKind::LearnersJoined:
                 return node.isServing && node.zab.leader == older.otherNode;
             case CaptionKind::PaxosStep: {
@@ -141,11 +143,23 @@ void absorb(Caption& newer, const Caption& older) {
     newer.nodes = newer.nodes.unite(older.nodes);
 }
 
+/// Returns the first caption after record `seq`.
+auto firstAfter(const std::deque<Caption>& captions, std::uint64_t seq) {
+    return std::ranges::upper_bound(captions, seq, {}, [](const Caption& c) { return c.record.seq; });
+}
+
 }  // namespace
 
 bool CaptionLog::isNotable(const Caption& caption) const {
     if (caption.kind == CaptionKind::FirstProposal)
         return caption.isBuiltInWrite || caption.record.at - m_lastProposal > IdlePeriod;
+    // Finding a leader and voting for oneself are notable only if the current caption says something else.
+    const auto supersedes = [&](CaptionKind kind) {
+        return !m_captions.empty() && m_captions.back().kind == kind && m_captions.back().nodes.contains(caption.node);
+    };
+    if (caption.kind == CaptionKind::LeaderFound) return supersedes(CaptionKind::ElectionStarted);
+    if (caption.kind == CaptionKind::VotesChanged && caption.otherNode == caption.node)
+        return supersedes(CaptionKind::VotesChanged);
     // A restarted node always enters LOOKING, and the restart caption already says so.
     if (caption.kind == CaptionKind::ElectionStarted && caption.previousRole == trace::Role::Down &&
         !m_captions.empty()) {
@@ -193,6 +207,9 @@ void CaptionLog::mergeAndAppend(Caption found) {
         const bool joins = now - it->record.at < maxGap && now - it->firstRecordTime < MaxCaptionDuration;
         if (!joins || !canMerge(*it, found, m_records.tables()) || !stillHolds(*it, m_before)) continue;
         absorb(found, *it);
+        const auto position = firstAfter(m_merged, it->record.seq);
+        m_merged.insert(position, std::move(*it));
+        if (m_merged.size() > MaxCaptions) m_merged.pop_front();
         m_captions.erase(it);
         break;
     }
@@ -201,13 +218,21 @@ void CaptionLog::mergeAndAppend(Caption found) {
 }
 
 void CaptionLog::dropBefore(std::uint64_t seq) {
-    while (!m_captions.empty() && m_captions.front().record.seq < seq)
-        m_captions.pop_front();
+    for (std::deque<Caption>* captions : {&m_captions, &m_merged})
+        while (!captions->empty() && captions->front().record.seq < seq)
+            captions->pop_front();
 }
 
 const Caption* CaptionLog::captionAt(std::uint64_t seq) const {
-    const auto next = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
+    const auto next = firstAfter(m_captions, seq);
     return next == m_captions.begin() ? nullptr : &*std::prev(next);
+}
+
+const Caption* CaptionLog::unmergedCaptionAt(std::uint64_t seq) const {
+    const Caption* kept = captionAt(seq);
+    const auto next = firstAfter(m_merged, seq);
+    const bool isMergedNewer = next != m_merged.begin() && (!kept || std::prev(next)->record.seq > kept->record.seq);
+    return isMergedNewer ? &*std::prev(next) : kept;
 }
 
 const trace::Narration* CaptionLog::lastNarration(std::uint64_t seq) const {

@@ -29,6 +29,9 @@ public:
     const std::deque<Caption>& captions() const { return m_captions; }
     /// Returns the last caption at or before record `seq`, or nullptr.
     const Caption* captionAt(std::uint64_t seq) const;
+    /// Returns the caption that was current at record `seq`, or nullptr. Unlike captionAt(), this can return a caption
+    /// that was later merged into a newer one.
+    const Caption* unmergedCaptionAt(std::uint64_t seq) const;
     /// Returns the narration to show at record `seq`, or nullptr. Narration stays visible until the user issues a
     /// command or a later scenario command produces a caption.
     const trace::Narration* narrationAt(std::uint64_t seq) const;
@@ -65,6 +68,7 @@ private:
     const ClientIndex& m_clients;
     const ClusterState& m_before;
     std::deque<Caption> m_captions;
+    std::deque<Caption> m_merged;  ///< The captions that were merged into newer ones, in record order.
     std::vector<trace::Narration> m_narrations;
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);
     std::uint64_t m_lastDiskFailure = 0;  ///< Sequence number of the last DiskFailed record, or 0.

@@ -3,11 +3,37 @@
 #include <algorithm>
 
 #include "app/model/state/interval_index.h"
+#include "app/model/store/text.h"
 #include "app/model/store/time_slice.h"
+#include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
 #include "engine/trace/text/transcript.h"
 
 namespace qs::app {
+
+namespace {
+
+/// Returns the name of the record's event in the trace format, such as "Committed".
+QString typeText(const trace::Record& record) {
+    return fromLatin1(trace::eventName(record.event));
+}
+
+/// Returns the zxid that the record is about, or an empty string if there is none.
+QString zxidText(const trace::Record& record) {
+    const Zxid zxid = std::visit(
+        [](const auto& event) {
+            if constexpr (requires { event.zxid(); })
+                return event.zxid();
+            else if constexpr (requires { event.zxid.counter(); })
+                return event.zxid;
+            else
+                return Zxid{};
+        },
+        record.event);
+    return zxid == Zxid{} ? QString() : toQString(zxid);
+}
+
+}  // namespace
 
 EventLogModel::EventLogModel(const RecordStore& records, QObject* parent)
     : QAbstractTableModel(parent), m_records(records) {
@@ -19,7 +45,8 @@ bool EventLogModel::passesFilter(const trace::Record& record) const {
     const bool movesFault = trace::as<trace::ClientLinkChanged>(record) && isCausedByRename(record, m_records);
     if (!m_showAll && (movesFault || !trace::isShownByDefault(record))) return false;
     if (m_filter.isEmpty()) return true;
-    return RecordText::describeLine(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
+    return typeText(record).contains(m_filter, Qt::CaseInsensitive) || zxidText(record) == m_filter ||
+           RecordText::describeLine(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
 }
 
 /// Collapses `record` into the row of record `first`. If there is no such row yet, starts one and returns false.
@@ -111,8 +138,10 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::TextAlignmentRole && index.column() == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     if (index.column() == Time) return QString::fromStdString(toString(r.at));
-    const QString event = RecordText::describe(r, m_records.tables(), m_clients);
-    const QString text = r.node ? tr("node %1: %2").arg(r.node.value).arg(event) : event;
+    if (index.column() == Node) return r.node ? nodeDisplayName(r.node, m_records.tables()) : QString();
+    if (index.column() == Type) return typeText(r);
+    if (index.column() == TxnId) return zxidText(r);
+    const QString text = RecordText::describe(r, m_records.tables(), m_clients);
     const auto more = m_collapsedCounts.find(static_cast<std::uint32_t>(r.seq));
     return more == m_collapsedCounts.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
 }
@@ -121,8 +150,7 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     if (orientation != Qt::Horizontal) return {};
     if (role == Qt::TextAlignmentRole && section == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
-    if (section == Time) return tr("Time");
-    return section == Description ? tr("Event") : QVariant();
+    return QStringList{tr("Time"), tr("Node"), tr("Type"), tr("Zxid"), tr("Detail")}.value(section);
 }
 
 int EventLogModel::rowOf(quint64 seq) const {

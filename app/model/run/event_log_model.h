@@ -1,7 +1,7 @@
-// The model for the Events panel. It lists notable trace records as text, newest last. Heartbeats, timers and similar
-// records are hidden by default. Repeated connection failures are collapsed into one row with a count. The links cut or
-// healed by one command also share a row. Row text is generated on demand, and filtering is time-sliced to keep the UI
-// responsive.
+// The model for the Events panel. It lists notable trace records, one per row and newest last. Heartbeats, timers and
+// similar records are hidden by default. Repeated connection failures are collapsed into one row with a count. The
+// links cut or healed by one command also share a row. Row text is generated on demand, and filtering is time-sliced to
+// keep the UI responsive.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -19,7 +19,7 @@ class ClientInfo;
 class EventLogModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Time, Description, ColumnCount };
+    enum Column { Time, Node, Type, TxnId, Description, ColumnCount };
     enum Role { SeqRole = Qt::UserRole };
 
     explicit EventLogModel(const RecordStore& records, QObject* parent = nullptr);

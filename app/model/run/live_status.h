@@ -100,6 +100,8 @@ signals:
     void undoMoveRequested();
     /// Emitted to cancel the pending fault trigger.
     void disarmTriggerRequested();
+    /// Emitted to write through the leader and isolate the leader before a follower receives the write.
+    void divergingWriteRequested();
     /// Emitted to add narration text from the user to the run.
     void narrationRequested(const QString& text);
     void consoleLineAppended();

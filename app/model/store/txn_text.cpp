@@ -1,5 +1,6 @@
 #include "app/model/store/txn_text.h"
 
+#include <QTime>
 #include <algorithm>
 
 #include "app/common/plain_text.h"
@@ -54,6 +55,12 @@ QString TxnText::describeValue(const QString& path, const tree::Data& data) {
     if (const auto text = textOf(data)) return tr("%1 is \"%2\"").arg(path, *text);
     if (data.size() == 0) return tr("%1 exists with no data").arg(path);
     return tr("%1 has %n byte(s)", nullptr, static_cast<int>(data.size())).arg(path);
+}
+
+QString TxnText::timestampText(const tree::Txn& txn) {
+    constexpr std::int64_t MsPerDay = 86'400'000;
+    return QTime::fromMSecsSinceStartOfDay(static_cast<int>((txn.timeMs % MsPerDay + MsPerDay) % MsPerDay))
+        .toString(u"mm:ss.zzz");
 }
 
 QString TxnText::summarize(const tree::TxnBody& body) {

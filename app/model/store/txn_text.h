@@ -30,6 +30,8 @@ public:
     static QString summarize(const tree::TxnBody& body);
     /// Returns short, printable data in quotes, and the size of any other data.
     static QString describeData(const tree::Data& data);
+    /// Formats the minutes, seconds and milliseconds of the transaction's timestamp, such as "00:01.527".
+    static QString timestampText(const tree::Txn& txn);
 
 private:
     struct Change {

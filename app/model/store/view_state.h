@@ -10,6 +10,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/virtual_time.h"
+#include "engine/trace/command/command.h"
 
 namespace qs::app {
 
@@ -35,6 +36,10 @@ public:
     const std::string& selectedClient() const { return m_client; }
     /// Returns the path of the lock whose holders the timeline shows, or an empty string.
     const std::string& selectedLock() const { return m_lock; }
+    /// Returns the recipe that the main view shows, or nullopt if it shows the whole ensemble.
+    std::optional<command::Recipe> shownRecipe() const { return m_recipe; }
+    /// Returns true while a lesson waits for a prediction, which the explanation in the caption could give away.
+    bool isAwaitingPrediction() const { return m_isAwaitingPrediction; }
     /// Returns the position in history, or nullopt if the view is live.
     const std::optional<Cursor>& cursor() const { return m_cursor; }
     /// Returns the path of the znode whose value the node cards show. If it is empty, they show the znode written last.
@@ -46,6 +51,8 @@ public:
     bool isSequenceDiagramShown() const { return m_isSequenceDiagramShown; }
     bool isLogCollapsed() const { return m_isLogCollapsed; }
 
+    void showRecipe(std::optional<command::Recipe> recipe) { select(m_recipe, recipe); }
+    void setAwaitingPrediction(bool on) { select(m_isAwaitingPrediction, on); }
     void selectLock(const std::string& path) { select(m_lock, path); }
     void selectNode(NodeId node) { select(m_node, node); }
     void selectRecord(quint64 seq) { select(m_record, seq); }
@@ -80,8 +87,10 @@ private:
     QString m_path;
     std::string m_client;
     std::string m_lock;
+    std::optional<command::Recipe> m_recipe;
     std::optional<Cursor> m_cursor;
     QString m_displayedZnode;
+    bool m_isAwaitingPrediction = false;
     bool m_arePingsShown = false;
     bool m_isSequenceDiagramShown = false;
     bool m_isLogCollapsed = false;

@@ -280,7 +280,7 @@ private:
         if (!m_rules.proposers.contains(m_c.node)) return tr("It loses the learned value, but can learn it again.");
         const bool hasMessagesInFlight = std::ranges::any_of(
             m_index.inFlightMessages(), [this](const auto& each) { return each.second.from == m_c.node; });
-        return hasMessagesInFlight ? tr("Its messages are still in flight.") : QString();
+        return hasMessagesInFlight ? tr("Its messages are still in flight.") : tr("It does not start another ballot.");
     }
 
     QString restartDetails() const {

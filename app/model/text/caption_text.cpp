@@ -36,6 +36,9 @@ public:
                 return votesChanged();
             case CaptionKind::LeaderElected:
                 return elected();
+            case CaptionKind::LeaderFound:
+                return {tr("Node %1 found a leader").arg(node()), tr("It connects to node %1.").arg(otherNode()),
+                        status()};
             case CaptionKind::EpochEstablished:
                 return established();
             case CaptionKind::SyncChosen:
@@ -61,6 +64,10 @@ public:
                         tr("Its session is still valid, and it reconnects automatically."), sessionSurvivalNote()};
             case CaptionKind::ReadServed:
                 return readServed();
+            case CaptionKind::WriteAcknowledged:
+                return {tr("Acknowledged"),
+                        tr("Node %1 accepted a write to %2.").arg(node(), TxnText::elidedPath(m_tables.text(m_c.text))),
+                        status()};
             case CaptionKind::RequestAbandoned:
                 return abandoned();
             case CaptionKind::WatchFired:
@@ -196,7 +203,7 @@ private:
         switch (e.mode) {
             case trace::SyncMode::Diff:
                 if (missing == 0)
-                    return {(single() ? tr("Node %1 synchronizes") : tr("Nodes %1 synchronize")).arg(nodes()),
+                    return {(single() ? tr("Node %1 is synchronizing") : tr("Nodes %1 are synchronizing")).arg(nodes()),
                             tr("No writes are missing, so the leader, node %1, sends an empty DIFF.").arg(node()),
                             status()};
                 return {tr("Node %1 catches up").arg(nodes()),
@@ -220,7 +227,25 @@ private:
                 (single() ? tr("Node %1 observes node %2") : tr("Nodes %1 observe node %2")).arg(nodes(), otherNode()),
                 tr("Observers receive committed writes but do not vote."), status()};
         return {(single() ? tr("Node %1 follows node %2") : tr("Nodes %1 follow node %2")).arg(nodes(), otherNode()),
-                status(), tr("A read from a follower can be stale.")};
+                status(), synchronizationNote()};
+    }
+
+    /// Explains how the new follower's history was replaced, if it was.
+    QString synchronizationNote() const {
+        constexpr int MaxLookback = 16;
+        const Caption* earlier = &m_c;
+        for (int i = 0; i < MaxLookback && (earlier = m_index.captions().captionAt(earlier->record.seq - 1)); ++i) {
+            if (earlier->kind != CaptionKind::SyncChosen || earlier->nodes.intersect(m_c.nodes).empty()) continue;
+            const auto& e = earlier->event<trace::SyncChosen>();
+            if (e.mode == trace::SyncMode::Trunc)
+                return tr("Node %1 truncated its log to %2, which discarded the later writes.")
+                    .arg(toQString(e.learner), toQString(e.zxid));
+            if (e.mode == trace::SyncMode::Snap)
+                return tr("Node %1 replaced its data and its log with the leader's snapshot.")
+                    .arg(toQString(e.learner));
+            break;
+        }
+        return tr("A read from a follower can be stale.");
     }
 
     // --- Writes ----------------------------------------------------------------------------------------------------
@@ -230,14 +255,15 @@ private:
         const bool plain = m_membership.weights.empty() && m_membership.groups.empty();
         return {tr("Node %1 proposes a write").arg(node()),
                 tr("%1, with zxid %2.").arg(TxnText::describeBriefly(m_tables.txn(e.txn)->body), toQString(e.zxid)),
-                plain ? tr("The leader commits the write once %1 of %2 nodes have it on disk.")
+                plain ? tr("The leader commits the write once %1 of %2 nodes have acknowledged it.")
                             .arg(voters() / 2 + 1)
                             .arg(voters())
-                      : tr("The leader commits the write once a quorum has it on disk.")};
+                      : tr("The leader commits the write once a quorum has acknowledged it.")};
     }
 
     /// Returns whether the caption's node could not reach any other voter.
     bool isIsolated() const {
+        if (!m_membership.observers.empty()) return false;  // Only the reachable voters are known.
         NodeSet others = m_c.nodes;
         others.erase(m_c.node);
         return others.empty();
@@ -304,6 +330,9 @@ private:
             return {tr("Read"), tr("Node %1 does not have %2.").arg(node(), path), why};
         if (e.error != tree::ErrorCode::Ok)
             return {tr("Failed"), tr("%1 (%2).").arg(capitalized(errorReasonText(e.error)), toQString(e.error)), {}};
+        // ClusterState does not know which version an AP store returned.
+        if (m_index.shownState().isLeaderless())
+            return {tr("Read"), tr("Node %1 responded to a read of %2.").arg(node(), path), status()};
         return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::describeValue(path, m_c.data)), why};
     }
 

@@ -74,7 +74,10 @@ void FrameBody::updateLayout() {
     const int available = width() - rail;
     m_rail->setGeometry(available, 0, rail, height());
     const bool open = !m_column->isHidden();
-    const int panels = open ? std::min(scaled(m_panelWidth), available) : 0;
+    int extraWidth = 0;
+    for (const Panel& panel : m_column->panels())
+        if (m_column->openPanels().contains(panel.name)) extraWidth = std::max(extraWidth, panel.extraWidth);
+    const int panels = open ? std::min(scaled(m_panelWidth + extraWidth), available) : 0;
     m_column->setGeometry(available - panels, 0, panels, height());
     m_grip->setVisible(open);
     m_grip->setGeometry(available - panels, 0, ResizeGrip::Thickness, height());

@@ -13,14 +13,19 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-void PauseAction::setPaused(bool paused, const QString& toolTip) {
-    const QString defaultTip = paused ? tr("Resume virtual time (Space)") : tr("Pause virtual time (Space)");
+void PauseAction::setState(State state, const QString& toolTip) {
+    const bool paused = state == State::Paused;
+    const bool waiting = state == State::Waiting;
+    const QString defaultTip =
+        paused    ? tr("Resume virtual time (Space)")
+        : waiting ? tr("Virtual time is stopped while you read or answer. Click to keep it paused afterward (Space).")
+                  : tr("Pause virtual time (Space)");
     setToolTip(toolTip.isEmpty() ? defaultTip : toolTip);
     // Skip redundant updates, because setting an icon always repaints the button.
-    if (std::exchange(m_paused, paused) == paused) return;
+    if (std::exchange(m_state, state) == state) return;
     setText(paused ? tr("Resu&me") : tr("&Pause"));
-    setIconText(paused ? tr("Resume") : tr("Pause"));
-    setIcon(lineIcon(paused ? Icon::Resume : Icon::Pause));
+    setIconText(paused ? tr("Resume") : waiting ? tr("Waiting") : tr("Pause"));
+    setIcon(lineIcon(paused ? Icon::Resume : waiting ? Icon::Clock : Icon::Pause));
 }
 
 PlaybackControls::PlaybackControls(const QString& name, QAction* pause, QWidget* parent)

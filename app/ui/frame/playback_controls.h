@@ -17,11 +17,17 @@ class PauseAction : public QAction {
 public:
     explicit PauseAction(QObject* parent) : QAction(parent) { setShortcut(Qt::Key_Space); }
 
+    enum class State {
+        Running,
+        Waiting,  ///< Not paused by the user, but a lesson or a reading pause holds time.
+        Paused,
+    };
+
     /// Updates the text, the icon and the tooltip. An empty `toolTip` selects the default for the state.
-    void setPaused(bool paused, const QString& toolTip = {});
+    void setState(State state, const QString& toolTip = {});
 
 private:
-    std::optional<bool> m_paused;
+    std::optional<State> m_state;
 };
 
 class PlaybackControls : public QWidget {

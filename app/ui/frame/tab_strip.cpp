@@ -93,13 +93,11 @@ void TabStrip::setCornerVisible(bool shown) {
 }
 
 void TabStrip::setPresenterMode(bool on) {
-    m_tabs->setVisible(!on);
     m_exitButton->setVisible(on);
     if (on) setCornerVisible(false);
 }
 
 void TabStrip::paintEvent(QPaintEvent*) {
-    if (m_tabs->isHidden()) return;
     QPainter p(this);
     p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
 }

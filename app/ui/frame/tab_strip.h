@@ -1,5 +1,5 @@
 // The workspace tabs, with space for a notice and a corner widget on the right. In presenter mode, an exit button
-// replaces the tabs.
+// replaces the corner widget.
 #pragma once
 
 #include <QTabBar>
@@ -24,7 +24,6 @@ public:
     void setCornerWidget(QWidget* corner);
     void setCornerVisible(bool shown);
     NoticeBar& noticeBar() { return *m_notice; }
-    /// In presenter mode, only the notice and the exit button are visible.
     void setPresenterMode(bool on);
 
 signals:

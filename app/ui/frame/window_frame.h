@@ -34,6 +34,7 @@ public:
     /// Opens the named workspace, which must exist.
     void open(const QString& name) { open(indexOf(name)); }
     int currentIndex() const { return m_current; }
+    const Workspace& currentWorkspace() const { return m_workspaces.at(m_current); }
     /// Returns the main view of the current workspace.
     QWidget* currentView() const { return m_views.at(m_current); }
     /// Returns the main view of the named workspace, creating it if necessary. The name must be valid.
@@ -42,8 +43,7 @@ public:
     FrameBody& body() { return *m_body; }
     NavigationRail& rail() { return m_body->rail(); }
 
-    /// Turns presenter mode on or off. Presenter mode hides the sidebar and the panels, and replaces the tabs with an
-    /// exit button. Notices remain visible.
+    /// Turns presenter mode on or off. Presenter mode hides the sidebar and the panels, and shows an exit button.
     void setPresenterMode(bool on);
     /// Shows a notice that is unrelated to the events of the run. An empty string clears it.
     void setNotice(const QString& message);

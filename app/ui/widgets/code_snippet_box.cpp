@@ -3,6 +3,9 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QPushButton>
+#include <QRegularExpression>
+#include <QScrollBar>
+#include <QSyntaxHighlighter>
 #include <QTextBlock>
 #include <QTimer>
 #include <algorithm>
@@ -12,11 +15,48 @@
 
 namespace qs::app {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int CopiedMs = 1200;
 
+class CodeHighlighter : public QSyntaxHighlighter {
+public:
+    explicit CodeHighlighter(QPlainTextEdit& editor) : QSyntaxHighlighter(editor.document()), m_editor(editor) {
+        editor.installEventFilter(this);
+    }
+
+protected:
+    void highlightBlock(const QString& text) override {
+        static const QRegularExpression token(
+            uR"((?<comment>(?:# |//|/\*).*)|(?<literal>"(?:\\.|[^"])*"|'[^']*'|(?<![\w.:])\d+\b(?!\.))|#include|\b(?:as|break|catch|char|class|const|continue|)"
+            uR"(def|else|except|final|finally|for|from|if|import|in|int|new|not|public|return|static|struct|throws|try|void|while|with)\b)"_s);
+        const Theme theme = themeOf(m_editor.palette());
+        for (const QRegularExpressionMatch& match : token.globalMatch(text)) {
+            const QColor color = match.hasCaptured(u"comment")   ? theme.mutedText
+                                 : match.hasCaptured(u"literal") ? theme.statusOk
+                                                                 : theme.accent;
+            setFormat(static_cast<int>(match.capturedStart()), static_cast<int>(match.capturedLength()), color);
+        }
+    }
+
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() == QEvent::PaletteChange) QTimer::singleShot(0, this, &QSyntaxHighlighter::rehighlight);
+        return false;
+    }
+
+private:
+    const QPlainTextEdit& m_editor;
+};
+
 }  // namespace
+
+void showAsCode(QPlainTextEdit& editor) {
+    editor.setLineWrapMode(QPlainTextEdit::NoWrap);
+    editor.setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+    new CodeHighlighter(editor);
+}
 
 CodeSnippetBox::CodeSnippetBox(QWidget* parent) : QPlainTextEdit(parent) {
     setReadOnly(true);
@@ -37,7 +77,8 @@ void CodeSnippetBox::resizeEvent(QResizeEvent* event) {
 void CodeSnippetBox::updateHeight() {
     const auto margin = static_cast<int>(document()->documentMargin());
     const auto text = static_cast<int>(std::ceil(blockBoundingGeometry(document()->lastBlock()).bottom()));
-    setFixedHeight(text + margin + 1 + 2 * frameWidth());
+    const int scrollBar = lineWrapMode() == NoWrap ? horizontalScrollBar()->sizeHint().height() : 0;
+    setFixedHeight(text + margin + 1 + 2 * frameWidth() + scrollBar);
 }
 
 QPushButton* CodeSnippetBox::makeCopyButton(const QString& tip) {

@@ -1,5 +1,4 @@
-// A read-only box for a command or code snippet that the user can copy. The text wraps, and the box grows so that
-// nothing is clipped.
+// A read-only box for a command or code snippet that the user can copy. The box grows to fit its lines.
 #pragma once
 
 #include <QPlainTextEdit>
@@ -7,6 +6,9 @@
 class QPushButton;
 
 namespace qs::app {
+
+/// Highlights the Python, Java or C code in `editor`, and scrolls long lines instead of wrapping them.
+void showAsCode(QPlainTextEdit& editor);
 
 class CodeSnippetBox : public QPlainTextEdit {
     Q_OBJECT

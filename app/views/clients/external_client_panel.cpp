@@ -27,10 +27,11 @@ QList<ClientSnippet> clientSnippets(const QString& connect) {
     return {
         {u"zkCli.sh"_s, u"zkCli.sh -server %1"_s.arg(connect)},
         {u"Python kazoo"_s,
-         u"from kazoo.client import KazooClient; zk = KazooClient(hosts='%1'); zk.start()"_s.arg(connect)},
+         u"from kazoo.client import KazooClient\nzk = KazooClient(hosts='%1')\nzk.start()"_s.arg(connect)},
         {u"Java"_s, u"new ZooKeeper(\"%1\", 10000, event -> {});"_s.arg(connect)},
         {u"Curator"_s,
-         u"CuratorFrameworkFactory.newClient(\"%1\", new ExponentialBackoffRetry(1000, 3)).start();"_s.arg(connect)},
+         u"CuratorFrameworkFactory.newClient(\n    \"%1\",\n    new ExponentialBackoffRetry(1000, 3)).start();"_s.arg(
+             connect)},
         {u"C client"_s, u"cli_mt %1"_s.arg(connect)},
     };
 }
@@ -84,6 +85,7 @@ ExternalClientPanel::ExternalClientPanel(const QString& host, QWidget* parent)
 /// Adds `text` below a header row that contains `head` and a Copy button.
 void ExternalClientPanel::addCopyableText(QBoxLayout& column, QWidget* head, CodeSnippetBox* text, const QString& tip) {
     column.addLayout(hbox({{head, 1}, text->makeCopyButton(tip)}));
+    showAsCode(*text);
     text->setPlaceholderText(tr("not listening yet"));
     column.addWidget(text);
 }

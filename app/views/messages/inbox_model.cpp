@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/views/common/message_style.h"
 
 namespace qs::app {
 
@@ -126,20 +129,35 @@ QString InboxModel::nodeSummary(const QModelIndex& index) const {
 QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const InboxItem* item = itemAt(index);
-    if (!item) return index.column() == ItemColumn ? nodeSummary(index) : QString();
-    if (index.column() == FromColumn)
-        return item->isTimer() ? QString() : nodeDisplayName(item->sender, m_index.tables());
-    if (index.column() == StateColumn) return inboxStateText(*item, m_index.now());
-    const QString text = inboxItemText(*item, m_index);
+    if (!item) return index.column() == TypeColumn ? nodeSummary(index) : QString();
     if (m_grouping == Grouping::None)
-        return tr("%1, %2", "a message and its route").arg(text, inboxRouteText(*item, m_index));
-    const int count = rowCount(index) + 1;
-    return count == 1 ? text : tr("%1, %2 times", "a heartbeat").arg(text, QString::number(count));
+        return tr("%1, %2", "a message and its route")
+            .arg(inboxItemText(*item, m_index), inboxRouteText(*item, m_index));
+    if (index.column() == StateColumn) return inboxStateText(*item, m_index.now());
+    if (item->isTimer())
+        return index.column() == TypeColumn     ? tr("timer")
+               : index.column() == DetailColumn ? fromLatin1(toString(item->timerKind))
+                                                : QString();
+    const trace::MessageSent& message = item->message;
+    switch (index.column()) {
+        case TypeColumn:
+            return role == Qt::ToolTipRole ? fromLatin1(toString(message.kind)) : messageName(message.kind);
+        case FromColumn:
+            return nodeDisplayName(item->sender, m_index.tables());
+        case ZxidColumn:
+            return message.zxid() == Zxid{} ? QString() : toQString(message.zxid());
+        default:
+            break;
+    }
+    if (rowCount(index.siblingAtColumn(0)) > 0)
+        return tr("%n message(s)", nullptr, rowCount(index.siblingAtColumn(0)) + 1);
+    if (message.txn()) return TxnText::describe(m_index.tables().txn(message.txn())->body);
+    return message.vote() ? inboxItemText(*item, m_index) : QString();
 }
 
 QVariant InboxModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == ItemColumn ? tr("Recipient") : section == FromColumn ? tr("From") : tr("State");
+    return QStringList{tr("Type"), tr("From"), tr("Zxid"), tr("Time"), tr("Detail")}.value(section);
 }
 
 }  // namespace qs::app

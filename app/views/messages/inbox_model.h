@@ -12,7 +12,7 @@ namespace qs::app {
 class InboxModel : public QAbstractItemModel {
     Q_OBJECT
 public:
-    enum Column { ItemColumn, FromColumn, StateColumn, ColumnCount };
+    enum Column { TypeColumn, FromColumn, ZxidColumn, StateColumn, DetailColumn, ColumnCount };
     enum class Grouping {
         /// A tree with one branch per receiver. Heartbeats from the same sender are grouped under the oldest one.
         ByNode,

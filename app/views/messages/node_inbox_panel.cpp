@@ -51,9 +51,14 @@ void NodeInboxPanel::setUpTree() {
     m_tree->setToolTip(tr("Press Enter to deliver or fire the selected item, or Delete to drop it."));
     m_tree->header()->setStretchLastSection(true);
     const int charWidth = fontMetrics().averageCharWidth();
-    m_tree->header()->resizeSection(InboxModel::ItemColumn, charWidth * 22);
-    m_tree->header()->resizeSection(InboxModel::FromColumn, charWidth * 8);
     m_tree->setIndentation(charWidth * 2);
+    const std::pair<InboxModel::Column, QString> samples[]{{InboxModel::TypeColumn, u"xxxxFOLLOWERINFO"_s},
+                                                           {InboxModel::FromColumn, u"A9"_s},
+                                                           {InboxModel::ZxidColumn, u"00:000"_s},
+                                                           {InboxModel::StateColumn, u"held, 0.000 s left"_s}};
+    for (const auto& [column, sample] : samples)
+        m_tree->header()->resizeSection(column, std::max(m_tree->header()->sectionSizeHint(column),
+                                                         fontMetrics().horizontalAdvance(sample + u"xx"_s)));
     m_tree->expandToDepth(0);  // Expand only the nodes. Groups of heartbeats stay collapsed.
     for (int node = 0; node < m_model.rowCount(); ++node)
         m_tree->setFirstColumnSpanned(node, {}, true);

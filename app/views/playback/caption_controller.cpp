@@ -28,6 +28,21 @@ constexpr int MinNoticeMs = 4000;
 constexpr int NoticeMsPerChar = 100;
 constexpr int SameActionMs = 500;  ///< Responses to commands that were submitted together arrive within this time.
 
+/// Returns the recipe whose client the caption is about, or nullopt if there is none.
+std::optional<command::Recipe> recipeOf(const Caption& caption, const TraceIndex& index) {
+    const RecipeTracker& recipes = index.shownState().recipes();
+    const RecipeClient* client = caption.sessions.empty() ? nullptr : recipes.clientOf(*caption.sessions.begin());
+    std::visit(
+        [&](const auto& event) {
+            if constexpr (requires { event.client.index; }) {
+                const auto found = recipes.clients().find(index.tables().text(event.client));
+                if (found != recipes.clients().end()) client = &found->second;
+            }
+        },
+        caption.record.event);
+    return client && client->session ? std::optional(client->recipe) : std::nullopt;
+}
+
 }  // namespace
 
 CaptionController::CaptionController(const ViewContext& context, QObject* parent)
@@ -58,6 +73,7 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
     });
     connect(&m_noticeTimer, &QTimer::timeout, this, &CaptionController::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &CaptionController::refreshThrottled);
+    connect(&m_state, &ViewState::selectionChanged, this, &CaptionController::refreshNow);
     connect(&m_index, &TraceIndex::cursorChanged, this, &CaptionController::refreshNow);
     connect(&context.live, &LiveStatus::noticePosted, this, &CaptionController::showNotice);
     connect(&context.live, &LiveStatus::commandFinished, this, &CaptionController::dismissStaleNotice);
@@ -113,6 +129,17 @@ void CaptionController::refreshForward() {
                                      : tr("Go to the next caption, or go live after the last caption (Alt+Right)"));
 }
 
+const Caption* CaptionController::shownCaption(quint64 seq) const {
+    constexpr int MaxSkipped = 200;
+    const Caption* caption = m_index.captions().unmergedCaptionAt(seq);
+    for (int i = 0; caption && m_state.shownRecipe() && i < MaxSkipped; ++i) {
+        const std::optional<command::Recipe> recipe = recipeOf(*caption, m_index);
+        if (!recipe || recipe == m_state.shownRecipe()) break;
+        caption = m_index.captions().captionAt(caption->record.seq - 1);
+    }
+    return caption;
+}
+
 CaptionController::CaptionParts CaptionController::currentText() const {
     const quint64 seq = m_index.shownState().seq();
     if (m_index.isLive() && !m_live.failureReason().isEmpty())
@@ -126,14 +153,14 @@ CaptionController::CaptionParts CaptionController::currentText() const {
 
 CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const {
     if (const auto* command = displayedCommand()) return describeCommand(*command);
-    const Caption* caption = m_index.captions().captionAt(seq);
+    const Caption* caption = shownCaption(seq);
     if (!caption) return {{}, tr("Nothing has happened yet."), {}};
     const CaptionText text = app::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
     // Omit the explanation if the Paxos view already shows the same text as its headline.
     const bool isHeadline =
         m_index.settings().protocol == Protocol::Paxos && text.explanation == ensembleStatusText(m_index);
-    const QString why = isHeadline ? QString() : text.explanation;
+    const QString why = isHeadline || m_state.isAwaitingPrediction() ? QString() : text.explanation;
     return {tr("%1.", "a title before its sentence").arg(text.title), text.summary,
             violationText.isEmpty() ? why : violationText};
 }
@@ -227,7 +254,7 @@ const trace::CommandIssued* CaptionController::displayedCommand() const {
 }
 
 quint64 CaptionController::displayedCause() const {
-    const Caption* shown = displayedCommand() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
+    const Caption* shown = displayedCommand() ? nullptr : shownCaption(m_index.shownState().seq());
     return shown ? causeSeqOf(*shown, m_index.captions(), m_index.records()) : 0;
 }
 

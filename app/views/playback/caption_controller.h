@@ -53,6 +53,8 @@ private:
                         void (CaptionController::*handler)());
     void refreshThrottled();
     void refreshForward();
+    /// Returns the latest caption up to record `seq` that is not about a hidden recipe, or null.
+    const Caption* shownCaption(quint64 seq) const;
     CaptionParts currentText() const;
     CaptionParts eventText(quint64 seq) const;
     QString latestViolationText(quint64 seq) const;

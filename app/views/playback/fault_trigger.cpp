@@ -45,7 +45,7 @@ void FaultTrigger::killLeaderAtNextAck() {
     if (!leader) return emit m_live.noticePosted(tr("There is no leader to crash."));
     const QString message = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(toQString(leader));
     emit m_live.noticePosted(message);
-    arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message, false);
+    arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message);
 }
 
 void FaultTrigger::holdBestCandidateVotes() {
@@ -66,15 +66,34 @@ void FaultTrigger::holdBestCandidateVotes() {
                   .arg(toQString(leader), toQString(best))
             : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(toQString(best)));
     arm(stopAtNextEvent<trace::EpochProposed>(), {command::Release{votes}},
-        tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), true);
+        tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), {command::Release{votes}});
+}
+
+void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::function<void(NodeId)>& write) {
+    if (rejectIfRealTime()) return;
+    const NodeId leader = m_index.liveState().leader();
+    if (!leader) return emit m_live.noticePosted(tr("There is no leader to isolate."));
+    disarm();
+    command::MessageSelector proposals;
+    proposals.from = {NodeSelector::of(leader)};
+    proposals.to = {NodeSelector::all()};
+    proposals.kind = MessageKind::Proposal;
+    proposals.path = path;
+    const QString message =
+        tr("Node %1, the leader, will be isolated when it proposes the write.").arg(toQString(leader));
+    m_sink.submit(command::Hold{proposals});
+    arm({.kind = StopCondition::Kind::BlockedProposal, .node = leader},
+        {command::Cut{proposals.from, proposals.to, true}, command::Release{proposals}}, message,
+        {command::Release{proposals}});
+    write(leader);
 }
 
 void FaultTrigger::arm(const StopCondition& goal, std::vector<command::Command> commands, const QString& description,
-                       bool runOnDisarm) {
+                       std::vector<command::Command> cleanup) {
     m_goal = goal;
     m_goal.runAtFullSpeed = false;
     m_commands = std::move(commands);
-    m_runOnDisarm = runOnDisarm;
+    m_cleanup = std::move(cleanup);
     m_lastCheckedSeq = m_index.records().size();
     m_resumeAfterGoal = false;
     m_live.setArmedTriggerText(description);
@@ -83,11 +102,11 @@ void FaultTrigger::arm(const StopCondition& goal, std::vector<command::Command> 
 
 void FaultTrigger::disarm() {
     if (!isArmed()) return;
-    const auto pendingCommands = std::exchange(m_commands, {});
+    m_commands.clear();
     m_live.setArmedTriggerText({});
     m_isRunningToGoal = false;
     m_playback.cancelGoal();
-    if (m_runOnDisarm) m_sink.submitAll(pendingCommands);
+    if (!m_cleanup.empty()) m_sink.submitAll(m_cleanup);
 }
 
 void FaultTrigger::checkGoal() {

@@ -24,6 +24,9 @@ public:
     /// Holds the votes of the server that would normally win an election, until another server wins. If there is a
     /// leader, its connections are reset to start the election.
     void holdBestCandidateVotes();
+    /// Calls `write` with the leader, and isolates the leader before its proposal for `path` reaches any follower. The
+    /// entry then diverges from the history of the next leader.
+    void isolateLeaderDuringWrite(const std::string& path, const std::function<void(NodeId)>& write);
     /// Returns true if a trigger is waiting to fire. A trigger stays armed while the run is paused. Arming another
     /// trigger replaces the current one.
     bool isArmed() const { return !m_commands.empty(); }
@@ -32,10 +35,10 @@ public:
     void disarm();
 
 private:
-    /// Schedules `commands` to be submitted when the run reaches `goal`. `description` is shown to the user. Set
-    /// `runOnDisarm` if the commands clear an active fault, so that disarm() also submits them.
+    /// Schedules `commands` to be submitted when the run reaches `goal`. `description` is shown to the user. disarm()
+    /// submits `cleanup` instead.
     void arm(const StopCondition& goal, std::vector<command::Command> commands, const QString& description,
-             bool runOnDisarm);
+             std::vector<command::Command> cleanup = {});
     bool rejectIfRealTime();
     void checkGoal();
     NodeId bestCandidate() const;
@@ -46,7 +49,7 @@ private:
     LiveStatus& m_live;
     StopCondition m_goal;
     std::vector<command::Command> m_commands;  ///< The commands to submit when the trigger fires.
-    bool m_runOnDisarm = false;                ///< Whether disarm() submits m_commands.
+    std::vector<command::Command> m_cleanup;   ///< The commands to submit if the trigger is canceled.
     /// The sequence number of the last trace record that was tested against m_goal.
     std::uint64_t m_lastCheckedSeq = 0;
     bool m_isRunningToGoal = false;  ///< Playback is running to m_goal and will pause there.

@@ -12,6 +12,7 @@
 #include "app/ui/style/icons.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/run_until_dialog.h"
+#include "engine/base/phrases.h"
 
 namespace qs::app {
 
@@ -67,7 +68,8 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
     m_stepMessage->setObjectName(u"transportStepMessage"_s);
     m_stepMessage->setIconText(tr("Step"));
     m_stepMessage->setShortcut(Qt::Key_F11);
-    m_stepMessage->setToolTip(tr("Pause, or run to the next non-heartbeat message if already paused (F11)"));
+    m_stepMessage->setToolTip(
+        tr("Pause, or run to the next request, message, fsync or response if already paused (F11)"));
     m_record->setObjectName(u"transportRecord"_s);
     m_record->setCheckable(true);
     m_record->setShortcut(Qt::Key_F9);
@@ -346,7 +348,9 @@ void PlaybackController::refreshPause() {
     QString tip;
     if (paused && !m_index.isLive()) tip = tr("Replay from here to the live state (Space)");
     if (!canControlTime()) tip = tr("A local cluster runs in real time and cannot be paused");
-    m_pause->setPaused(paused, tip);
+    using enum PauseAction::State;
+    const bool isWaiting = m_live.speed().reason.phrase == Phrase::PausedForCaption && m_index.isLive();
+    m_pause->setState(paused ? Paused : isWaiting ? Waiting : Running, tip);
 }
 
 void PlaybackController::refresh() {

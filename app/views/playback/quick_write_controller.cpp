@@ -45,6 +45,12 @@ std::string pinnedClientName(NodeId node, int count) {
 QuickWriteController::QuickWriteController(const ViewContext& context, QWidget& window)
     : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
     connect(&context.run.clients, &ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
+    // A refused write does not use up its value.
+    connect(&context.live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok) {
+        if (ok) return;
+        m_lastValue.clear();
+        m_created = {};
+    });
 }
 
 QString QuickWriteController::disabledReason() const {
@@ -101,6 +107,14 @@ void QuickWriteController::submitNextValue(WriteRequest params) {
 void QuickWriteController::readFromNode(NodeId node) {
     command::ClientRequest request;
     request.path = DefaultPath;
+    submitAt(node, std::move(request));
+}
+
+void QuickWriteController::watchAtNode(NodeId node) {
+    command::ClientRequest request;
+    request.verb = find(DefaultPath) ? command::ClientVerb::Get : command::ClientVerb::Exists;
+    request.path = DefaultPath;
+    request.watch = true;
     submitAt(node, std::move(request));
 }
 
@@ -167,12 +181,15 @@ void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
     };
     const QString path = fromLatin1(DefaultPath);
     QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextValueToNode(node); });
-    QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readFromNode(node); });
+    QAction* read = add(Icon::Search, tr("Read here"), [this, node] { readFromNode(node); });
+    QAction* watch = add(Icon::Watch, tr("Watch here"), [this, node] { watchAtNode(node); });
+    watch->setVisible(!m_context.run.index.liveState().isLeaderless());
     QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { addPinnedClient(node); });
     add(Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
     if (!reason.isEmpty()) return;
     next->setToolTip(tr("Write the next value to %1").arg(path));
     read->setToolTip(tr("Read %1 from this node's local copy").arg(path));
+    watch->setToolTip(tr("Set a one-time watch on %1").arg(path));
     put->setToolTip(commandText(startCommand(node, newClientAt(node))));
 }
 
@@ -208,7 +225,7 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& cli
             [this, name = client.name] {
                 submitNextValue(WriteRequest{DefaultPath, {}, {}, name});
             });
-        addCommand(Icon::Watch, tr("Read"), read);
+        addCommand(Icon::Search, tr("Read"), read);
         menu.addSeparator();
     }
     for (const ClientMenuItem& item :

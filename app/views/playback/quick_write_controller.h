@@ -39,6 +39,8 @@ public:
     void writeNextValueToNode(NodeId node);
     /// Reads DefaultPath from `node`.
     void readFromNode(NodeId node);
+    /// Sets a one-time watch on DefaultPath at `node`. The znode need not exist.
+    void watchAtNode(NodeId node);
     /// Starts an additional client that connects only to `node`.
     void addPinnedClient(NodeId node);
     /// Opens a dialog that asks for the path, data and node, then performs the write. `node` is preselected and

@@ -47,25 +47,6 @@ std::optional<QRectF> findSpace(const QRectF& area, QSizeF size, const std::vect
     return best;
 }
 
-/// Returns the boxes of the side's nodes. For circles, this includes the space for crowns and labels.
-std::vector<QRectF> nodeObstacles(const TopologyLayout& layout, NodeSet nodes) {
-    std::vector<QRectF> out;
-    for (const NodeId node : nodes.nodes()) {
-        const QRectF rect = nodeRect(layout, node);
-        out.push_back(layout.hasCards() ? rect : rect.adjusted(0, -0.6 * layout.nodeRadius, 0, 0));
-        if (layout.hasCards()) continue;
-        QRectF label(0, 0, NodeLabelWidth * layout.scale, NodeLabelHeight * layout.scale);
-        label.moveCenter(rect.center());
-        const LabelSide side = layout.labelSides.at(node);
-        if (side == LabelSide::Right) label.moveLeft(rect.right());
-        if (side == LabelSide::Left) label.moveRight(rect.left());
-        if (side == LabelSide::Below) label.moveTop(rect.bottom());
-        if (side == LabelSide::Above) label.moveBottom(out.back().top());
-        out.push_back(label);
-    }
-    return out;
-}
-
 /// Returns the free box nearest to `leader`. The box avoids the leader's links and their fault labels if possible.
 std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeId leader, const QRectF& area) {
     constexpr qreal LinkPenalty = 2000;
@@ -176,6 +157,24 @@ bool placeNodeCards(TopologyLayout& layout, PartitionSideRegion& side, const Mem
 
 }  // namespace
 
+std::vector<QRectF> nodeObstacles(const TopologyLayout& layout, NodeSet nodes) {
+    std::vector<QRectF> out;
+    for (const NodeId node : nodes.nodes()) {
+        const QRectF rect = nodeRect(layout, node);
+        out.push_back(layout.hasCards() ? rect : rect.adjusted(0, -0.6 * layout.nodeRadius, 0, 0));
+        if (layout.hasCards()) continue;
+        QRectF label(0, 0, NodeLabelWidth * layout.scale, NodeLabelHeight * layout.scale);
+        label.moveCenter(rect.center());
+        const LabelSide side = layout.labelSides.at(node);
+        if (side == LabelSide::Right) label.moveLeft(rect.right());
+        if (side == LabelSide::Left) label.moveRight(rect.left());
+        if (side == LabelSide::Below) label.moveTop(rect.bottom());
+        if (side == LabelSide::Above) label.moveBottom(out.back().top());
+        out.push_back(label);
+    }
+    return out;
+}
+
 QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale) {
     const QRectF inside = inflated(side.box.isNull() ? QRectF({}, canvas) : side.box, -LayoutGap);
     return side.box.isNull() ? inside : inside.adjusted(0, PartitionTitleHeight * scale - LayoutGap, 0, 0);
@@ -184,6 +183,7 @@ QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale) {
 TopologyLayout computeCardLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
                                  qreal scale) {
     TopologyLayout out = computeLayout(membership, sides, size, scale);
+    out.size = size;
     for (const qreal width : NodeCardWidths) {
         TopologyLayout cards = out;
         cards.cardSize = QSizeF(width, NodeCardHeight) * scale;

@@ -19,4 +19,7 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
 /// Returns the part of a canvas of the given size in which client cards and tallies of the side may be placed.
 QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale);
 
+/// Returns the boxes of the nodes. For circles, this includes the space for crowns and labels.
+std::vector<QRectF> nodeObstacles(const TopologyLayout& layout, NodeSet nodes);
+
 }  // namespace qs::app

@@ -50,7 +50,8 @@ qreal minWidthOf(const ClientCard& card, qreal scale) {
 /// Searches for the best free position for one node's card.
 class PositionSearch {
 public:
-    PositionSearch(NodeId node, const TopologyLayout& layout, const std::vector<QRectF>& occupied)
+    PositionSearch(NodeId node, const TopologyLayout& layout, const std::vector<QRectF>& occupied,
+                   const ClientCardPositions& placed)
         : m_center(layout.nodeCenters.at(node)),
           m_nodeRect(nodeRect(layout, node)),
           m_ringCenter(layout.sideOf(node).center),
@@ -60,6 +61,8 @@ public:
         for (const NodeId a : members)
             for (const NodeId b : members)
                 if (a < b) m_links.emplace_back(layout.nodeCenters.at(a), layout.nodeCenters.at(b));
+        for (const auto& [other, card] : placed)
+            m_links.emplace_back(layout.nodeCenters.at(other), card.center());
     }
 
     struct Candidate {
@@ -179,12 +182,17 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     const qreal sign = StatusIconSize * scale;
     paintIcon(p, icon, {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
     drawCardLine(p, line(2, sign + 5 * scale), card.responseText, uiFont(FontSize::Small, true), color);
+    const qreal responseEnd =
+        sign + 10 * scale + QFontMetricsF(uiFont(FontSize::Small, true)).horizontalAdvance(card.responseText);
+    const qreal latencyStart = inside.width() - QFontMetricsF(small).horizontalAdvance(card.latencyText) - 1;
+    if (!card.showsWatch && latencyStart >= responseEnd)
+        drawCardLine(p, line(2, latencyStart), card.latencyText, small, theme.mutedText);
 }
 
 /// Returns the widest card rectangle that covers no link, unless a narrower one is much closer to the node. The card is
 /// wide enough for its response if the partition side allows. Returns nullopt if the card does not fit.
 std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout& layout, const QRectF& bounds,
-                                   const std::vector<QRectF>& occupied) {
+                                   const std::vector<QRectF>& occupied, const ClientCardPositions& placed) {
     const QPointF node = layout.nodeCenters.at(card.node);
     const auto distance = [&node](const QRectF& rect) { return QLineF(node, rect.center()).length(); };
     std::vector<qreal> widths{preferredWidth(card, layout.scale)};
@@ -194,10 +202,10 @@ std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout&
     std::optional<PositionSearch::Candidate> best;
     widths.push_back(0);  // as a last resort, elide the response
     for (const qreal candidate : widths) {
-        if (candidate == 0 && best && !best->isOnLink) break;
+        if (candidate == 0 && best) break;
         const qreal width = candidate == 0 ? CardWidths.back() * layout.scale : candidate;
         const QSizeF size(std::min(width, bounds.width()), ClientCardHeight * layout.scale);
-        const auto found = PositionSearch(card.node, layout, occupied).search(bounds, size);
+        const auto found = PositionSearch(card.node, layout, occupied, placed).search(bounds, size);
         if (!found || (best && found->isOnLink && !best->isOnLink)) continue;
         const bool avoidsLink = best && best->isOnLink && !found->isOnLink;
         if (!best || avoidsLink || distance(found->rect) < NarrowerCardDistanceRatio * distance(best->rect))
@@ -219,7 +227,7 @@ void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& c
     for (const ClientCard& card : cards) {
         if (positions.contains(card.node)) continue;
         const std::optional<QRectF> found =
-            findPosition(card, layout, usableArea(layout.sideOf(card.node), canvas, layout.scale), boxes);
+            findPosition(card, layout, usableArea(layout.sideOf(card.node), canvas, layout.scale), boxes, positions);
         if (!found) continue;
         positions[card.node] = *found;
         boxes.push_back(*found);
@@ -241,21 +249,22 @@ void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, cons
     }
 }
 
-void paintWatchNotifications(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
-                             const TopologyLayout& layout, VirtualTime now, const Theme& theme) {
+void paintClientMessages(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                         const TopologyLayout& layout, VirtualTime now, const Theme& theme) {
     for (const ClientCard& card : cards) {
         const auto rect = positions.find(card.node);
-        if (!card.notification || rect == positions.end()) continue;
-        const WatchNotification& notification = *card.notification;
-        const QRectF node = nodeRect(layout, card.node);
-        QRectF pill({}, pillSize(notification.type));
-        const qreal progress = static_cast<qreal>((now - notification.sentAt).us) /
-                               static_cast<qreal>((notification.arrivesAt() - notification.sentAt).us);
-        pill.moveCenter(
-            pathBetween(node, rect->second, pill.size() + QSizeF(6, 6)).pointAt(std::clamp(progress, 0.0, 1.0)));
-        if (progress >= 1 && (pill.intersects(node) || pill.intersects(rect->second))) continue;
-        const QPointF direction = rect->second.center() - node.center();
-        paintPill(p, pill, notification.type, std::atan2(direction.y(), direction.x()), theme.request, false, theme);
+        if (!card.message || rect == positions.end()) continue;
+        const ClientMessage& message = *card.message;
+        QRectF from = nodeRect(layout, card.node);
+        QRectF to = rect->second;
+        if (message.kind == ClientMessage::Kind::Request) std::swap(from, to);
+        QRectF pill({}, pillSize(message.label));
+        const qreal progress = static_cast<qreal>((now - message.sentAt).us) /
+                               static_cast<qreal>((message.arrivesAt() - message.sentAt).us);
+        pill.moveCenter(pathBetween(from, to, pill.size() + QSizeF(6, 6)).pointAt(std::clamp(progress, 0.0, 1.0)));
+        if (progress >= 1 && (pill.intersects(from) || pill.intersects(to))) continue;
+        const QPointF direction = to.center() - from.center();
+        paintPill(p, pill, message.label, std::atan2(direction.y(), direction.x()), theme.request, false, theme);
     }
 }
 

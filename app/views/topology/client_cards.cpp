@@ -16,7 +16,7 @@ namespace {
 constexpr VirtualTime RecentDuration = VirtualTime::ofMs(8000);
 
 /// How long a watch notification stays on the line to the card.
-constexpr VirtualTime NotificationDuration = VirtualTime::ofMs(3000);
+constexpr VirtualTime NotificationDuration = VirtualTime::ofMs(1000);
 
 struct CardText {
     Q_DECLARE_TR_FUNCTIONS(CardText)
@@ -104,7 +104,7 @@ QString responseText(const PlacedClient& client, bool isPaused) {
         case CardResponseStatus::Outdated:
         case CardResponseStatus::Failure:
             if (last.cancelReason) return refusalText(*last.cancelReason, hasRecovered(client));
-            return last.error == NotReadOnly ? CardText::tr("refused: node is read-only") : errorReasonText(last.error);
+            return last.error == NotReadOnly ? CardText::tr("refused: read-only") : errorReasonText(last.error);
         case CardResponseStatus::Success:
             break;
     }
@@ -158,6 +158,9 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     }
     out.responseText = responseText(client, context.isPaused);
     out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
+    if (out.status == CardResponseStatus::Success && !client.isExternal)
+        out.latencyText =
+            CardText::tr("%1 ms").arg((client.lastRequest->respondedAt - client.lastRequest->requestedAt).ms());
     return out;
 }
 
@@ -166,7 +169,7 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
     const ClientWatches& watches = client.watches;
     const QString type = watches.lastEvent ? fromLatin1(toString(watches.lastEvent->type)) : QString();
     if (watches.lastEvent && now - watches.lastEvent->at < NotificationDuration)
-        card.notification = {type, watches.lastEvent->at};
+        card.message = {ClientMessage::Kind::Notification, type, watches.lastEvent->at};
     if (client.sessionLostAt || client.isFrozen) return;
     const std::optional<RequestOutcome>& last = client.lastRequest;
     // An exists request on a missing znode sets a watch, although it returns an error.
@@ -183,6 +186,22 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
     card.responseText = wasNotified(client) ? type + u' ' + TxnText::elidedPath(watches.lastEventPath)
                         : watches.hasOthers ? CardText::tr("watching %1 and more").arg(path)
                                             : CardText::tr("watching %1").arg(path);
+}
+
+/// Returns the request or response of a built-in client that is in flight at `now`, if any.
+std::optional<ClientMessage> messageInFlight(const PlacedClient& client, VirtualTime now) {
+    const std::optional<RequestOutcome>& last = client.lastRequest;
+    if (!last || !client.connection || client.isExternal || client.linkState != ClientLinkState::Good ||
+        last->cancelReason || !last->isOutcomeKnown)
+        return {};
+    ClientMessage out{ClientMessage::Kind::Response, QStringLiteral("RESPONSE"), last->respondedAt};
+    if (last->respondedAt.isNever()) {
+        // A client without a session sends its request once the response to its connect request has arrived.
+        const ClientMessage connectResponse{out.kind, {}, client.connectedSince};
+        out = {ClientMessage::Kind::Request, requestText(*last, false).section(u' ', 0, 0).toUpper(),
+               std::max(last->requestedAt, connectResponse.arrivesAt())};
+    }
+    return out.sentAt <= now && now < out.arrivesAt() ? std::optional(out) : std::nullopt;
 }
 
 /// Returns true if the client was active recently enough to get a card. An error does not keep an external client's
@@ -223,6 +242,9 @@ std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, c
     for (const auto& [node, i] : chosen) {
         out.push_back(cardOf(clients[i], context));
         showWatches(out.back(), clients[i], context.now);
+        const bool isNotifying = out.back().message && context.now < out.back().message->arrivesAt();
+        if (const auto message = messageInFlight(clients[i], context.now); message && !isNotifying)
+            out.back().message = message;
         out.back().otherClientCount = count[node] - 1;
         clients[i].name.clear();
         clients[i].node = {};

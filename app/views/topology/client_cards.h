@@ -28,13 +28,17 @@ struct ClientSymbol {
 };
 ClientSymbol clientSymbolOf(const PlacedClient& client);
 
-/// A watch notification that a node has just sent to a client.
-struct WatchNotification {
-    QString type;  ///< For example, "NodeDataChanged".
+/// A request, a response or a watch notification on the line between a client and its node.
+struct ClientMessage {
+    enum class Kind { Request, Response, Notification };
+
+    Kind kind;
+    QString label;  ///< For example, "SET" or "NodeDataChanged".
     VirtualTime sentAt;
-    /// The trace does not record the arrival. This assumes the latency of a built-in client.
+
+    /// The trace does not record both ends of these messages. This assumes the latency of a built-in client.
     VirtualTime arrivesAt() const { return sentAt + VirtualTime::ofMs(1); }
-    bool operator==(const WatchNotification&) const = default;
+    bool operator==(const ClientMessage&) const = default;
 };
 
 struct ClientCard {
@@ -47,9 +51,11 @@ struct ClientCard {
     CardResponseStatus status = CardResponseStatus::Pending;
     int otherClientCount = 0;  ///< Number of other recently active clients on the node. These clients have no card.
 
+    QString latencyText;  ///< How long a successful request took. Shown after the response if there is space.
+
     /// True if `responseText` describes a watch or its notification instead of a response.
     bool showsWatch = false;
-    std::optional<WatchNotification> notification;
+    std::optional<ClientMessage> message;
     bool operator==(const ClientCard&) const = default;
 };
 
@@ -84,10 +90,10 @@ void paintClientCards(QPainter& p, const std::vector<ClientCard>& cards, const C
 /// Paints the lines that connect cards to their nodes. The line of a disconnected client is dotted.
 void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
                          const TopologyLayout& layout, const Theme& theme);
-/// Paints each watch notification on the line from its node to its client's card. A notification that has arrived stays
+/// Paints the message on the line between each card and its node. A watch notification that has arrived stays
 /// beside the card if there is space.
-void paintWatchNotifications(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
-                             const TopologyLayout& layout, VirtualTime now, const Theme& theme);
+void paintClientMessages(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                         const TopologyLayout& layout, VirtualTime now, const Theme& theme);
 /// Returns the bounding box of the card at `rect` and its connector.
 QRectF cardBoundingBox(const QRectF& rect, QPointF node);
 

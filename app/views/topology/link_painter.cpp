@@ -89,30 +89,49 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
 }
 
 /// Returns the boxes of the link's fault labels, stacked at the midpoint of the line or below its scissors icon.
-std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layout,
-                               const std::vector<QRectF>& occupied) {
-    if (link.faults.empty()) return {};
+std::vector<QRectF> preferredFaultBoxes(const LinkItem& link, QPointF middle, bool hasText) {
     constexpr qreal Gap = 2;
     constexpr qreal IconWidth = 24;
     const QFontMetricsF metrics(uiFont(FontSize::Small));
     const qreal height = metrics.height() + 4;
-    const QLineF line = lineBetweenNodes(layout, link.from, link.to);
-    const QPointF middle = scissorsPosition(line, occupied);
     const qreal all = static_cast<qreal>(link.faults.size()) * (height + Gap) - Gap;
-    const auto widthOf = [&metrics](const LinkFault& fault) {
-        return fault.text.isEmpty() ? IconWidth : metrics.horizontalAdvance(fault.text) + IconWidth + 4;
-    };
     qreal top = link.isCut() ? middle.y() + ScissorsRadius + Gap : middle.y() - all / 2;
     std::vector<QRectF> out;
     for (const LinkFault& fault : link.faults) {
-        const qreal width = widthOf(fault);
+        const qreal width =
+            !hasText || fault.text.isEmpty() ? IconWidth : metrics.horizontalAdvance(fault.text) + IconWidth + 4;
         out.emplace_back(middle.x() - width / 2, top, width, height);
         top += height + Gap;
     }
     return out;
 }
 
+/// Returns the boxes of the link's fault labels at the nearest position that is free of `obstacles`. If there is none,
+/// the labels shrink to their icons. If those do not fit either, the boxes are null.
+std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layout, const std::vector<QRectF>& occupied,
+                               const std::vector<QRectF>& obstacles) {
+    if (link.faults.empty()) return {};
+    const QLineF line = lineBetweenNodes(layout, link.from, link.to);
+    const QPointF middle = scissorsPosition(line, occupied);
+    if (layout.size.isEmpty()) return preferredFaultBoxes(link, middle, true);
+    const auto isFree = [&](const QRectF& box) {
+        return QRectF({}, layout.size).contains(box) && !overlapsAnyNode(layout, box) &&
+               std::ranges::none_of(obstacles, [&box](const QRectF& each) { return each.intersects(box); });
+    };
+    for (const bool hasText : {true, false}) {
+        for (const qreal down : {0, -20, 20, -40, 40}) {
+            for (const qreal along : {0.0, -0.15, 0.15, -0.3, 0.3}) {
+                const QPointF offset = (line.p2() - line.p1()) * along + QPointF(0, down * layout.scale);
+                std::vector<QRectF> boxes = preferredFaultBoxes(link, middle + offset, hasText);
+                if (std::ranges::all_of(boxes, isFree)) return boxes;
+            }
+        }
+    }
+    return std::vector<QRectF>(link.faults.size());
+}
+
 void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const Theme& theme) {
+    if (chip.isNull()) return;
     const QColor color = fault.isScenarioHold ? theme.mutedText : theme.statusError;
     p.setPen(QPen(color, 1.2));
     p.setBrush(theme.surface);
@@ -166,22 +185,22 @@ void paintLinks(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
 void paintLinkFaults(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
-    const std::vector<QRectF> occupied = reservedAreas(scene, layout);
-    for (const LinkItem& link : scene.links) {
-        const std::vector<QRectF> boxes = faultBoxes(link, layout, occupied);
-        for (std::size_t i = 0; i < boxes.size(); ++i)
-            paintFault(p, link.faults[i], boxes[i], theme);
-    }
+    const std::vector<QRectF> boxes = linkFaultBoxes(scene, layout);
+    auto box = boxes.begin();
+    for (const LinkItem& link : scene.links)
+        for (const LinkFault& fault : link.faults)
+            paintFault(p, fault, *box++, theme);
 }
 
 std::vector<QRectF> linkFaultBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
-    std::vector<QRectF> out;
+    if (std::ranges::all_of(scene.links, [](const LinkItem& link) { return link.faults.empty(); })) return {};
     const std::vector<QRectF> occupied = reservedAreas(scene, layout);
-    for (const LinkItem& link : scene.links) {
-        const std::vector<QRectF> boxes = faultBoxes(link, layout, occupied);
-        out.insert(out.end(), boxes.begin(), boxes.end());
-    }
-    return out;
+    std::vector<QRectF> obstacles = scene.paxos ? std::vector<QRectF>() : labelBoxes(scene, layout);
+    obstacles.insert(obstacles.end(), occupied.begin(), occupied.end());
+    const auto fixedCount = std::ssize(obstacles);
+    for (const LinkItem& link : scene.links)
+        std::ranges::copy(faultBoxes(link, layout, occupied, obstacles), std::back_inserter(obstacles));
+    return {obstacles.begin() + fixedCount, obstacles.end()};
 }
 
 QSizeF pillSize(const QString& text) {

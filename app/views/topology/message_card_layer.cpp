@@ -384,7 +384,7 @@ MessageCardLayer::TrafficSummary MessageCardLayer::trafficSummary(const Topology
         if (!flight.isBlocked) out.lastArrivalTime = std::max(out.lastArrivalTime, flight.endAt);
     }
     for (const ClientCard& card : scene.cards)
-        if (card.notification) out.lastArrivalTime = std::max(out.lastArrivalTime, card.notification->arrivesAt());
+        if (card.message) out.lastArrivalTime = std::max(out.lastArrivalTime, card.message->arrivesAt());
     return out;
 }
 

@@ -263,7 +263,7 @@ std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout&
         out.push_back(NodeLabel(node, layout).box());
         if (isCrowned(node)) out.push_back(crownBox(layout.nodeCenters.at(node.id), layout.nodeRadius));
     }
-    if (scene.connectivity) out.push_back(connectivityNoteBox(scene, layout));
+    if (const QRectF note = connectivityNoteBox(scene, layout); !note.isNull()) out.push_back(note);
     return out;
 }
 

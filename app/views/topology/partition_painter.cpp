@@ -3,6 +3,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -139,7 +140,8 @@ void paintPartitionSides(QPainter& p, const TopologyScene& scene, const Topology
     }
     for (const QRectF& gap : partitionGaps(layout))
         paintGap(p, gap, scale, theme);
-    if (scene.connectivity) paintConnectivity(p, *scene.connectivity, connectivityNoteBox(scene, layout), scale, theme);
+    if (const QRectF note = connectivityNoteBox(scene, layout); !note.isNull())
+        paintConnectivity(p, *scene.connectivity, note, scale, theme);
 }
 
 QRectF connectivityNoteBox(const TopologyScene& scene, const TopologyLayout& layout) {
@@ -147,7 +149,18 @@ QRectF connectivityNoteBox(const TopologyScene& scene, const TopologyLayout& lay
     const ConnectivityTextLayout lines(layout.scale);
     const qreal width = std::max(lines.indent + QFontMetricsF(lines.title).horizontalAdvance(scene.connectivity->title),
                                  QFontMetricsF(lines.details).horizontalAdvance(scene.connectivity->quorumSummary));
-    return {lines.corner, QSizeF(width, lines.titleHeight + 4 * layout.scale + lines.detailsHeight)};
+    const QRectF topLeft(lines.corner, QSizeF(width, lines.titleHeight + 4 * layout.scale + lines.detailsHeight));
+    if (layout.size.isEmpty()) return topLeft;
+    const qreal right = layout.size.width() - topLeft.right() - topLeft.left();
+    const qreal down = layout.size.height() - topLeft.bottom() - topLeft.top();
+    std::vector<QRectF> obstacles = nodeObstacles(layout, layout.sides.front().nodes);
+    std::ranges::copy(quorumTallyAreas(scene, layout), std::back_inserter(obstacles));
+    for (const QPointF offset : {QPointF(), QPointF(right, 0), QPointF(0, down), QPointF(right, down)}) {
+        const QRectF corner = topLeft.translated(offset);
+        if (std::ranges::none_of(obstacles, [&corner](const QRectF& each) { return each.intersects(corner); }))
+            return corner;
+    }
+    return {};
 }
 
 QRectF partitionAgeBox(const QRectF& gap, qreal scale) {

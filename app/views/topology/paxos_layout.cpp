@@ -30,6 +30,7 @@ public:
         const qreal margin = (isCompact ? 8 : 14) * m_scale;
         const qreal headline = (isCompact ? 36 : 44) * m_scale;
         const qreal tallies = (isCompact ? 80 : 108) * m_scale;
+        m_out.size = m_size;
         m_out.scale = m_scale;
         m_out.headlineArea = QRectF(margin, margin, m_size.width() - 2 * margin, headline);
         m_out.tallyArea = QRectF(0, m_size.height() - tallies, m_size.width(), tallies);

@@ -16,8 +16,11 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         m_pixmap = QPixmap(m_links.size());
         m_pixmap.setDevicePixelRatio(device.devicePixelRatioF());
     }
-    const bool linksChanged = isInvalid || scene.links != m_scene.links || scene.focusedLink != m_scene.focusedLink ||
-                              scene.sides != m_scene.sides || scene.connectivity != m_scene.connectivity;
+    const bool linksChanged =
+        isInvalid || scene.links != m_scene.links || scene.focusedLink != m_scene.focusedLink ||
+        scene.sides != m_scene.sides || scene.connectivity != m_scene.connectivity ||
+        (scene != m_scene && (connectivityNoteBox(scene, layout) != connectivityNoteBox(m_scene, layout) ||
+                              linkFaultBoxes(scene, layout) != linkFaultBoxes(m_scene, layout)));
     if (linksChanged) {
         m_links.fill(theme.surface);
         QPainter p(&m_links);
@@ -38,6 +41,7 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         if (scene.paxos) {
             m_occupied = paintPaxosScene(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
+            std::ranges::copy(linkFaultBoxes(scene, layout), std::back_inserter(m_occupied));
         } else {
             paintCardConnectors(p, scene.cards, cards.positions(), layout, theme);
             paintQuorumTallies(p, scene, layout, theme);

@@ -13,7 +13,7 @@ namespace qs::app {
 
 void paintPartitionSides(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
 /// Returns the box of the note that is shown when links are cut but the network is not partitioned. Returns a null box
-/// if there is no such note.
+/// if there is no such note, or if no corner has space for it.
 QRectF connectivityNoteBox(const TopologyScene& scene, const TopologyLayout& layout);
 /// Returns the box that shows how long the partition has lasted, within the gap between two sides.
 QRectF partitionAgeBox(const QRectF& gap, qreal scale);

@@ -292,7 +292,7 @@ void TopologyCanvas::placeMessages() {
     using enum MessageCardLayer::MotionMode;
     const auto motion = m_reducedMotion ? Static : m_paused || !m_index.isLive() ? Paused : Moving;
     std::vector<QRectF> occupied = m_cache.occupiedAreas();
-    if (!m_scene.paxos && !m_overlayRect.isEmpty()) occupied.push_back(m_camera.toScene(m_overlayRect));
+    if (!m_overlayRect.isEmpty()) occupied.push_back(m_camera.toScene(m_overlayRect));
     m_flights.placeMessageCards(m_scene, m_layout, m_time, motion, marked, occupied);
 }
 
@@ -304,8 +304,8 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     p.save();
     p.setTransform(m_camera.transform(), true);
     m_clocks.paint(p, m_scene, m_layout, m_time, m_theme);
-    paintWatchNotifications(p, m_scene.cards, m_cards.positions(), m_layout,
-                            m_reducedMotion ? VirtualTime::never() : m_time, m_theme);
+    paintClientMessages(p, m_scene.cards, m_cards.positions(), m_layout,
+                        m_reducedMotion ? VirtualTime::never() : m_time, m_theme);
     placeMessages();
     m_flights.paint(p, m_theme);
     p.restore();

@@ -22,6 +22,7 @@ struct PartitionSideRegion {
 };
 
 struct TopologyLayout {
+    QSizeF size;  ///< The size of the canvas. If it is empty, labels do not move to avoid each other.
     std::map<NodeId, QPointF> nodeCenters;
     std::map<NodeId, LabelSide> labelSides;
     /// The partition sides from left to right, or a single region if there is no partition.

@@ -1,6 +1,5 @@
 #include "app/views/topology/topology_scene.h"
 
-#include <QTime>
 #include <algorithm>
 
 #include "app/model/store/text.h"
@@ -14,8 +13,6 @@ namespace qs::app {
 namespace {
 
 constexpr VirtualTime NewValueDuration = VirtualTime::ofMs(1500);
-
-constexpr std::int64_t MsPerDay = 86'400'000;
 
 struct NodeCardText {
     Q_DECLARE_TR_FUNCTIONS(NodeCardText)
@@ -106,7 +103,7 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
             LinkItem link{a, b, false, index.isLinkCut(a, b), index.isLinkCut(b, a), faultsOf({a, b}, index)};
             for (LinkFault& fault : faultsOf({b, a}, index))
                 link.faults.push_back(std::move(fault));
-            if (isScenarioHold(a, b, index)) link.faults.push_back({LinkFaultKind::Hold, {}, true});
+            if (!s.paxos && isScenarioHold(a, b, index)) link.faults.push_back({LinkFaultKind::Hold, {}, true});
             // Paxos links cross each other, so there is space only for a fault's icon. The fault's text appears in the
             // tooltip.
             if (s.paxos)
@@ -165,8 +162,8 @@ NodeCardData zabCardData(const NodeState& node, const std::string& path, const T
 NodeCardData storeCardData(const NodeState& node, const std::string& path, const TraceIndex& index) {
     const QString none(QChar(0x2013));
     NodeCardData out;
-    out.fields[0] = {NodeCardText::tr("written via"), none};
-    out.fields[1] = {NodeCardText::tr("timestamp"), none};
+    out.fields[0] = {NodeCardText::tr("timestamp"), none};
+    out.fields[1] = {NodeCardText::tr("written via"), none};
     out.path = TxnText::elidedPath(path);
     const std::vector<StoredVersion>* versions = node.versions.find(path);
     if (!versions) return out;
@@ -178,10 +175,8 @@ NodeCardData storeCardData(const NodeState& node, const std::string& path, const
         if (!std::holds_alternative<tree::DeleteTxn>(txn.body)) values << TxnText::describeData(tree::dataOf(txn.body));
     }
     // The epoch field of a version's zxid holds the server that accepted the write.
-    out.fields[0].value = NodeCardText::tr("node %1").arg(newest->zxid.epoch().value);
-    out.fields[1].value =
-        QTime::fromMSecsSinceStartOfDay(static_cast<int>((newest->timeMs % MsPerDay + MsPerDay) % MsPerDay))
-            .toString(u"mm:ss.zzz");
+    out.fields[1].value = NodeCardText::tr("node %1").arg(newest->zxid.epoch().value);
+    out.fields[0].value = TxnText::timestampText(*newest);
     out.value = values.join(u" | ");
     out.isValueNew = index.now() - versions->back().storedAt < NewValueDuration;
     return out;

@@ -43,6 +43,10 @@ QString TopologyText::proposalTitle(const ProposalState& p) {
 QString TopologyText::ackCountLabel(const ProposalState& p, const Membership& membership) {
     const int acks = p.durablyAckedBy().intersect(membership.voters).size();
     const int voters = membership.voters.size();
+    // Only a deliberately broken protocol sends an ACK before its fsync.
+    if (const int received = p.ackedBy.intersect(membership.voters).size();
+        p.isCommitted && received > acks && !membership.isQuorum(p.durablyAckedBy()))
+        return tr("%1 ACKs, only %2 on disk").arg(received).arg(acks);
     // With weights or groups, a quorum has no fixed size.
     if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
     return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);

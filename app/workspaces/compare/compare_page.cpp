@@ -339,7 +339,7 @@ void ComparePage::refresh() {
     m_row->refresh(m_displayedState.get(), m_run.hasStarted);
     if (m_timeBar->isHidden() && isPaused && m_run.hasStarted)
         m_row->setStatusText(tr("Paused. Press Space to resume."));
-    m_pause->setPaused(isPaused);
+    m_pause->setState(isPaused ? PauseAction::State::Paused : PauseAction::State::Running);
     m_pause->setEnabled(isVisible() && m_run.hasStarted && m_displayedState && !m_displayedState->isFinished);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
                           return !system.counterexample.empty() || !system.lostWrites.empty();

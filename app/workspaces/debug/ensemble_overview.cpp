@@ -8,6 +8,7 @@
 #include <QToolTip>
 #include <algorithm>
 
+#include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/views/topology/fault_actions.h"
@@ -24,6 +25,43 @@ constexpr int MaxNameWidth = 110;
 /// The space reserved for labels, as a fraction of that in the main topology view. At full size, the ring of nodes
 /// would not fit.
 constexpr qreal LabelFraction = 0.55;
+
+/// Arranges each side of a partition as one row of nodes, with client labels below them. The view is too narrow for
+/// sides next to each other.
+TopologyLayout stackedLayout(const std::vector<PartitionSideItem>& sides, QSizeF size) {
+    constexpr qreal Gap = 4;
+    const qreal rowHeight = (size.height() - Gap) / static_cast<qreal>(sides.size());
+    const qreal line = QFontMetricsF(uiFont(FontSize::Small)).height();
+    TopologyLayout out;
+    out.nodeRadius = std::clamp<qreal>((rowHeight - 2 * line - 4 * Gap) / 2.6, 6, scaled(18));
+    for (const PartitionSideItem& side : sides) {
+        const QRectF box(Gap, Gap + rowHeight * static_cast<qreal>(out.sides.size()), size.width() - 2 * Gap,
+                         rowHeight - Gap);
+        const qreal step = box.width() / side.nodes.size();
+        out.nodeRadius = std::min(out.nodeRadius, step * 0.4);
+        QPointF center(box.left() + step / 2, box.center().y() + Gap / 2);
+        for (const NodeId node : side.nodes.nodes()) {
+            out.nodeCenters[node] = center;
+            out.labelSides[node] = LabelSide::Below;
+            center.rx() += step;
+        }
+        out.sides.push_back({side.nodes, box, box.center()});
+    }
+    return out;
+}
+
+void paintStackedSides(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
+    p.setFont(uiFont(FontSize::Small, true));
+    for (std::size_t i = 0; i < scene.sides.size(); ++i) {
+        const QRect box = layout.sides[i].box.toRect();
+        paintRoundedBox(p, box, nodeBackgroundColor(scene, scene.sides[i].nodes.nodes().front(), theme), theme.border);
+        const QRect title = box.adjusted(8, 2, -8, 0);
+        p.setPen(theme.text);
+        if (box.height() > 3 * p.fontMetrics().height())
+            p.drawText(title, Qt::AlignTop,
+                       p.fontMetrics().elidedText(scene.sides[i].title, Qt::ElideRight, title.width()));
+    }
+}
 
 }  // namespace
 
@@ -52,11 +90,9 @@ void EnsembleOverview::refresh() {
 }
 
 void EnsembleOverview::relayout() {
-    std::vector<NodeSet> sides;
-    for (const PartitionSideItem& side : m_scene.sides)
-        sides.push_back(side.nodes);
-    const qreal labels = sides.empty() ? LabelFraction : 1;  // partition sides need the space for their titles
-    m_layout = computeLayout(m_context.run.index.membership(), sides, size(), labels * fontScale());
+    m_layout = m_scene.sides.empty()
+                   ? computeLayout(m_context.run.index.membership(), {}, size(), LabelFraction * fontScale())
+                   : stackedLayout(m_scene.sides, size());
     m_layout.scale = fontScale();
     m_names.clear();
     for (const auto& [node, clients] : m_clients)
@@ -68,22 +104,26 @@ void EnsembleOverview::layoutClientLabels(NodeId node, const std::vector<std::st
     const QFontMetricsF metrics(uiFont(FontSize::Small, true));
     const QPointF center = m_layout.nodeCenters.at(node);
     const LabelSide side = m_layout.labelSides.at(node);
-    const qreal offset = m_layout.nodeRadius + scaled(NameGap);
+    const bool isStacked = !m_scene.sides.empty();
+    const int maxLines = isStacked ? 1 : MaxNames;
+    const qreal offset = m_layout.nodeRadius + (isStacked ? 2 : scaled(NameGap));
     const qreal line = metrics.height();
     const qreal beside = side == LabelSide::Right  ? width() - center.x() - offset
                          : side == LabelSide::Left ? center.x() - offset
+                         : isStacked               ? width() / m_layout.sideOf(node).nodes.size()
                                                    : width();
     const qreal maxWidth = std::min<qreal>(beside - NameGap / 2.0, scaled(MaxNameWidth));
     const int count = static_cast<int>(clients.size());
-    const int lines = std::min(count, MaxNames);
+    const int lines = std::min(count, maxLines);
     qreal top = side == LabelSide::Below   ? center.y() + offset
                 : side == LabelSide::Above ? center.y() - offset - line * lines - m_layout.nodeRadius * 0.7
                                            : center.y() - line * lines / 2;
     for (int i = 0; i < lines; ++i, top += line) {
-        const bool isOverflow = i + 1 == MaxNames && count > MaxNames;
+        const bool isOverflow = i + 1 == maxLines && count > maxLines;
         const std::string& client = clients[static_cast<std::size_t>(i)];
-        const QString text = isOverflow ? tr("and %n more", nullptr, count - i)
-                                        : metrics.elidedText(clientListName(client), Qt::ElideMiddle, maxWidth);
+        const QString text = isOverflow
+                                 ? (i == 0 ? tr("%n client(s)", nullptr, count) : tr("and %n more", nullptr, count - i))
+                                 : metrics.elidedText(clientListName(client), Qt::ElideMiddle, maxWidth);
         const qreal width = metrics.horizontalAdvance(text) + 2;
         const qreal left = side == LabelSide::Right  ? center.x() + offset
                            : side == LabelSide::Left ? center.x() - offset - width
@@ -103,7 +143,7 @@ void EnsembleOverview::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(rect(), theme.surface);
     p.setRenderHint(QPainter::Antialiasing);
-    paintPartitionSides(p, m_scene, m_layout, theme);
+    paintStackedSides(p, m_scene, m_layout, theme);
     paintLinks(p, m_scene, m_layout, theme);
     for (const NodeItem& node : m_scene.nodes)
         paintNodeCircle(p, node, m_layout, theme, nodeBackgroundColor(m_scene, node.id, theme));

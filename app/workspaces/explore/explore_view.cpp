@@ -61,7 +61,7 @@ ExploreView::ExploreView(const ViewContext& context, TopologyCanvas* topology, Q
     column->setSpacing(0);
     m_topology->setSizePolicy(QSizePolicy::Preferred,
                               QSizePolicy::Ignored);  // The log gets its preferred height first.
-    if (m_index.settings().protocol == Protocol::Zab) {
+    if (m_index.settings().protocol != Protocol::Paxos) {
         m_log = new LogPane(m_index, m_state, this);
         column->addWidget(m_log);
     }

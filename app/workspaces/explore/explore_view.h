@@ -36,7 +36,7 @@ private:
     QToolButton* m_znodeButton = nullptr;
     TopologyCanvas* m_topology;
     SequenceDiagram* m_sequence;
-    LogPane* m_log = nullptr;  ///< Null unless the ensemble runs ZAB.
+    LogPane* m_log = nullptr;  ///< Null for Paxos.
 };
 
 }  // namespace qs::app

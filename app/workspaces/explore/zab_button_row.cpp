@@ -47,6 +47,14 @@ QMenu* ZabButtonRow::makePartitionMenu() {
     menu->setToolTipsVisible(true);
     for (const NetworkShape shape : NetworkShapes)
         m_shapes.append(menu->addAction(networkShapeName(shape), this, [this, shape] { partition(shape); }));
+    if (m_context.live.capabilities().hasTimeControl && !m_context.run.index.liveState().isLeaderless()) {
+        menu->addSeparator();
+        QAction* action = menu->addAction(tr("Isolate the leader during a &write"), &m_context.live,
+                                          &LiveStatus::divergingWriteRequested);
+        action->setObjectName(u"divergingWrite"_s);
+        action->setToolTip(
+            tr("Only the leader logs the write. After the next election, click Heal to see it truncated."));
+    }
     return menu;
 }
 

@@ -12,8 +12,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr int MinChoiceHeight = 48;
-constexpr int ChoicePadding = 14;  ///< Above and below the text.
+constexpr int MinChoiceHeight = 38;
+constexpr int ChoicePadding = 7;  ///< Above and below the text.
 constexpr int IndicatorSize = 18;
 constexpr int IndicatorMargin = 16;  ///< Between the frame and the indicator.
 constexpr int IndicatorSpacing = 12;

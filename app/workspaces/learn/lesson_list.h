@@ -1,39 +1,54 @@
-// The list of lessons. Each entry shows the question that the lesson answers and the student's progress.
+// The lessons, grouped in chapters. A banner above them continues the lesson that the student opened last.
 #pragma once
 
 #include <QWidget>
 
 #include "app/common/lesson_state.h"
+#include "app/ui/widgets/searchable.h"
+#include "app/workspaces/learn/lesson_card.h"
+
+class QGridLayout;
 
 namespace qs::app {
 
-class EntryList;
+class SearchField;
 
-class LessonList : public QWidget {
+class LessonList : public QWidget, public Searchable {
     Q_OBJECT
 public:
-    /// A list entry, in the UI language.
-    struct Entry {
-        QString question;
-        QString filePath;
-        int pageCount = 0;
-    };
+    /// The lessons of a chapter must be adjacent in `lessons`. `current` is the lesson being played, or null.
+    explicit LessonList(const QList<LessonEntry>& lessons, const LessonState* current = nullptr,
+                        QWidget* parent = nullptr);
 
-    explicit LessonList(const QList<Entry>& lessons, QWidget* parent = nullptr);
-
-    /// Shows a button that returns to the current lesson.
-    void showReturnButton();
-    /// Opens the highlighted lesson, or the first lesson if none is highlighted.
+    /// Opens the lesson that has focus, or else the first lesson that matches the search.
     void openHighlightedLesson();
+    void focusSearchField() override;
 
 signals:
     /// Emitted when the user selects a lesson. `page` is the first unfinished page, or 1 if the lesson is complete.
     void lessonSelected(const QString& file, int page);
+    /// Emitted to go back to the lesson being played.
     void returnRequested();
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
-    QWidget* m_return;
-    EntryList* m_list;
+    struct Chapter {
+        QWidget* row;
+        QGridLayout* grid;
+        QList<LessonCard*> cards;
+    };
+
+    QWidget* createBanner(const QList<LessonEntry>& lessons, const LessonState* current);
+    QWidget* createChapter(const QList<LessonEntry>& lessons);
+    void open(const LessonEntry& lesson);
+    /// Shows the cards that match the search, in as many columns as fit.
+    void arrangeCards();
+
+    SearchField* m_search;
+    QWidget* m_noResults;
+    std::vector<Chapter> m_chapters;
 };
 
 }  // namespace qs::app

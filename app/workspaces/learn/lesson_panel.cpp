@@ -19,6 +19,8 @@
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/learn/choice_button.h"
 #include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/learn/quorum_diagram.h"
+#include "app/workspaces/learn/step_bar.h"
 #include "app/workspaces/learn/task_card.h"
 
 namespace qs::app {
@@ -49,48 +51,20 @@ QString withNonBreakingPaths(QString text) {
 
 }  // namespace
 
-/// A progress bar with one segment for each page of a lesson.
-class StepBar : public QWidget {
-public:
-    StepBar(int parts, QWidget* parent) : QWidget(parent), m_parts(parts) { setFixedHeight(scaled(Height)); }
-
-    void setFilled(int parts) {
-        m_filled = parts;
-        update();
-    }
-
-protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(Qt::NoPen);
-        const Theme theme = themeOf(palette());
-        const qreal wide = (width() - Gap * (m_parts - 1)) / m_parts;
-        for (int i = 0; i < m_parts; ++i) {
-            p.setBrush(i < m_filled ? theme.accent : theme.border);
-            p.drawRoundedRect(QRectF(i * (wide + Gap), 0, wide, height()), height() / 2.0, height() / 2.0);
-        }
-    }
-
-private:
-    static constexpr int Height = 6;
-    static constexpr qreal Gap = 6;
-
-    const int m_parts;
-    int m_filled = 0;
-};
-
-LessonPanel::LessonPanel(LessonState& lesson, QWidget* parent) : QWidget(parent), m_lesson(lesson) {
+LessonPanel::LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* parent)
+    : QWidget(parent), m_lesson(lesson), m_index(index) {
     setObjectName(u"lessonColumn"_s);
     setFixedWidth(scaled(PanelWidth));
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(ColumnMargin, 16, 0, 20);
+    column->setContentsMargins(ColumnMargin, 8, 0, 10);
     column->setSpacing(0);
     createHeader(*column);
     createBody(*column);
     createFooter(*column);
     new QShortcut(Qt::Key_PageDown, this, [this] { (m_doIt->isVisible() ? m_doIt : m_next)->click(); });
     connect(&m_lesson, &LessonState::changed, this, &LessonPanel::refresh);
+    // The lesson's position can arrive before the last records of the step.
+    connect(&index, &TraceIndex::updated, this, &LessonPanel::refreshQuorums);
     refresh();
 }
 
@@ -111,7 +85,7 @@ void LessonPanel::createHeader(QVBoxLayout& column) {
     column.addLayout(row);
     column.addSpacing(6);
     column.addLayout(bar);
-    column.addSpacing(scaled(16));
+    column.addSpacing(scaled(10));
 }
 
 /// Creates the panel's body, which scrolls in a small window. The scroll bar occupies the panel's right margin.
@@ -125,26 +99,48 @@ void LessonPanel::createBody(QVBoxLayout& column) {
     };
     m_question = makeLabel(u"lessonQuestion"_s, uiFont(FontSize::Heading, true));
     m_answers = new QVBoxLayout;
-    m_answers->setSpacing(8);
+    m_answers->setSpacing(6);
     m_task = named(new TaskCard(inside), u"lessonTask"_s);
     m_verdict = makeLabel(u"lessonVerdict"_s, uiFont(FontSize::Body, true));
     m_explanation = makeLabel(u"lessonWords"_s, uiFont(FontSize::Body));
     m_situation = makeLabel(u"lessonSituation"_s, uiFont(FontSize::Body));
-    m_situation->setContentsMargins(0, 0, 0, scaled(6));
+
     const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
     auto* body = vbox(inside, {0, 0, rightMargin, 0}, {m_situation, m_question});
-    body->setSpacing(0);
-    body->addSpacing(scaled(12));
+    body->setSpacing(scaled(8));
     body->addLayout(m_answers);
-    body->addSpacing(scaled(16));
     body->addWidget(m_task);
-    body->addSpacing(scaled(16));
     body->addWidget(m_verdict);
-    body->addSpacing(4);
     body->addWidget(m_explanation);
+    m_quorums = named(new QuorumDiagram(inside), u"lessonQuorums"_s);
+    body->addWidget(m_quorums);
+    m_recap = createRecap();
+    body->addWidget(m_recap);
     body->addStretch(1);
     m_area->setWidget(inside);
+    m_area->viewport()->installEventFilter(this);
     column.addWidget(m_area, 1);
+}
+
+QWidget* LessonPanel::createRecap() {
+    const LessonRecap& recap = m_lesson.lesson().recap;
+    auto* out = named(new QWidget, u"lessonRecap"_s);
+    QVBoxLayout* column = vbox(out, NoMargins, {});
+    column->setSpacing(0);
+    const auto add = [&](const QString& heading, const QString& text) {
+        if (column->count() > 0) column->addSpacing(scaled(6));
+        for (const bool isHeading : {true, false}) {
+            auto* label = new WrappedLabel(out);
+            label->setFont(uiFont(FontSize::Table, isHeading));
+            label->setForegroundRole(isHeading ? QPalette::Link : QPalette::WindowText);
+            label->setWrappedText(isHeading ? heading : text);
+            column->addWidget(label);
+        }
+    };
+    for (const LessonTerm& term : recap.terms)
+        add(translated(term.name), translated(term.definition));
+    if (!recap.source.text.empty()) add(tr("Further reading"), translated(recap.source));
+    return out;
 }
 
 void LessonPanel::createFooter(QVBoxLayout& column) {
@@ -153,15 +149,17 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
     m_next = named(new PageButton(tr("Next"), this), u"lessonNext"_s);
     m_next->setPrimary(true);
     // The navigation buttons do not take focus on click, because a clicked button may be hidden immediately.
-    for (PageButton* each : {m_back, m_doIt, m_next})
+    for (PageButton* each : {m_back, m_doIt, m_next}) {
         each->setFocusPolicy(Qt::TabFocus);
+        each->setCompact(true);
+    }
     // Reserve space for this button while it is hidden, so that the other buttons do not move.
     QSizePolicy policy = m_doIt->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     m_doIt->setSizePolicy(policy);
     auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, Spacer{1}, m_doIt, Spacer{1}, m_next});
     row->setSpacing(12);
-    column.addSpacing(12);
+    column.addSpacing(8);
     column.addLayout(row);
     connect(m_back, &QPushButton::clicked, this, [this] { emit backRequested(backPage()); });
     connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskRequested);
@@ -169,8 +167,19 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
 }
 
 void LessonPanel::advance() {
-    if (m_lesson.position().stage == Stage::Finished) return emit lessonListRequested();
-    m_lesson.advance();
+    if (m_lesson.position().stage != Stage::Finished) return m_lesson.advance();
+    emit m_nextLesson.isEmpty() ? lessonListRequested() : nextLessonRequested();
+}
+
+void LessonPanel::setNextLesson(const QString& question) {
+    m_nextLesson = question;
+    refreshButtons();
+}
+
+void LessonPanel::refreshQuorums() {
+    const bool isShown = m_lesson.position().stage == Stage::Explanation && m_lesson.page()->showsQuorums;
+    if (isShown) m_quorums->showLatestQuorums(m_index);
+    m_quorums->setVisible(isShown && !m_quorums->rows().isEmpty());
 }
 
 int LessonPanel::backPage() const {
@@ -188,6 +197,7 @@ void LessonPanel::refresh() {
     refreshChoices();
     refreshText();
     refreshButtons();
+    refreshQuorums();
     collapseToFit();
     if (hadFocus) restoreFocus();
 }
@@ -286,7 +296,7 @@ void LessonPanel::refreshText() {
     } else if (m_playbackState == PlaybackState::Paused && stage == Stage::Playing) {
         verdict = tr("The simulation is paused. Click Resume below to see the answer.");
     } else if (stage == Stage::Question) {
-        text = m_lesson.canContinue() ? tr("Click Next to see what happens.") : tr("Paused until you answer.");
+        text = m_lesson.canContinue() ? tr("Click Next to see what happens.") : QString();
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
     } else if (stage == Stage::Explanation) {
@@ -299,15 +309,14 @@ void LessonPanel::refreshText() {
         verdict = tr("The simulation did not produce the result expected for this step.");
         text = tr("Click Back to replay the step.");
     } else if (stage == Stage::Finished) {
-        m_question->setWrappedText(tr("Lesson complete."));
+        m_question->setWrappedText(tr("Recap"));
         m_situation->hide();
         verdict = tr("You answered %1 of %2 correctly.")
                       .arg(correctAnswerCount(m_lesson.lesson().file))
                       .arg(m_lesson.lesson().pages.size());
-        text =
-            tr("The simulation keeps running, so feel free to experiment. Right-click a node to inject a fault, or "
-               "open the Explore tab for more tools.");
+        text = translated(m_lesson.lesson().recap.summary);
     }
+    m_recap->setVisible(stage == Stage::Finished);
     m_verdict->setWrappedText(verdict);
     m_verdict->setVisible(!verdict.isEmpty());
     m_explanation->setWrappedText(withNonBreakingPaths(text));
@@ -317,12 +326,13 @@ void LessonPanel::refreshText() {
 void LessonPanel::refreshButtons() {
     const Stage stage = m_lesson.position().stage;
     const bool last = m_lesson.position().pageNumber == m_lesson.lesson().pages.size();
-    m_next->setText(stage == Stage::Finished              ? tr("All lessons")
+    m_next->setText(stage == Stage::Finished ? (m_nextLesson.isEmpty() ? tr("All lessons") : tr("Next lesson"))
                     : last && stage == Stage::Explanation ? tr("Finish")
                                                           : tr("Next"));
     m_next->setEnabled(stage == Stage::Finished || m_lesson.canContinue());
     m_next->setToolTip(stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0 ? tr("Select an answer first.")
                        : stage == Stage::Task                                         ? tr("Complete the task first.")
+                       : stage == Stage::Finished                                     ? m_nextLesson
                                                                                       : QString());
     m_back->setEnabled(backPage() > 0);
     m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
@@ -333,35 +343,48 @@ void LessonPanel::refreshButtons() {
     m_doIt->setToolTip(commands.join(u'\n'));
 }
 
-/// Frees space if the panel is too short after an answer is graded. Hides the remaining answer choices, the task and
-/// the introduction.
+/// Hides the parts that the current stage needs least, until the rest fits without scrolling.
 void LessonPanel::collapseToFit() {
-    if (m_lesson.position().stage != Stage::Explanation) return;
-    const auto alwaysVisible = [&](int i) {
-        return i == m_lesson.selectedChoiceIndex() ||
-               m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
-    };
-    const auto showAll = [&](bool all) {
-        for (int i = 0; i < m_choices.size(); ++i)
-            m_choices.at(i)->setVisible(all || alwaysVisible(i));
-        m_situation->setVisible(all && !m_situation->text().isEmpty());
-        m_task->setVisible(all && !m_lesson.page()->task.text.empty());
-    };
-    showAll(true);
+    const Stage stage = m_lesson.position().stage;
+    const LessonPage* page = m_lesson.page();
+    m_question->show();
+    if (!page || stage == Stage::Failed) return;
+    if (stage == Stage::Finished) return m_area->verticalScrollBar()->setValue(0);
+    QList<QWidget*> otherChoices;
+    QList<QWidget*> gradedChoices;
+    for (int i = 0; i < m_choices.size(); ++i) {
+        const bool isGraded =
+            i == m_lesson.selectedChoiceIndex() || m_choices.at(i)->verdict() != ChoiceButton::Verdict::Ungraded;
+        (isGraded ? gradedChoices : otherChoices) << m_choices.at(i);
+    }
+    const QList<QWidget*> task = page->task.text.empty() ? QList<QWidget*>() : QList<QWidget*>{m_task};
+    const QList<QWidget*> situation = m_situation->text().isEmpty() ? QList<QWidget*>() : QList<QWidget*>{m_situation};
+    for (QWidget* part : otherChoices + gradedChoices + task + situation)
+        part->show();
+
+    using Groups = QList<QList<QWidget*>>;
+    const Groups expendable = stage == Stage::Question ? Groups{task}
+                              : stage == Stage::Explanation
+                                  ? Groups{task, otherChoices, situation, {m_question}, gradedChoices}
+                                  : Groups{otherChoices, situation};
     const QWidget& inside = *m_area->widget();
-    if (inside.layout()->heightForWidth(inside.width()) <= m_area->viewport()->height()) return;
-    showAll(false);
-    inside.layout()->activate();
-    m_area->ensureWidgetVisible(m_explanation, 0, 0);
+    for (const QList<QWidget*>& group : expendable) {
+        // The parts know their heights only after the layout has given them their widths.
+        inside.layout()->activate();
+        m_answers->invalidate();
+        if (inside.layout()->heightForWidth(m_area->viewport()->width()) <= m_area->viewport()->height()) break;
+        for (QWidget* part : group)
+            part->hide();
+    }
 }
 
 void LessonPanel::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
 }
 
-void LessonPanel::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    collapseToFit();
+bool LessonPanel::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::Show) collapseToFit();
+    return false;
 }
 
 }  // namespace qs::app

@@ -13,7 +13,9 @@ class QVBoxLayout;
 namespace qs::app {
 
 class ChoiceButton;
+class TraceIndex;
 class PageButton;
+class QuorumDiagram;
 class StepBar;
 class TaskCard;
 class WrappedLabel;
@@ -23,32 +25,38 @@ class LessonPanel : public QWidget {
 public:
     static constexpr int PanelWidth = 424;  ///< Width of the panel, in pixels at font scale 1.
 
-    /// `lesson` must outlive the panel.
-    explicit LessonPanel(LessonState& lesson, QWidget* parent = nullptr);
+    /// `lesson` and `index`, the trace of its run, must outlive the panel.
+    LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* parent = nullptr);
 
     const QList<ChoiceButton*>& choiceButtons() const { return m_choices; }
     /// The playback state. When paused or viewing history, the panel explains how to continue.
     enum class PlaybackState { Running, Paused, ViewingHistory };
     void setPlaybackState(PlaybackState playbackState);
 
+    /// Offers the lesson with this question after the recap. If the question is empty, the lesson list is offered.
+    void setNextLesson(const QString& question);
+
 signals:
     /// Requests that the lesson be replayed up to the start of the given page.
     void backRequested(int page);
     void lessonListRequested();
+    void nextLessonRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
+    bool eventFilter(QObject* viewport, QEvent* event) override;
 
 private:
     void createHeader(QVBoxLayout& column);
     void createBody(QVBoxLayout& column);
+    QWidget* createRecap();
     void createFooter(QVBoxLayout& column);
     void refresh();
     void loadPage();
     void refreshChoices();
     void refreshText();
     void refreshButtons();
+    void refreshQuorums();
     void collapseToFit();
     void saveProgress();
     void restoreFocus();
@@ -57,6 +65,8 @@ private:
     void advance();
 
     LessonState& m_lesson;
+    const TraceIndex& m_index;
+    QString m_nextLesson;
     std::size_t m_loadedPage = 0;  ///< The page whose choices are shown, or 0 before the first page.
     PlaybackState m_playbackState = PlaybackState::Running;
     QToolButton* m_name = nullptr;
@@ -70,6 +80,8 @@ private:
     TaskCard* m_task = nullptr;
     WrappedLabel* m_verdict = nullptr;
     WrappedLabel* m_explanation = nullptr;
+    QuorumDiagram* m_quorums = nullptr;
+    QWidget* m_recap = nullptr;
     PageButton* m_back = nullptr;
     PageButton* m_doIt = nullptr;
     PageButton* m_next = nullptr;

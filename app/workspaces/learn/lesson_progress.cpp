@@ -8,6 +8,8 @@ namespace qs::app {
 
 namespace {
 
+constexpr QLatin1StringView LastLessonKey("window/lastLesson");
+
 QString progressKey(const QString& file) {
     return QStringLiteral("lessons/") + QFileInfo(file).completeBaseName();
 }
@@ -36,6 +38,14 @@ QString progressText(int done, int pages) {
 
 void saveCompletedPageCount(const QString& file, int pages) {
     if (pages > completedPageCount(file)) QSettings().setValue(progressKey(file), pages);
+}
+
+QString lastOpenedLesson() {
+    return QSettings().value(LastLessonKey).toString();
+}
+
+void saveLastOpenedLesson(const QString& file) {
+    QSettings().setValue(LastLessonKey, file);
 }
 
 void saveAnswerResult(const QString& file, int page, bool wasCorrect) {

@@ -13,6 +13,9 @@ int pageToResume(const QString& file, int pages);
 QString progressText(int done, int pages);
 /// Saves the number of completed pages if it is greater than the stored number.
 void saveCompletedPageCount(const QString& file, int pages);
+/// Returns the file of the lesson that was opened last, or an empty string if there is none.
+QString lastOpenedLesson();
+void saveLastOpenedLesson(const QString& file);
 /// Saves whether the latest answer on a page was correct. `page` is 1-based.
 void saveAnswerResult(const QString& file, int page, bool wasCorrect);
 /// Returns the number of pages whose latest answer was correct.

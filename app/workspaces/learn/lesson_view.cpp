@@ -8,6 +8,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/learn/lesson_panel.h"
+#include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/learn/task_hint_overlay.h"
 
 namespace qs::app {
@@ -26,9 +27,11 @@ LessonView::LessonView(const ViewContext& context, LessonState& lesson, const Le
     m_mainView->findChild<TopologyCanvas*>()->setObjectName(QStringLiteral("lessonPicture"));
     hbox(m_player, NoMargins, {{m_mainView, 1}})->setSpacing(0);
     addWidget(m_player);
+    saveLastOpenedLesson(lesson.lesson().file);
     setFocusProxy(m_mainView);
     connect(&m_lesson, &LessonState::changed, this, &LessonView::onLessonChanged);
     updatePanel();
+    onLessonChanged();
     connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &LessonView::updatePlaybackState);
     connect(&context.live, &LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
@@ -42,11 +45,19 @@ void LessonView::updatePanel() {
         m_panel->hide();
         m_panel->deleteLater();
     }
-    m_panel = new LessonPanel(m_lesson);
+    m_panel = new LessonPanel(m_lesson, m_context.run.index);
     m_player->layout()->addWidget(m_panel);
     connect(m_panel, &LessonPanel::backRequested, this,
             [this](int page) { m_hooks.openLesson(m_lesson.lesson().file, page); });
     connect(m_panel, &LessonPanel::lessonListRequested, this, &LessonView::showList);
+    const QList<LessonEntry> lessons = m_hooks.listLessons();
+    const auto current = std::ranges::find(lessons, m_lesson.lesson().file, &LessonEntry::filePath);
+    if (lessons.end() - current > 1) {
+        const LessonEntry next = *(current + 1);
+        m_panel->setNextLesson(next.question);
+        connect(m_panel, &LessonPanel::nextLessonRequested, this,
+                [this, next] { m_hooks.openLesson(next.filePath, pageToResume(next.filePath, next.pageCount)); });
+    }
     updatePlaybackState();
 }
 
@@ -68,6 +79,7 @@ void LessonView::changeEvent(QEvent* event) {
 void LessonView::onLessonChanged() {
     const LessonPosition& position = m_lesson.position();
     const Stage before = std::exchange(m_stage, position.stage);
+    m_context.run.viewState.setAwaitingPrediction(position.stage == Stage::Question);
     if (before == Stage::Explanation && position.stage == Stage::Failed)
         return m_hooks.openLesson(m_lesson.lesson().file, static_cast<int>(position.pageNumber));
     showHint();
@@ -96,9 +108,8 @@ void LessonView::showLock() {
 
 void LessonView::showList() {
     if (m_list) m_list->deleteLater();
-    auto* list = new LessonList(m_hooks.listLessons());
+    auto* list = new LessonList(m_hooks.listLessons(), &m_lesson);
     m_list = list;
-    list->showReturnButton();
     connect(list, &LessonList::lessonSelected, this,
             [this](const QString& file, int page) { m_hooks.openLesson(file, page); });
     connect(list, &LessonList::returnRequested, this, [this] { setCurrentWidget(m_player); });

@@ -14,7 +14,7 @@ namespace qs::app {
 namespace {
 
 constexpr int CheckBoxSide = 22;
-constexpr int BoxMargin = 16;
+constexpr int BoxMargin = 12;
 constexpr int CheckBoxGap = 14;
 
 }  // namespace
@@ -26,7 +26,7 @@ TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(
     auto* column = vbox(
         this, {scaled(BoxMargin + CheckBoxSide + CheckBoxGap), scaled(BoxMargin), scaled(BoxMargin), scaled(BoxMargin)},
         {m_title, m_note});
-    column->setSpacing(4);
+    column->setSpacing(2);
 }
 
 void TaskCard::setTask(const QString& text) {

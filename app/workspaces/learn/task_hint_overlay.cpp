@@ -8,6 +8,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
+#include "app/views/common/message_style.h"
 #include "app/views/playback/proposal_controller.h"
 #include "app/views/playback/quick_write_controller.h"
 #include "app/views/topology/topology_canvas.h"
@@ -46,6 +47,7 @@ NodeId nodeFor(const command::Command& command) {
     return std::visit(
         [&](const auto& each) {
             if constexpr (requires { each.nodes.set; }) return first(each.nodes);
+            if constexpr (requires { each.messages; }) return first(each.messages.to);
             if constexpr (requires { each.from.set; }) return first(each.from);
             return NodeId();
         },
@@ -60,6 +62,9 @@ TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::T
         const auto command = command::parse(text);
         if (!command) continue;
         if (!hint.node) hint.node = nodeFor(*command);
+        if (const auto* deliver = std::get_if<command::Deliver>(&*command);
+            deliver && deliver->messages.kind && hint.text.isEmpty())
+            hint.text = TaskHintOverlay::tr("Double-click its %1").arg(messageName(*deliver->messages.kind));
         const QString entry = menuItemFor(*command, tables);
         if (hint.text.isEmpty() && !entry.isEmpty()) hint.text = TaskHintOverlay::tr("Right-click, then %1").arg(entry);
     }

@@ -5,8 +5,12 @@
 #include <QPdfWriter>
 #include <QTextDocument>
 
+#include "app/backend/simulator/scenario_file.h"
 #include "app/common/save_file.h"
+#include "app/model/run/run.h"
 #include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+#include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/task_card.h"
 
@@ -17,7 +21,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FontPoints = 11;
-constexpr int QuestionsPerPage = 2;
+constexpr QSize WorksheetCanvasSize(900, 420);
+constexpr int WorksheetDiagramWidth = 560;
+constexpr std::size_t MaxWorksheetDiagrams = 20;  ///< Bounds the memory for the images.
 
 QString toHtml(const BilingualText& text) {
     return translated(text).toHtmlEscaped();
@@ -28,13 +34,54 @@ QString ruledLines(int lines) {
     return u"<p style='margin-top:16px; margin-bottom:0'>&nbsp;</p><hr>"_s.repeated(lines);
 }
 
-QString questionHtml(const LessonPage& page, int number) {
-    const bool isFirst = number > 1 && number % QuestionsPerPage == 1;
+class IgnoringSink : public CommandSink {
+public:
+    void submit(const command::Command&) override {}
+};
+
+/// Returns an image of the topology at each question, in the light theme.
+QList<QImage> drawQuestions(const scenario::Scenario& lesson) {
+    Run run(sim::Simulator(lesson.config).ensembleSettings());
+    IgnoringSink sink;
+    TopologyCanvas canvas(run.index, run.viewState, sink);
+    canvas.setRequestTracker(run.clients.requests);
+    canvas.setReducedMotion(true);
+    canvas.resize(WorksheetCanvasSize * fontScale());
+    QList<QImage> out;
+    playLessonQuestions(lesson, [&](const trace::Batch& batch) {
+        if (std::cmp_equal(out.size(), MaxWorksheetDiagrams)) return;
+        run.append(batch);
+        constexpr int Resolution = 2;
+        QImage image(canvas.size() * Resolution, QImage::Format_RGB32);
+        image.setDevicePixelRatio(Resolution);
+        canvas.render(&image);
+        out << image;
+    });
+    return out;
+}
+
+QString diagramUrl(int number) {
+    return u"diagram:%1"_s.arg(number);
+}
+
+QString recapHtml(const LessonRecap& recap) {
+    if (recap == LessonRecap()) return {};
+    QString out = u"<h3>%1</h3><p>%2</p>"_s.arg(LessonPanel::tr("Recap"), toHtml(recap.summary));
+    for (const LessonTerm& term : recap.terms)
+        out += u"<p><b>%1</b><br>%2</p>"_s.arg(toHtml(term.name), toHtml(term.definition));
+    if (!recap.source.text.empty())
+        out += u"<p><b>%1</b><br>%2</p>"_s.arg(LessonPanel::tr("Further reading"), toHtml(recap.source));
+    return out;
+}
+
+QString questionHtml(const LessonPage& page, int number, bool hasDiagram) {
     QString out = u"<p style='margin-top:24px; page-break-before:%1'><b>%2. %3</b></p>"_s.arg(
-        isFirst ? u"always"_s : u"auto"_s, QString::number(number), toHtml(page.question));
+        number > 1 ? u"always"_s : u"auto"_s, QString::number(number), toHtml(page.question));
+    if (hasDiagram)
+        out += u"<p align='center'><img src='%1' width='%2'></p>"_s.arg(diagramUrl(number)).arg(WorksheetDiagramWidth);
     for (const LessonChoice& each : page.choices)
         out += u"<p style='margin-left:16px; margin-top:4px'>\u25a1 %1</p>"_s.arg(toHtml(each.label));
-    out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonPanel::tr("Explain your reasoning.")) + ruledLines(1);
+    out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonPanel::tr("Explain your reasoning.")) + ruledLines(2);
     if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(TaskCard::tr("Try it: %1").arg(toHtml(page.task)));
     return out + u"<p>%1</p>"_s.arg(LessonPanel::tr("What happened?")) + ruledLines(2);
 }
@@ -55,30 +102,33 @@ QString answerHtml(const LessonPage& page, int number) {
 
 }  // namespace
 
-QString worksheetHtml(const Lesson& lesson) {
+void buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
     const QString name = toHtml(lesson.name);
+    const QList<QImage> diagrams = drawQuestions(lesson);
     QString questions = u"<h2>%1</h2>"_s.arg(name);
     QString answers =
         u"<h2 style='page-break-before:always'>%1</h2>"_s.arg(LessonPanel::tr("Answer key: %1").arg(name));
     int number = 0;
-    for (const LessonPage& page : lesson.pages) {
+    for (const LessonPage& page : scenario::lessonPages(lesson)) {
         ++number;
-        questions += questionHtml(page, number);
+        questions += questionHtml(page, number, number <= diagrams.size());
         answers += answerHtml(page, number);
     }
-    return questions + answers;
+    QFont font = document.defaultFont();
+    font.setPointSize(FontPoints);
+    document.setDefaultFont(font);
+    document.setHtml(questions + answers + recapHtml(lesson.recap));
+    for (int i = 0; i < diagrams.size(); ++i)
+        document.addResource(QTextDocument::ImageResource, QUrl(diagramUrl(i + 1)), diagrams.at(i));
 }
 
-QString saveWorksheet(const Lesson& lesson, const QString& file) {
+QString saveWorksheet(const scenario::Scenario& lesson, const QString& file) {
     return saveFile(file, [&lesson](QIODevice& out) {
         QPdfWriter paper(&out);
         paper.setPageSize(QPageSize(QPageSize::A4));
         paper.setTitle(translated(lesson.name));
         QTextDocument document;
-        QFont font = document.defaultFont();
-        font.setPointSize(FontPoints);
-        document.setDefaultFont(font);
-        document.setHtml(worksheetHtml(lesson));
+        buildWorksheet(lesson, document);
         document.print(&paper);
     });
 }

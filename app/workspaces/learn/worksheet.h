@@ -1,16 +1,18 @@
-// A printable worksheet for a lesson: the questions with space for writing, followed by an answer key on a new page.
+// A printable worksheet for a lesson. Each question has a diagram of the ensemble and space for writing. The answer key
+// and the recap follow on a new page.
 #pragma once
 
-#include <QString>
+#include <QTextDocument>
 
-#include "app/common/lesson_state.h"
+#include "engine/simulation/scenario/scenario.h"
 
 namespace qs::app {
 
-/// Returns the worksheet as HTML in the UI language.
-QString worksheetHtml(const Lesson& lesson);
-/// Writes the worksheet as an A4 PDF. Returns an error message, or an empty string on success. Requires a
-/// QGuiApplication.
-QString saveWorksheet(const Lesson& lesson, const QString& file);
+/// Fills `document` with the worksheet in the UI language. Plays the lesson to draw the diagrams. Requires a
+/// QApplication.
+void buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document);
+
+/// Writes the worksheet as an A4 PDF. Returns an error message, or an empty string on success.
+QString saveWorksheet(const scenario::Scenario& lesson, const QString& file);
 
 }  // namespace qs::app

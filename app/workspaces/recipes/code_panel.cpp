@@ -13,6 +13,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/code_snippet_box.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -46,6 +47,7 @@ CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
     m_library->addItem(u"C"_s, u"c"_s);
     m_code->setAccessibleName(tr("Program"));
     m_code->setReadOnly(true);
+    showAsCode(*m_code);
     m_code->setTabChangesFocus(true);
     m_noPorts->setWrappedText(tr("This ensemble does not accept external clients. The addresses are only examples."));
     auto* copy = named(new QPushButton(tr("Copy"), this), u"recipeCodeCopy"_s);

@@ -17,7 +17,7 @@ class WrappedLabel;
 class CodePanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int PanelWidth = 480;  ///< Width of the panel, in pixels at font scale 1.
+    static constexpr int PanelWidth = 560;  ///< Width of the panel, in pixels at font scale 1.
 
     explicit CodePanel(const LiveStatus& live, QWidget* parent = nullptr);
 

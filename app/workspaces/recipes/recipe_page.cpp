@@ -248,6 +248,7 @@ void RecipePage::refresh() {
                          [this](const std::string& path) { return isRecipeAt(path); });
     m_shown->path = pickPath(paths);
     updatePathList(paths);
+    m_context.run.viewState.showRecipe(m_shown->recipe);
     m_context.run.viewState.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
     const QString prompt = canStart() && isRunInUse()
                                ? tr("This recipe adds clients to the current run. These clients write under %1.")
@@ -323,6 +324,10 @@ void RecipePage::showEvent(QShowEvent* event) {
     });
 }
 
+void RecipePage::hideEvent(QHideEvent*) {
+    m_context.run.viewState.showRecipe({});
+}
+
 void RecipePage::autoStart() {
     if (!isVisible() || !m_autoStarted.insert(m_shown->recipe).second) return;
     if (canStart() && !isRunInUse() && !m_canvas->scene().placeholderText.isEmpty())
@@ -338,6 +343,7 @@ bool RecipePage::canStart() const {
 }
 
 bool RecipePage::isRunInUse() const {
+    if (m_hooks.isScenario) return true;
     const TraceIndex& index = m_context.run.index;
     const auto isStarted = [&index](Recipe recipe) {
         return index.shownState().recipes().recipeConfig(recipe) != nullptr;

@@ -34,6 +34,7 @@ struct RecipeHooks {
     std::function<void()> resume;       ///< Resumes the simulation.
     /// Fast-forwards the simulation until the newly started clients appear in the scene.
     std::function<void(command::Recipe)> fastForward;
+    bool isScenario = false;  ///< The run plays a scenario, so recipes start only on request.
 };
 
 class RecipePage : public QWidget {
@@ -47,6 +48,7 @@ public:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
@@ -61,7 +63,8 @@ private:
     void autoStart();
     /// Returns true if the selected recipe is not running and the built-in clients can start it.
     bool canStart() const;
-    /// Returns true if the user has interacted with the current run but has not started a recipe.
+    /// Returns true if the run plays a scenario, or if the user has interacted with the run but has not started a
+    /// recipe.
     bool isRunInUse() const;
     /// Returns the path at which the built-in clients run the recipe, or an empty string if they do not.
     std::string builtInPath(command::Recipe recipe) const;

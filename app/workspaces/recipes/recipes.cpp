@@ -20,7 +20,7 @@ struct Recipes {
 
 Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab) {
     const UnavailablePageContent reason{
-        Recipes::tr("This ensemble cannot run recipes"),
+        Recipes::tr("Recipes need their own ZAB ensemble"),
         Recipes::tr("Locks, leader election and service discovery rely on sessions, ephemeral znodes and totally "
                     "ordered writes. A ZAB ensemble provides all three."),
         Recipes::tr("Start a 3-node ZAB ensemble"), QStringLiteral("recipesBegin")};

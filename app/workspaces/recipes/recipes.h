@@ -7,8 +7,8 @@
 namespace qs::app {
 
 Workspace recipesWorkspace(const ViewContext& context, const RecipeHooks& hooks);
-/// A placeholder for ensembles that cannot run recipes. It explains why and offers a button that calls `startZab` to
-/// start a ZAB ensemble.
+/// A placeholder for runs that cannot run recipes. It is shown until a ZAB ensemble has replaced the run. If the user
+/// cancels that, its button calls `startZab` to try again.
 Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab);
 
 }  // namespace qs::app

@@ -4,7 +4,6 @@
 #include <QFormLayout>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QStackedWidget>
 
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_snippet_box.h"
@@ -22,14 +21,9 @@ constexpr int TextColumns = 56;
 }  // namespace
 
 NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent)
-    : QDialog(parent),
-      m_form(new EnsembleForm(this)),
-      m_problem(named(wrappingLabel(this), u"newProblem"_s)),
-      m_warning(makeWarning()),
-      m_footer(new QStackedWidget(this)) {
+    : QDialog(parent), m_form(new EnsembleForm(this)), m_problem(named(wrappingLabel(this), u"newProblem"_s)) {
     setWindowTitle(tr("New ensemble"));
-    m_footer->addWidget(m_problem);
-    m_footer->addWidget(m_warning);
+
     QDialogButtonBox* buttons = makeDialogButtons(this);
     const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
     m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
@@ -40,7 +34,7 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
     m_command = addText(*texts, tr("Command"), u"newCommandLine"_s);
     m_command->setPlaceholderText(tr("use a scenario file that starts with the line above"));
     // The gaps are narrow because the dialog must fit a small screen.
-    auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_footer, buttons});
+    auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_problem, buttons});
     column->setSpacing(4);
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
     connect(restore, &QPushButton::clicked, this, [this] {
@@ -62,21 +56,6 @@ QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& lab
     return text;
 }
 
-QWidget* NewEnsembleDialog::makeWarning() {
-    auto* warning = named(new QWidget(this), u"newWarning"_s);
-    auto* label = new Label(tr("The current run will be lost."), warning);
-    auto* save = named(new QPushButton(tr("Sa&ve run..."), warning), u"newSaveRun"_s);
-    save->setAutoDefault(false);
-    connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveRequested);
-    hbox(warning, NoMargins, {{label, 1}, save});
-    return warning;
-}
-
-void NewEnsembleDialog::setHasUnsavedChanges(bool unsaved) {
-    m_unsaved = unsaved;
-    refresh();
-}
-
 EnsembleOptions NewEnsembleDialog::options() const {
     return m_form->readOptions().options;
 }
@@ -86,7 +65,7 @@ void NewEnsembleDialog::refresh() {
     const bool good = problem.isEmpty();
     m_start->setEnabled(good);
     m_problem->setText(problem);
-    m_footer->setCurrentWidget(good && m_unsaved ? m_warning : m_problem);
+
     m_scenario->setPlainText(good ? scenarioEnsembleLine(value) : QString());
     m_command->setPlainText(good ? shellCommand(value).value_or(QString()) : QString());
 }

@@ -208,32 +208,6 @@ private slots:
         }
     }
 
-    /// Every visible row of the event list shows its full text, regardless of length.
-    void eventRowsShowFullText() {
-        const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
-        scene->window().frame().panelColumn().open(u"events"_s);
-        test::finishSlicedWork();
-        auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
-        int wrapped = 0;
-        for (const int height : {720, 733, 900}) {
-            scene->window().resize(1280, height);
-            scene->waitForStableLayout();
-            for (const int top : {table->model()->rowCount() - 1, 12, 0}) {
-                table->scrollTo(table->model()->index(top, 0), QAbstractItemView::PositionAtTop);
-                scene->waitForStableLayout();
-                for (int row = table->rowAt(0); row >= 0 && row <= table->rowAt(table->viewport()->height() - 1);
-                     ++row) {
-                    const QString text = table->model()->index(row, EventLogModel::Description).data().toString();
-                    const QRect bounds(0, 0, table->columnWidth(EventLogModel::Description) - 12, 1000);
-                    const int textHeight = table->fontMetrics().boundingRect(bounds, Qt::TextWordWrap, text).height();
-                    QVERIFY2(table->rowHeight(row) >= textHeight, qPrintable(text));
-                    wrapped += table->rowHeight(row) > table->verticalHeader()->defaultSectionSize();
-                }
-            }
-        }
-        QVERIFY(wrapped > 0);
-    }
-
     void znodeTreeShowsAtLeastSixRows() {
         const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
         scene->window().frame().panelColumn().open(u"znodes"_s);
@@ -241,32 +215,6 @@ private slots:
         const auto* tree = scene->window().findChild<QTreeView*>(u"znodeTree"_s);
         const int row = tree->visualRect(tree->model()->index(0, 0)).height();
         QVERIFY2(tree->viewport()->height() >= 6 * row, qPrintable(QString::number(tree->viewport()->height())));
-    }
-
-    /// A repeated event adds "(and 1 more)" to a row that is already visible.
-    void eventRowGrowsWithItsText() {
-        RecordStore records;
-        EventLogModel model(records);
-        ViewState state;
-        EventList list(records, model, state);
-        list.show();
-        test::Batches batches;
-        const auto disconnectClient = [&](std::uint32_t connection) {
-            batches.add({}, 1, trace::ClientDisconnected{ConnectionId{connection}, {}, {}});
-            records.append(batches.take());
-            model.readNewRecords();
-            test::finishSlicedWork();
-        };
-        disconnectClient(1);
-        auto* table = list.findChild<QTableView*>(u"eventTable"_s);
-        const QString text = model.index(0, EventLogModel::Description).data().toString();
-        table->horizontalHeader()->setStretchLastSection(false);
-        table->setColumnWidth(EventLogModel::Description, table->fontMetrics().horizontalAdvance(text) + 20);
-        test::finishSlicedWork();
-        const int oneLine = table->rowHeight(0);
-        disconnectClient(2);
-        QCOMPARE(model.rowCount(), 1);
-        QVERIFY(table->rowHeight(0) > oneLine);
     }
 
     void chineseUiContainsNoEnglish_data() {

@@ -59,12 +59,7 @@ private:
              [] {
                  return waitForScan(new LocalClusterDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
              }},
-            {"new ensemble with an unsaved run",
-             [] {
-                 auto* dialog = new NewEnsembleDialog({});
-                 dialog->setHasUnsavedChanges(true);
-                 return dialog;
-             }},
+            {"new ensemble", [] { return new NewEnsembleDialog({}); }},
             {"new ensemble with invalid input", [] { return dialogWithInvalidInput(u"newTick"_s, u"never"_s); }},
             {"new ensemble without a quorum", [] { return dialogWithInvalidInput(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},
             {"settings", [this] { return new SettingsDialog(m_preferences, m_theme, *m_language); }},
@@ -188,7 +183,6 @@ private slots:
         QFETCH(QString, language);
         m_language = std::make_unique<LanguageManager>(language);
         NewEnsembleDialog dialog({});
-        dialog.setHasUnsavedChanges(true);
         dialog.show();
         settle();
         QVERIFY2(dialog.minimumSizeHint().height() <= 430,

@@ -92,7 +92,7 @@ private slots:
         m_run.reset();
     }
 
-    /// The AP store has the same tabs as ZAB. Its Recipes tab explains why recipes are unavailable.
+    /// The AP store has the same tabs as ZAB. Its Recipes tab starts a ZAB ensemble.
     void apStoreKeepsAllTabs() {
         QStringList tabs;
         for (const Workspace& each : m_window->frame().workspaces())
@@ -106,9 +106,8 @@ private slots:
         for (const Workspace& each : m_window->frame().workspaces())
             storeTabs << each.title;
         QCOMPARE(storeTabs, tabs);
-        m_window->frame().open(u"recipes"_s);
         const QSignalSpy begins(&m_window->runFiles(), &RunFiles::openRequested);
-        m_window->findChild<QAbstractButton*>(u"recipesBegin"_s)->click();
+        m_window->frame().open(u"recipes"_s);
         QCOMPARE(begins.size(), 1);
     }
 
@@ -326,7 +325,7 @@ private slots:
 
     /// Closing the window quits the application. If there are unsaved commands, the window asks for confirmation first,
     /// unless the ensemble has failed.
-    void quitConfirmsUnsavedCommands() {
+    void quitKeepsUnsavedCommands() {
         QSignalSpy closedSpy(m_window.get(), &MainWindow::closed);
         QCloseEvent whileQuitting;
         whileQuitting.ignore();
@@ -343,15 +342,11 @@ private slots:
         build();
         m_window->appendBatch(played->batch);
         QSignalSpy secondClosedSpy(m_window.get(), &MainWindow::closed);
+        const QSignalSpy asked(&m_window->runFiles(), &RunFiles::scenarioTextRequested);
         entryNamed(u"&Quit"_s)->trigger();
-        auto* question = QApplication::activeModalWidget();
-        QVERIFY(question);
+        QCOMPARE(asked.count(), 1);
         QCOMPARE(secondClosedSpy.count(), 0);
-        QTest::keyClick(question, Qt::Key_Escape);
-        QCOMPARE(secondClosedSpy.count(), 0);
-        QVERIFY(m_window->isVisible());
-        m_live->setFailureReason(u"backend failure"_s);
-        entryNamed(u"&Quit"_s)->trigger();
+        m_live->setFailureReason(u"backend failure"_s);  // A backend that has failed never responds.
         QCOMPARE(secondClosedSpy.count(), 1);
     }
 
@@ -561,8 +556,10 @@ private slots:
             for (auto* tabs : content->findChildren<QTabWidget*>())
                 for (int i = 0; i < tabs->count(); ++i)
                     tabs->setCurrentIndex(i);
-            const int height = content->minimumSizeHint().height();
-            if (height > MaxHeight) tooTall << u"%1: %2"_s.arg(panel.name).arg(height);
+            // The column changes its width between panels, and the charts adapt to it at their next refresh.
+            const auto height = [content] { return content->minimumSizeHint().height(); };
+            if (!QTest::qWaitFor([&] { return height() <= MaxHeight; }))
+                tooTall << u"%1: %2"_s.arg(panel.name).arg(height());
         }
         QVERIFY2(tooTall.isEmpty(), qPrintable(tooTall.join(u", "_s)));
     }

@@ -1,7 +1,6 @@
-// Tests the File menu: new ensembles, recent files, profiles, exports, and the confirmation before a run with unsaved
-// commands ends.
+// Tests the File menu: new ensembles, recent files, profiles, exports, and what happens to an unsaved run when it
+// ends.
 #include <QApplication>
-#include <QCheckBox>
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
@@ -22,6 +21,7 @@
 #include <algorithm>
 
 #include "app/backend/net/port_block.h"
+#include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/shell/run_files.h"
 #include "app/ui/widgets/page_button.h"
@@ -200,20 +200,6 @@ private slots:
         QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"a.scenario"_s), true, 90}}));
     }
 
-    void dialogOffersToSaveUnsavedRun() {
-        startUnsavedRun();
-        auto* dialog = newEnsemble();
-        const auto* warning = dialog->findChild<QWidget*>(u"newWarning"_s);
-        QVERIFY(warning->isVisible());
-        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
-        QTest::mouseClick(dialog->findChild<QPushButton*>(u"newSaveRun"_s), Qt::LeftButton);
-        QCOMPARE(asked.count(), 1);
-        answerFileDialog(path(u"mine.scenario"_s));
-        m_files->save(u"kill leader\n"_s);
-        QVERIFY(!warning->isVisible());
-        QVERIFY(!m_run->hasUnsavedChanges());
-    }
-
     void rejectsInvalidScenarioBeforeEndingRun() {
         startUnsavedRun();
         const QString bad = write(u"bad.scenario"_s, "ensemble zab replicas=99\n");
@@ -230,8 +216,8 @@ private slots:
         QVERIFY(m_run->hasUnsavedChanges());
     }
 
-    /// A local cluster run cannot be saved, but external clients may still need the servers.
-    void confirmsBeforeStoppingClusterWithClients() {
+    /// A local cluster run cannot be saved, and external clients may still need the servers.
+    void confirmsBeforeStoppingCluster() {
         const auto connect = [this](std::uint32_t connection) {
             trace::Batch batch;
             const auto add = [&](const trace::Event& event) {
@@ -247,8 +233,9 @@ private slots:
         m_files->setInitialOptions(local);
         int ended = 0;
         const auto end = [&] { m_files->confirmEndRun([&] { ++ended; }); };
-        end();
+        end();  // No server is running yet.
         QCOMPARE(ended, 1);
+        m_run->append(sim::Simulator(sim::SimulatorConfig{}).takeBatch());
         connect(0x51);
         connect(0x52);
         end();
@@ -262,42 +249,55 @@ private slots:
         for (QAbstractButton* each : box->buttons())
             if (box->buttonRole(each) == QMessageBox::DestructiveRole) each->click();
         QCOMPARE(ended, 2);
+        m_preferences->setConfirmBeforeStoppingCluster(false);
+        end();
+        QCOMPARE(ended, 3);
+        m_preferences->setConfirmBeforeStoppingCluster(true);
         local.detach = true;  // a detached cluster keeps running
         m_files->setInitialOptions(local);
         end();
-        QCOMPARE(ended, 3);
+        QCOMPARE(ended, 4);
     }
 
-    void confirmsOnceAndRunsLatestRequest() {
+    void keepsRunOnceAndRunsLatestRequest() {
         startUnsavedRun();
+        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
         QStringList done;
         m_files->confirmEndRun([&] { done << u"first"_s; });
         m_files->confirmEndRun([&] { done << u"second"_s; });
-        QCOMPARE(m_window->findChildren<QMessageBox*>(u"endRun"_s).size(), 1);
-        QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
+        QCOMPARE(asked.count(), 1);
+        QVERIFY(done.isEmpty());
+        m_files->save(u"kill leader\n"_s);
         QCOMPARE(done, QStringList{u"second"_s});
-        m_files->confirmEndRun([&] { done << u"third"_s; });
-        QTRY_COMPARE(m_window->findChildren<QMessageBox*>(u"endRun"_s).size(), 1);
-        QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
-        QCOMPARE(done, QStringList{u"second"_s});
+        const RecentFile kept = RecentFiles().files().first();
+        QVERIFY(kept.path.startsWith(keptRunsFolder()));
+        QCOMPARE(readScenario(kept.path)->steps.size(), std::size_t{1});
     }
 
-    /// On the Compare tab, the user cannot see the run that would be lost.
-    void confirmationIdentifiesTheRun() {
-        startUnsavedRun();
-        m_files->continueRun({});
-        QVERIFY(question() && question()->text().startsWith(u"The run on the Explore tab will be lost"_s));
-        QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
+    /// Runs that end within a minute have the same default name.
+    void keptRunsAreDistinctAndBounded() {
+        for (int i = 0; i < 3 * RecentFiles::MaxRecentFiles; ++i) {
+            startUnsavedRun();
+            m_files->confirmEndRun([] {});
+            m_files->save(u"wait %1s\n"_s.arg(i + 1));
+        }
+        const QList<RecentFile> listed = RecentFiles().files();
+        QCOMPARE(listed.size(), RecentFiles::MaxRecentFiles);
+        QVERIFY(std::ranges::all_of(listed, [](const RecentFile& file) { return QFile::exists(file.path); }));
+        QVERIFY(QDir(keptRunsFolder()).entryList(QDir::Files).size() < 3 * RecentFiles::MaxRecentFiles);
     }
 
-    /// Saving from the menu does not dismiss an open confirmation. All of its buttons still work.
-    void savingDoesNotDismissConfirmation() {
+    void asksBeforeEndingRunThatCannotBeKept() {
+        qputenv("XDG_DATA_HOME", write(u"not-a-folder"_s, "").toLocal8Bit());
         startUnsavedRun();
-        bool done = false;
-        m_files->confirmEndRun([&] { done = true; });
-        entry(u"Ctrl+Shift+S"_s)->trigger();
-        QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
-        QVERIFY(done);
+        bool ended = false;
+        m_files->confirmEndRun([&] { ended = true; });
+        m_files->save(u"kill leader\n"_s);
+        auto* box = m_window->findChild<QMessageBox*>(u"loseRun"_s);
+        QVERIFY(box && box->text().contains(u"not-a-folder"_s));
+        QTest::keyClick(box, Qt::Key_Escape);
+        QVERIFY(!ended);
+        QVERIFY(m_run->hasUnsavedChanges());
     }
 
     void recentFilesAreUniqueAndNewestFirst() {
@@ -389,40 +389,14 @@ private slots:
         QVERIFY(ended);
     }
 
-    void modifiedRunRequiresConfirmation() {
+    void savedRunIsNotKeptAgain() {
         startUnsavedRun();
-        int ended = 0;
-        const auto end = [&] { m_files->confirmEndRun([&] { ++ended; }); };
-        end();
-        auto* box = question();
-        QTest::keyClick(box, Qt::Key_Escape);
-        QCOMPARE(ended, 0);
-        QTRY_VERIFY(!question());
-        // Escape canceled the request to end the run, so a later save must not end it.
-        answerFileDialog(path(u"first.scenario"_s));
-        m_files->save(u"kill 1\n"_s);
-        QCOMPARE(ended, 0);
-        QVERIFY(!m_run->hasUnsavedChanges());
-
-        startUnsavedRun();
-        end();
-        QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
-        QCOMPARE(ended, 1);
-    }
-
-    void savesRunBeforeEnding() {
-        startUnsavedRun();
-        bool ended = false;
-        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
-        m_files->confirmEndRun([&] { ended = true; });
-        QTest::keyClick(question(), Qt::Key_Return);
-        QCOMPARE(asked.count(), 1);
-        QVERIFY(!ended);
         answerFileDialog(path(u"mine.scenario"_s));
         m_files->save(u"kill leader\n"_s);
+        bool ended = false;
+        m_files->confirmEndRun([&] { ended = true; });
         QVERIFY(ended);
-        QVERIFY(QFile::exists(path(u"mine.scenario"_s)));
-        QCOMPARE(RecentFiles().files().first(), (RecentFile{path(u"mine.scenario"_s), true}));
+        QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"mine.scenario"_s), true}}));
     }
 
     void profilesAreSavedOpenedAndRemoved() {
@@ -444,15 +418,16 @@ private slots:
         QVERIFY(!profile(u"seven of them"_s));
     }
 
-    void openingProfileConfirmsUnsavedRun() {
+    void openingProfileKeepsUnsavedRun() {
         startUnsavedRun();
         m_files->setInitialOptions(EnsembleOptions{});
         saveProfile(u"a"_s);
         QSignalSpy opened(m_files, &RunFiles::openRequested);
+        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
         profile(u"a"_s)->trigger();
-        QTRY_VERIFY(question());
+        QTRY_COMPARE(asked.count(), 1);
         QCOMPARE(opened.count(), 0);
-        QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
+        m_files->save(u"kill 1\n"_s);
         QCOMPARE(opened.count(), 1);
     }
 
@@ -492,20 +467,6 @@ private slots:
         QCOMPARE((*set)->servers.size(), std::size_t{3});
         m_files->setInitialOptions(LocalBackendOptions{**set});
         QVERIFY(!exports->isEnabled());
-    }
-
-    void confirmationCanBeDisabled() {
-        startUnsavedRun();
-        int ended = 0;
-        m_files->confirmEndRun([&] { ++ended; });
-        QTest::mouseClick(question()->checkBox(), Qt::LeftButton, {}, QPoint(8, question()->checkBox()->height() / 2));
-        QVERIFY(question()->checkBox()->isChecked());
-        QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
-        QCOMPARE(ended, 1);
-        QVERIFY(!m_preferences->confirmBeforeEndingRun());
-        QVERIFY(!Preferences().confirmBeforeEndingRun());
-        m_files->confirmEndRun([&] { ++ended; });
-        QCOMPARE(ended, 2);
     }
 
     void finishedRunEndsWithoutConfirmation() {
@@ -590,14 +551,6 @@ private:
             if (!each->toolTip().isEmpty() && each->text().startsWith(u'&')) out.append(each);
         }
         return out;
-    }
-
-    QMessageBox* question() const { return m_window->findChild<QMessageBox*>(u"endRun"_s); }
-    QPushButton* buttonOf(const QString& text) const {
-        for (auto* each : question()->findChildren<QPushButton*>()) {
-            if (QString(each->text()).remove(u'&') == text) return each;
-        }
-        qFatal("no button %s", qPrintable(text));
     }
 
     /// Starts a new run with one unsaved user command, which kills a node.

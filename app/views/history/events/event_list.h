@@ -1,10 +1,8 @@
-// A filterable list of event descriptions, newest last. The list scrolls to new events until the user selects an event
-// or scrolls up. Pressing Enter or double-clicking moves the time cursor to the event. Visible rows grow to fit their
-// text.
+// A filterable table of events, newest last. The list scrolls to new events until the user selects an event
+// or scrolls up. Pressing Enter or double-clicking moves the time cursor to the event. The tooltip shows a detail that
+// does not fit.
 #pragma once
 
-#include <QSet>
-#include <QTimer>
 #include <QWidget>
 
 #include "app/model/run/event_log_model.h"
@@ -34,7 +32,6 @@ protected:
 
 private:
     void fitTable();
-    void fitRows();
     void applyFilter();
     void syncSelection();
     void followLatest();
@@ -47,8 +44,6 @@ private:
     QCheckBox* m_all;
     QTableView* m_view;
     QLabel* m_empty;
-    QSet<int> m_fitted;  ///< Rows whose height has been computed for the current width.
-    QTimer m_fit;        ///< Coalesces calls to fitRows().
     bool m_follow = true;
 };
 

@@ -8,6 +8,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/history/txn_log/version_grid.h"
 
 namespace qs::app {
 
@@ -15,9 +16,10 @@ using namespace Qt::StringLiterals;
 
 LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
     : QWidget(parent),
-      m_title(
-          makeToolButton(u"logTitle"_s, tr("Transaction log"), tr("Show or hide each node's transaction log"), this)),
-      m_grid(new LogGrid(index, state, this)) {
+      m_title(makeToolButton(u"logTitle"_s, tr("Transaction log"), tr("Show or hide each node's writes"), this)),
+      m_isStore(index.liveState().isLeaderless()),
+      m_grid(m_isStore ? static_cast<QWidget*>(new VersionGrid(index, this)) : new LogGrid(index, state, this)) {
+    if (m_isStore) m_title->setText(VersionGrid::tr("Stored writes"));
     m_title->setAutoRaise(true);
     m_title->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_title->setFocusPolicy(Qt::TabFocus);
@@ -38,7 +40,7 @@ LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
 
 void LogPane::setTheme(const Theme& theme) {
     m_theme = theme;
-    m_grid->setTheme(theme);
+    if (auto* log = qobject_cast<LogGrid*>(m_grid)) log->setTheme(theme);
     update();
 }
 
@@ -59,8 +61,10 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     p.setFont(uiFont(FontSize::Small));
     const int symbolWidth = scaled(26);
     // Absent stands for the commit mark.
-    const auto nameOf = [](CellState state) {
-        return state == Absent ? tr("Commit point") : LogSnapshot::stateName(state);
+    const auto nameOf = [this](CellState state) {
+        return m_isStore         ? VersionGrid::stateName(state)
+               : state == Absent ? tr("Commit point")
+                                 : LogSnapshot::stateName(state);
     };
     const auto widthOf = [&](CellState state) {
         return symbolWidth + p.fontMetrics().horizontalAdvance(nameOf(state)) + scaled(12);
@@ -68,6 +72,7 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     std::vector<CellState> entries;
     int x = area.right();
     for (const CellState state : {Committed, Logged, InFlight, Truncated, Absent, Unsynced}) {
+        if (m_isStore && (state == Logged || state == Absent || state == Unsynced)) continue;
         if (x - widthOf(state) < area.left()) break;
         x -= widthOf(state);
         entries.push_back(state);

@@ -23,7 +23,8 @@ private:
 
     Theme m_theme = lightTheme();
     QToolButton* m_title;
-    LogGrid* m_grid;
+    const bool m_isStore;  ///< The ensemble is an AP store.
+    QWidget* m_grid;       ///< A VersionGrid for an AP store, and a LogGrid otherwise.
 };
 
 }  // namespace qs::app

@@ -14,7 +14,6 @@
 #include "app/model/store/znode_text.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/views/znodes/actions/batch_progress_bar.h"
 #include "app/views/znodes/actions/znode_actions.h"
@@ -94,7 +93,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_client(sink, m_clients.requests),
       m_batch(m_client),
       m_replicas(new ReplicaBar(index, this)),
-      m_position(named(new ElidedLabel(this), u"znodePosition"_s)),
+      m_position(named(wrappingLabel(this), u"znodePosition"_s)),
       m_tree(new TreePage(this)),
       m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
       m_unsaved(new UnsavedPathsLabel(this)),

@@ -277,7 +277,9 @@ private slots:
         model.setFilter(QStringLiteral("CRASHED"));
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);
-        QCOMPARE(model.data(model.index(0, EventLogModel::Description)).toString(), QStringLiteral("node 1: crashed"));
+        QCOMPARE(model.data(model.index(0, EventLogModel::Description)).toString(), QStringLiteral("crashed"));
+        QCOMPARE(model.index(0, EventLogModel::Node).data().toString(), QStringLiteral("1"));
+        QCOMPARE(model.index(0, EventLogModel::Type).data().toString(), QStringLiteral("NodeKilled"));
         QCOMPARE(model.rowOf(1), 0);
         QCOMPARE(model.rowOf(2), -1);
     }
@@ -298,9 +300,9 @@ private slots:
         const auto has = [&rows](const char* text) {
             return std::ranges::any_of(rows, [text](const QString& row) { return row.endsWith(QLatin1String(text)); });
         };
-        QVERIFY2(has(": client ada requested create2 /a"), qPrintable(rows.join(u'\n')));
-        QVERIFY(has(": proposed 1:2 create /a (1 byte), for client ada"));
-        QVERIFY(has(": session of client ada opened (timeout 4000 ms)"));
+        QVERIFY2(has("client ada requested create2 /a"), qPrintable(rows.join(u'\n')));
+        QVERIFY(has("proposed 1:2 create /a (1 byte), for client ada"));
+        QVERIFY(has("session of client ada opened (timeout 4000 ms)"));
         QVERIFY(!rows.join(u' ').contains(QStringLiteral("bob")));
     }
 

@@ -333,7 +333,7 @@ private slots:
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        QCOMPARE(f.last().explanation, u"The leader commits the write once 2 of 3 nodes have it on disk."_s);
+        QCOMPARE(f.last().explanation, u"The leader commits the write once 2 of 3 nodes have acknowledged it."_s);
         f.at = ms(10'010);
         for (const int node : {1, 3}) {
             f.add(node, trace::Persisted{trace::PersistedKind::Txn, {}, txn, Z1});

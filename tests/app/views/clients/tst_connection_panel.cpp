@@ -87,8 +87,8 @@ private slots:
         QCOMPARE(lines.removeDuplicates(), 0);
     }
 
-    /// Text wraps at the edge of the panel and never needs scrolling.
-    void wrapsTextWithoutScrolling() {
+    /// A line break inside an address would be misleading.
+    void scrollsLongLinesInsteadOfWrapping() {
         Fixture b;
         b.panel.resize(280, 600);
         b.panel.setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}, {NodeId{4}, 2184}});
@@ -97,9 +97,9 @@ private slots:
             library->setCurrentIndex(i);
             QApplication::processEvents();
             for (const QPlainTextEdit* text : {b.connect, b.line}) {
-                QVERIFY(text->blockCount() == 1 && text->document()->firstBlock().lineCount() > 1);
+                QCOMPARE(text->document()->lineCount(), text->blockCount());
                 QCOMPARE(text->verticalScrollBar()->maximum(), 0);
-                QCOMPARE(text->horizontalScrollBar()->maximum(), 0);
+                QVERIFY(text->horizontalScrollBar()->maximum() > 0);
             }
         }
     }

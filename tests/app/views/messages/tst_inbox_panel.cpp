@@ -119,7 +119,8 @@ private slots:
         const QModelIndex fold = b.tree->currentIndex();
         const int more = b.model().rowCount(fold);
         QVERIFY(more > 1);
-        QVERIFY2(fold.data().toString().endsWith(u", %1 times"_s.arg(more + 1)), qPrintable(fold.data().toString()));
+        QVERIFY(
+            fold.siblingAtColumn(InboxModel::DetailColumn).data().toString().startsWith(u"%1 message"_s.arg(more + 1)));
         QVERIFY(!b.tree->isExpanded(fold));
         b.tree->expand(fold);
         b.pass(1000);

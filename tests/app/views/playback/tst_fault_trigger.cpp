@@ -85,6 +85,20 @@ private slots:
         QVERIFY2(!s.playback.speedSetting().paused, "the run must resume automatically");
     }
 
+    void isolatesLeaderWithAnEntryThatNoFollowerHas() {
+        Fixture s;
+        s.trigger.isolateLeaderDuringWrite("/x", [&s](NodeId) {
+            s.bench.executeCommand("client ada at leader");
+            s.bench.executeCommand("client ada: create /x");
+        });
+        s.runFor(200);
+        const auto lastZxid = [&s](std::uint8_t node) { return s.bench.index.node(NodeId{node}).lastLoggedZxid; };
+        QVERIFY(lastZxid(3) > lastZxid(1) && lastZxid(3) > lastZxid(2));
+        QVERIFY(s.bench.index.liveState().messageHolds().empty());
+        s.runFor(20'000);
+        QCOMPARE(int(s.leader().value), 2);
+    }
+
     void withheldVoteLetsAnotherCandidateWin() {
         Fixture s;
         QCOMPARE(int(s.leader().value), 3);

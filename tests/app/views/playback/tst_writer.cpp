@@ -67,6 +67,18 @@ private slots:
         QCOMPARE(b.hello(), std::string("c"));
     }
 
+    void watchAtNodeFiresAtTheNextWrite() {
+        WriterFixture b;
+        for (int fired = 1; fired <= 2; ++fired) {  // The znode exists only the second time.
+            b.writer.watchAtNode(NodeId{2});
+            b.pass(1000);
+            b.writer.writeNextValue();
+            b.pass(1000);
+            QCOMPARE(std::ranges::count(b.run.index.captions().captions(), CaptionKind::WatchFired, &Caption::kind),
+                     fired);
+        }
+    }
+
     /// A write at a node uses that node's client, which is started only once.
     void writeAtNodeUsesPinnedClient() {
         WriterFixture b;
@@ -263,7 +275,7 @@ private slots:
         QMenu menu;
         b.writer.fillNodeMenu(menu, NodeId{3});
         for (int i = 0; i < 2; ++i) {
-            menu.actions().at(2)->trigger();
+            menu.actions().at(3)->trigger();
             b.pass(500);
         }
         b.executeCommand("kill 3");

@@ -259,12 +259,12 @@ private slots:
         bench.executeCommand("client ben at 2");
         QVERIFY(!cardAfter("client ben: create /config v1", 500).symbol.isWatching);
         const ClientCard watching = cardAfter("client ada: get -w /config", 20'000);
-        QVERIFY(watching.symbol.isWatching && !watching.notification);
+        QVERIFY(watching.symbol.isWatching && !watching.message);
         QCOMPARE(watching.responseText, u"watching /config"_s);
         QVERIFY2(watching.requestText.endsWith(u"→ \"v1\""_s), qPrintable(watching.requestText));
         const VirtualTime before = bench.run.index.now();
         const ClientCard notified = cardAfter("client ben: set /config v2", 200);
-        QVERIFY(!notified.symbol.isWatching && notified.notification);
+        QVERIFY(!notified.symbol.isWatching && notified.message);
         QCOMPARE(notified.responseText, u"NodeDataChanged /config"_s);
         bench.run.index.seekToTime(before - VirtualTime::ofMs(1));
         QCOMPARE(cardAfter("client ben: get /config", 0), watching);

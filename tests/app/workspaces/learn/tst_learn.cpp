@@ -1,17 +1,19 @@
 // Tests the lesson panel: when each control is enabled, and the feedback for each answer.
 #include <QLabel>
+#include <QLineEdit>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QStandardPaths>
 #include <QTest>
 
-#include "app/ui/widgets/entry_list.h"
 #include "app/workspaces/learn/choice_button.h"
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/learn/quorum_diagram.h"
 #include "app/workspaces/learn/task_hint_overlay.h"
 #include "app/workspaces/learn/worksheet.h"
+#include "tests/support/simulator_fixture.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_learn {
@@ -29,8 +31,12 @@ LessonPage page(const char* question, const char* task) {
 }
 
 struct Fixture {
-    LessonState state{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
-    LessonPanel column{state};
+    LessonState state{Lesson{u"/somewhere/two.scenario"_s,
+                             {"Two"},
+                             {page("first", "crash it"), page("second", "")},
+                             {{"summary"}, {{{"Quorum"}, {"A majority."}}}, {"A paper"}}}};
+    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
+    LessonPanel column{state, index};
     QSignalSpy advanced{&state, &LessonState::continueRequested};
 
     Fixture() {
@@ -189,26 +195,79 @@ private slots:
         saveCompletedPageCount(u"two.scenario"_s, 0);
         QCOMPARE(completedPageCount(u"two.scenario"_s), 1);
         LessonList list({{u"Q"_s, u"two.scenario"_s, 2}, {u"R"_s, u"new.scenario"_s, 4}});
-        auto* rows = list.findChild<EntryList*>();
-        QCOMPARE(rows->model()->index(0, 0).data(EntryList::NoteRole).toString(), u"1 of 2 steps"_s);
+        const QList<LessonCard*> cards = list.findChildren<LessonCard*>();
+        QVERIFY(cards.first()->accessibleDescription().endsWith(u"Step 2 of 2"_s));
         QSignalSpy chosen(&list, &LessonList::lessonSelected);
-        emit rows->entryOpened(rows->model()->index(0, 0));
-        emit rows->entryOpened(rows->model()->index(1, 0));
+        for (LessonCard* card : cards)
+            card->click();
         QCOMPARE(chosen.at(0), QVariantList({u"two.scenario"_s, 2}));
         QCOMPARE(chosen.at(1), QVariantList({u"new.scenario"_s, 1}));
     }
 
-    void worksheetPutsAnswerKeyAfterQuestions() {
-        const QString html = worksheetHtml(Fixture().state.lesson());
-        const qsizetype answers = html.indexOf(u"Answer key: Two"_s);
-        QVERIFY(html.indexOf(u"second"_s) < answers);
-        for (const QString& solution : {u"because"_s, u"explanation"_s})
-            QVERIFY(html.indexOf(solution) > answers);
+    void searchFindsLessonsByTerm() {
+        LessonList list({{u"Q"_s, u"a.scenario"_s, 2, u"zab"_s, {u"Quorum"_s, u"Epoch"_s}},
+                         {u"R"_s, u"b.scenario"_s, 2, u"paxos"_s, {u"Ballot"_s}}});
+        list.show();
+        auto* search = list.findChild<QLineEdit*>();
+        QSignalSpy chosen(&list, &LessonList::lessonSelected);
+        search->setFocus();
+        QTest::keyClicks(search, u"ballot"_s);
+        QVERIFY(!list.findChild<LessonCard*>()->isVisible());
+        QTest::keyClick(search, Qt::Key_Return);
+        QCOMPARE(chosen.at(0), QVariantList({u"b.scenario"_s, 1}));
+    }
+
+    void recapListsTermsAndOffersNextLesson() {
+        Fixture d;
+        d.column.resize(d.column.width(), 200);
+        d.column.setNextLesson(u"Why?"_s);
+        d.state.setPosition({2, Stage::Explanation});
+        d.state.setPosition({2, Stage::Finished});
+        QStringList shown;
+        for (const QLabel* label : d.column.findChildren<QLabel*>())
+            if (label->isVisible()) shown << label->text();
+        for (const QString& text : {u"Recap"_s, u"summary"_s, u"Quorum"_s, u"A majority."_s, u"A paper"_s})
+            QVERIFY2(shown.contains(text), qPrintable(text));
+        QSignalSpy next(&d.column, &LessonPanel::nextLessonRequested);
+        d.click("lessonNext");
+        QCOMPARE(next.count(), 1);
+    }
+
+    /// Nodes 2 and 3 commit a write. Then node 3 crashes, and nodes 1 and 2 elect a leader.
+    void quorumDiagramShowsIntersection() {
+        SimulatorFixture bench(3);
+        for (const char* command : {"kill 1", "client ada at 3", "client ada: create /a", "kill 3", "restart 1"}) {
+            bench.executeCommand(command);
+            bench.pass(1000);
+        }
+        QuorumDiagram diagram;
+        diagram.showLatestQuorums(bench.index);
+        QCOMPARE(diagram.rows().first().label, u"First ACKs for 1:2"_s);
+        QCOMPARE(diagram.rows().last().label, u"Voted for node 2"_s);
+        QVERIFY(diagram.intersection() == NodeSet(0b100));
+    }
+
+    void worksheetHasDiagramsAndPutsAnswerKeyLast() {
+        const std::string page =
+            "ask \"question\"\n  right \"R\"\n  wrong \"W\" because \"feedback\"\n"
+            "expect leader\nexplain \"explanation\"\n";
+        QTextDocument document;
+        buildWorksheet(scenario::parse("scenario \"Two\"\nexpect leader\n" + page + "kill 1\n" + page, "f").value(),
+                       document);
+        const QString text = document.toPlainText();
+        const qsizetype answers = text.indexOf(u"Answer key: Two"_s);
+        QVERIFY(text.lastIndexOf(u"question"_s) < answers);
+        for (const QString& solution : {u"feedback"_s, u"explanation"_s})
+            QVERIFY(text.indexOf(solution) > answers);
+        const auto diagram = [&document](int number) {
+            return document.resource(QTextDocument::ImageResource, u"diagram:%1"_s.arg(number)).value<QImage>();
+        };
+        QVERIFY(!diagram(1).isNull() && !diagram(2).isNull() && diagram(1) != diagram(2));
     }
 
     void shortPanelKeepsCorrectAndSelectedAnswers() {
         Fixture d;
-        d.column.resize(d.column.width(), 360);
+        d.column.resize(d.column.width(), 320);
         d.state.selectChoice(0);
         d.state.setPosition({1, Stage::Explanation});
         QVERIFY(d.column.choiceButtons().at(0)->isVisible());

@@ -238,16 +238,6 @@ private slots:
         QCOMPARE(QGuiApplication::clipboard()->text(), shell());
     }
 
-    void offersToSaveUnsavedRun() {
-        const auto* warning = field<QWidget>(u"newWarning"_s);
-        QVERIFY(!warning->isVisible());
-        m_dialog->setHasUnsavedChanges(true);
-        QVERIFY(warning->isVisible());
-        QSignalSpy asked(m_dialog.get(), &NewEnsembleDialog::saveRequested);
-        QTest::mouseClick(field<QPushButton>(u"newSaveRun"_s), Qt::LeftButton);
-        QCOMPARE(asked.count(), 1);
-    }
-
     void remembersLastEnsemble() {
         const QTemporaryDir folder;
         QSettings settings(folder.filePath(u"some.ini"_s), QSettings::IniFormat);

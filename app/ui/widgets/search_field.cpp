@@ -1,4 +1,4 @@
-#include "app/workspaces/start/search_field.h"
+#include "app/ui/widgets/search_field.h"
 
 #include <QEvent>
 #include <QKeySequence>

@@ -1,0 +1,115 @@
+#include "app/views/history/txn_log/version_grid.h"
+
+#include <QPainter>
+#include <algorithm>
+
+#include "app/common/slow_motion.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/ui/style/fonts.h"
+#include "app/views/common/message_style.h"
+#include "app/views/history/txn_log/grid_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+// The following lengths are in pixels at a font scale of 1.
+constexpr int VersionRowHeight = 21;
+constexpr int VersionColumnWidth = 150;
+constexpr int VersionRowHeaderWidth = 46;
+
+}  // namespace
+
+VersionGrid::VersionGrid(const TraceIndex& index, QWidget* parent) : QWidget(parent), m_index(index) {
+    setAccessibleName(tr("Stored writes"));
+    connect(&index, &TraceIndex::updated, this, &VersionGrid::readNewRecords);
+    connect(&index, &TraceIndex::cursorChanged, this, qOverload<>(&QWidget::update));
+    readNewRecords();
+}
+
+QString VersionGrid::stateName(CellState state) {
+    return state == CellState::Committed   ? tr("Stored")
+           : state == CellState::Truncated ? tr("Overwritten")
+                                           : LogSnapshot::stateName(state);
+}
+
+void VersionGrid::readNewRecords() {
+    bool hasChanged = false;
+    while (m_lastReadSeq < m_index.records().size()) {
+        const trace::Record& record = m_index.records().at(++m_lastReadSeq);
+        if (trace::as<trace::VersionStored>(record)) m_storeSeqs.push_back(record.seq);
+        hasChanged = hasChanged || !slow_motion::isHeartbeatOrTimerRecord(record);
+    }
+    if (hasChanged) update();
+}
+
+std::vector<VersionGrid::Column> VersionGrid::columns(std::size_t maxCount) const {
+    constexpr std::ptrdiff_t MaxLookback = 1000;
+    const trace::Tables& tables = m_index.tables();
+    const auto end = std::ranges::upper_bound(m_storeSeqs, m_index.shownState().seq());
+    std::vector<Column> out;
+    for (auto seq = end; seq != m_storeSeqs.begin() && end - seq < MaxLookback;) {
+        const trace::Record& record = m_index.records().at(*--seq);
+        const trace::TxnRef txn = std::get<trace::VersionStored>(record.event).txn;
+        auto column = std::ranges::find(out, txn, &Column::txn);
+        if (column == out.end() && out.size() == maxCount) continue;
+        if (column == out.end()) column = out.insert(column, {txn, {}});
+        // A node has no version at all once it has purged a tombstone or lost its disk.
+        const auto* versions =
+            m_index.node(record.node).versions.find(std::string(tree::pathOf(tables.txn(txn)->body)));
+        if (!versions) continue;
+        const bool isCurrent = std::ranges::count(*versions, txn, &StoredVersion::txn) > 0;
+        column->cells[record.node] = isCurrent ? CellState::Committed : CellState::Truncated;
+    }
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        const auto column = std::ranges::find(out, flight.message.txn(), &Column::txn);
+        if (column != out.end() && !flight.isBlocked) column->cells.try_emplace(flight.message.to, CellState::InFlight);
+    }
+    std::ranges::sort(out, {}, [&tables](const Column& each) {
+        return std::pair(tables.txn(each.txn)->timeMs, tables.zxid(each.txn));
+    });
+    return out;
+}
+
+QSize VersionGrid::sizeHint() const {
+    return {700, scaled(VersionRowHeight) * (static_cast<int>(m_index.nodes().size()) + 1) + 4};
+}
+
+void VersionGrid::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = themeOf(palette());
+    p.fillRect(rect(), theme.surface);
+    const qreal rowHeight = (height() - 4.0) / static_cast<qreal>(m_index.nodes().size() + 1);
+    const int columnWidth = scaled(VersionColumnWidth);
+    int left = scaled(VersionRowHeaderWidth);
+    std::map<NodeId, qreal> tops;
+    for (const auto& [id, node] : m_index.nodes()) {
+        const qreal top = rowHeight * static_cast<qreal>(tops.size() + 1);
+        tops[id] = top;
+        paintNodeBadge(p, {16, top + 1, rowHeight - 3, rowHeight - 3}, toQString(id),
+                       node.isAlive ? theme.followerNode : theme.downNode, theme);
+    }
+    p.setFont(uiFont(FontSize::Small));
+    const auto write = [&p](const QRectF& box, const QString& text, const QColor& color) {
+        p.setPen(color);
+        p.drawText(box.adjusted(6, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
+                   p.fontMetrics().elidedText(text, Qt::ElideMiddle, static_cast<int>(box.width()) - 8));
+    };
+    for (const Column& column : columns(static_cast<std::size_t>(std::max(1, (width() - left) / columnWidth)))) {
+        const tree::Txn& txn = *m_index.tables().txn(column.txn);
+        // The epoch field of a version's zxid holds the server that accepted the write.
+        write(QRectF(left, 0, columnWidth, rowHeight),
+              tr("%1, node %2").arg(TxnText::timestampText(txn)).arg(txn.zxid.epoch().value), theme.mutedText);
+        for (const auto& [node, state] : column.cells) {
+            const QRectF cell(left + 0.5, tops.at(node) + 1.5, columnWidth - 6, rowHeight - 4);
+            write(cell, TxnText::summarize(txn.body), paintCellFrame(p, state, cell, theme));
+        }
+        left += columnWidth;
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_version_grid.cpp"

@@ -1,0 +1,40 @@
+// The counterpart of the transaction log for an AP store, which has no ordered log. The columns are the latest writes
+// in timestamp order. Each node's row shows which of those writes the node stores, and which it has overwritten.
+#pragma once
+
+#include <QWidget>
+
+#include "app/views/history/txn_log/log_snapshot.h"
+
+namespace qs::app {
+
+class VersionGrid : public QWidget {
+    Q_OBJECT
+public:
+    explicit VersionGrid(const TraceIndex& index, QWidget* parent = nullptr);
+
+    /// Returns the name of a state in the legend. Stored versions use CellState::Committed, and overwritten versions
+    /// use CellState::Truncated.
+    static QString stateName(CellState state);
+
+    struct Column {
+        trace::TxnRef txn;
+        std::map<NodeId, CellState> cells;  ///< A node that has not received the write is missing.
+    };
+    /// Returns up to `maxCount` of the writes that were stored last before the cursor.
+    std::vector<Column> columns(std::size_t maxCount) const;
+
+    QSize sizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void readNewRecords();
+
+    const TraceIndex& m_index;
+    std::vector<std::uint64_t> m_storeSeqs;  ///< The sequence numbers of all VersionStored records.
+    std::uint64_t m_lastReadSeq = 0;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,84 @@
+#include "app/workspaces/learn/lesson_card.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+#include "app/workspaces/learn/lesson_progress.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int LessonCardPadding = 12;
+constexpr int LessonCardIconSize = 14;
+constexpr int QuestionLines = 3;
+
+}  // namespace
+
+LessonCard::LessonCard(const LessonEntry& lesson, QWidget* parent)
+    : QAbstractButton(parent), m_lesson(lesson), m_completedPages(completedPageCount(lesson.filePath)) {
+    setText(lesson.question);
+    setToolTip(lesson.terms.join(tr(", ")));
+    setAccessibleDescription(QStringList{lesson.terms.value(0), lengthText(), statusText()}.join(tr(", ")));
+    setAttribute(Qt::WA_Hover);
+    setCursor(Qt::PointingHandCursor);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+}
+
+/// Estimates a minute and a half for each step.
+QString LessonCard::lengthText() const {
+    return tr("%1 min").arg((3 * m_lesson.pageCount + 1) / 2);
+}
+
+QString LessonCard::statusText() const {
+    if (m_completedPages == 0) return {};
+    return isCompleted() ? tr("Done") : tr("Step %1 of %2").arg(m_completedPages + 1).arg(m_lesson.pageCount);
+}
+
+QSize LessonCard::sizeHint() const {
+    const int question = QuestionLines * QFontMetrics(uiFont(FontSize::Body, true)).lineSpacing();
+    return {scaled(MinWidth),
+            question + 2 * QFontMetrics(uiFont(FontSize::Table)).height() + scaled(2 * LessonCardPadding + 8)};
+}
+
+void LessonCard::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    paintRoundedBox(p, rect(), theme.surface, hasFocus() || underMouse() ? theme.accent : theme.border,
+                    hasFocus() ? 2 : 1);
+    const int padding = scaled(LessonCardPadding);
+    QRect area = rect().adjusted(padding, padding, -padding, -padding);
+    QRect question;
+    p.setFont(uiFont(FontSize::Body, true));
+    p.setPen(theme.text);
+    p.drawText(area, Qt::TextWordWrap, m_lesson.question, &question);
+
+    p.setFont(uiFont(FontSize::Table));
+    area.setTop(question.bottom() + scaled(3));
+    p.setPen(theme.accent);
+    p.drawText(area, Qt::AlignTop, p.fontMetrics().elidedText(m_lesson.terms.value(0), Qt::ElideRight, area.width()));
+
+    area.setTop(area.bottom() - p.fontMetrics().height());
+    const int side = scaled(LessonCardIconSize);
+    const auto iconAt = [&](int x) { return QRectF(x, area.center().y() - side / 2.0 + 1, side, side); };
+    paintIcon(p, Icon::Clock, iconAt(area.left()), theme.mutedText);
+    p.setPen(theme.mutedText);
+    p.drawText(area.adjusted(side + scaled(4), 0, 0, 0), Qt::AlignVCenter, lengthText());
+    QRect status;
+    p.setPen(isCompleted() ? theme.statusOk : theme.accent);
+    p.drawText(area, Qt::AlignVCenter | Qt::AlignRight, statusText(), &status);
+    if (isCompleted()) paintIcon(p, Icon::Checkmark, iconAt(status.left() - side - scaled(4)), theme.statusOk);
+}
+
+void LessonCard::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return click();
+    QAbstractButton::keyPressEvent(event);
+}
+
+}  // namespace qs::app
+
+#include "moc_lesson_card.cpp"

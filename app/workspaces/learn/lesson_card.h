@@ -1,0 +1,41 @@
+// A card in the lesson list. It shows the lesson's question, its main term, its length and the student's progress.
+#pragma once
+
+#include <QAbstractButton>
+
+namespace qs::app {
+
+/// A built-in lesson, in the UI language.
+struct LessonEntry {
+    QString question;
+    QString filePath;
+    int pageCount = 0;
+    QString chapter = {};    ///< The name of its section in order.txt.
+    QStringList terms = {};  ///< The terms that the lesson teaches. The card shows the first one.
+    QString keywords = {};   ///< Additional search keywords, separated by spaces.
+};
+
+class LessonCard : public QAbstractButton {
+    Q_OBJECT
+public:
+    static constexpr int MinWidth = 230;  ///< In pixels at font scale 1.
+
+    explicit LessonCard(const LessonEntry& lesson, QWidget* parent = nullptr);
+
+    const LessonEntry& lesson() const { return m_lesson; }
+    bool isCompleted() const { return m_completedPages >= m_lesson.pageCount; }
+    QSize sizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    QString lengthText() const;
+    QString statusText() const;
+
+    const LessonEntry m_lesson;
+    const int m_completedPages;
+};
+
+}  // namespace qs::app
