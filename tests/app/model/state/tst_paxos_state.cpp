@@ -263,7 +263,7 @@ private slots:
         const QString busy = captionsFor("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1");
         QVERIFY2(busy.contains(u"P1 crashed: Its messages are still in flight."_s), qPrintable(busy));
         const QString idle = captionsFor("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1");
-        QVERIFY2(idle.contains(u"P1 crashed:  "_s), qPrintable(idle));
+        QVERIFY2(idle.contains(u"P1 crashed: It does not start another ballot."_s), qPrintable(idle));
     }
 
     /// An acceptor that has lost its votes allows a second value to be chosen, which happens in this run.
