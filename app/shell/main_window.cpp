@@ -82,7 +82,12 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
     m_live.setCapabilities(info.capabilities);
     m_files->setSavingDisabled(!info.capabilities.canSaveRuns);
-    if (info.lesson) m_files->markAsLesson();
+    if (const LessonState* lesson = info.lesson.get()) {
+        m_files->setLessonInProgress(true);
+        connect(lesson, &LessonState::changed, this, [this, lesson] {
+            m_files->setLessonInProgress(lesson->position().stage != LessonPosition::Stage::Finished);
+        });
+    }
     if (info.challenge.kind != Challenge::Kind::None) m_files->markAsChallengeAttempt();
     new EnterKeyFilter(this);
     connect(&m_sink, &LiveCommandSink::commandRejected, &m_live, &LiveStatus::noticePosted);

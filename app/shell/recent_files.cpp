@@ -34,6 +34,7 @@ void RecentFiles::store() const {
 }
 
 void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
+    *this = RecentFiles();  // Another window may have changed the list.
     const QString absolute = QFileInfo(path).absoluteFilePath();
     for (const RecentFile& each : m_files)
         if (each.path == absolute && seconds == 0) seconds = each.durationSeconds;
@@ -44,6 +45,7 @@ void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
 }
 
 void RecentFiles::remove(const QString& path) {
+    *this = RecentFiles();
     m_files.removeIf([&](const RecentFile& each) { return each.path == path; });
     store();
 }
@@ -54,7 +56,9 @@ void RecentFiles::clear() {
 }
 
 void RecentFiles::pruneKeptRuns() const {
-    const QFileInfoList newestFirst = QDir(keptRunsFolder()).entryInfoList({u"*.scenario"_s}, QDir::Files, QDir::Time);
+    const QFileInfoList newestFirst =
+        QDir(keptRunsFolder())
+            .entryInfoList({u"*-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]-*.scenario"_s}, QDir::Files, QDir::Time);
     for (const QFileInfo& file : newestFirst.mid(qsizetype{2} * MaxRecentFiles))
         if (std::ranges::count(m_files, file.absoluteFilePath(), &RecentFile::path) == 0)
             QFile::remove(file.filePath());

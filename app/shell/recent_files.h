@@ -25,7 +25,7 @@ public:
     void add(const QString& path, bool replay, qint64 seconds = 0);
     void remove(const QString& path);
     void clear();
-    /// Deletes the oldest files in keptRunsFolder() beyond twice MaxRecentFiles, except those that are listed.
+    /// Deletes the oldest kept runs in keptRunsFolder() beyond twice MaxRecentFiles, except those that are listed.
     void pruneKeptRuns() const;
 
 private:

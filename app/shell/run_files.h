@@ -87,8 +87,11 @@ public:
     /// disabled for a local cluster, which cannot be replayed. It is also disabled after an internal error, when the
     /// commands have already been saved. Discarding unsaved znode edits still needs confirmation.
     void setSavingDisabled(bool savingDisabled);
-    /// Marks the run as a lesson, which is not kept because it can always be replayed.
-    void markAsLesson() { m_isLesson = true; }
+    /// A lesson in progress is not kept, because it can always be replayed. Commands after the lesson are unsaved
+    /// changes.
+    void setLessonInProgress(bool on) {
+        if (std::exchange(m_isLesson, on) && !on) m_run.markSaved();
+    }
     /// Marks the run as a challenge attempt, which is not kept when another attempt starts.
     void markAsChallengeAttempt() { m_isAttempt = true; }
 

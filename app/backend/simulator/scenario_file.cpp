@@ -94,9 +94,6 @@ std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
 
 namespace {
 
-/// Limits the trace of a run that is played only to render an image.
-constexpr std::uint64_t MaxRenderedRecords = 2'000'000;
-
 /// Acts as the student until the lesson reaches `stage` or ends.
 void advanceLesson(scenario::ScenarioRunner& runner, LessonPosition::Stage stage) {
     while (runner.lessonPosition().stage != stage && !runner.finished()) {
@@ -118,7 +115,8 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
     const auto branches = readBranches(file);
     if (!branches) return branches.error();
     scenario::ScenarioRunner runner(branches->front(), scenario::ScenarioRunner::TranscriptMode::Narration);
-    runner.setTraceLimit(MaxRenderedRecords, "for a screenshot");
+    constexpr std::uint64_t MaxRecords = 2'000'000;
+    runner.setTraceLimit(MaxRecords, "for a screenshot");
     runner.runUntil(until);
     if (const auto exceeded = runner.exceededLimit()) return Error{file.toStdString(), *exceeded};
     return resultOf(runner);
@@ -137,13 +135,17 @@ Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page,
     return out;
 }
 
-void playLessonQuestions(const scenario::Scenario& lesson, const std::function<void(const trace::Batch&)>& onQuestion) {
+std::optional<Error> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
+                                         const std::function<void(const trace::Batch&)>& onQuestion) {
+    constexpr std::uint64_t MaxRecords = 200'000;  // The GUI thread waits for the result.
     scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
-    runner.setTraceLimit(MaxRenderedRecords, "for a worksheet");
+    runner.setTraceLimit(MaxRecords, "for a worksheet");
     for (runner.startLesson(1); !runner.finished(); runner.continueLesson()) {
         onQuestion(runner.takeBatch());
+        if (runner.lessonPosition().pageNumber >= lastPage) break;
         advanceLesson(runner, LessonPosition::Stage::Explanation);
     }
+    return runner.failure();
 }
 
 }  // namespace qs::app

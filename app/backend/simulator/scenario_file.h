@@ -63,8 +63,9 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
 /// wait at that stage.
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
 
-/// Plays a lesson, and calls `onQuestion` at each question with the trace since the previous question. Stops early if a
-/// step fails.
-void playLessonQuestions(const scenario::Scenario& lesson, const std::function<void(const trace::Batch&)>& onQuestion);
+/// Plays a lesson up to question `lastPage`, and calls `onQuestion` at each question with the trace since the previous
+/// question. Returns an error if a step fails or the trace becomes too long.
+std::optional<Error> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
+                                         const std::function<void(const trace::Batch&)>& onQuestion);
 
 }  // namespace qs::app

@@ -13,6 +13,10 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, cons
                            QObject* parent)
     : QObject(parent), m_playback(playback), m_sink(sink), m_index(index), m_live(live) {
     connect(&live, &LiveStatus::disarmTriggerRequested, this, &FaultTrigger::disarm);
+    // If the write of isolateLeaderDuringWrite() is refused, the trigger must not wait for some other write.
+    connect(&live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok) {
+        if (!ok && m_goal.kind == StopCondition::Kind::BlockedProposal) disarm();
+    });
     connect(&index, &TraceIndex::updated, this, &FaultTrigger::checkGoal);
     connect(&playback, &PlaybackController::runUntilRequested, this,
             [this](const StopCondition& goal) { m_isRunningToGoal = goal == m_goal; });
@@ -43,6 +47,7 @@ void FaultTrigger::killLeaderAtNextAck() {
     if (rejectIfRealTime()) return;
     const NodeId leader = m_index.liveState().leader();
     if (!leader) return emit m_live.noticePosted(tr("There is no leader to crash."));
+    disarm();
     const QString message = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(toQString(leader));
     emit m_live.noticePosted(message);
     arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message);
@@ -52,6 +57,7 @@ void FaultTrigger::holdBestCandidateVotes() {
     if (rejectIfRealTime()) return;
     const NodeId best = bestCandidate();
     if (!best) return emit m_live.noticePosted(tr("This requires at least two running voters that can become leader."));
+    disarm();
     command::MessageSelector votes;
     votes.from = {NodeSelector::of(best)};
     votes.to = {NodeSelector::all()};

@@ -182,10 +182,9 @@ void paintLinks(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
     paintArrow(p, line, theme.accent);
 }
 
-void paintLinkFaults(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
+void paintLinkFaults(QPainter& p, const TopologyScene& scene, const std::vector<QRectF>& boxes, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
-    const std::vector<QRectF> boxes = linkFaultBoxes(scene, layout);
     auto box = boxes.begin();
     for (const LinkItem& link : scene.links)
         for (const LinkFault& fault : link.faults)

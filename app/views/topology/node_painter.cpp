@@ -269,9 +269,7 @@ std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout&
 
 std::vector<QRectF> occupiedBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out = labelBoxes(scene, layout);
-    const auto add = [&out](const std::vector<QRectF>& boxes) { out.insert(out.end(), boxes.begin(), boxes.end()); };
-    add(linkFaultBoxes(scene, layout));
-    add(quorumTallyAreas(scene, layout));
+    std::ranges::copy(quorumTallyAreas(scene, layout), std::back_inserter(out));
     for (const NodeItem& node : scene.nodes) {
         for (std::size_t i = 0; i < std::min(node.clients.size(), MaxClientSymbols); ++i) {
             const QPointF at = clientSymbolCenter(layout, node, i);

@@ -16,12 +16,17 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         m_pixmap = QPixmap(m_links.size());
         m_pixmap.setDevicePixelRatio(device.devicePixelRatioF());
     }
-    const bool linksChanged =
-        isInvalid || scene.links != m_scene.links || scene.focusedLink != m_scene.focusedLink ||
-        scene.sides != m_scene.sides || scene.connectivity != m_scene.connectivity ||
-        (scene != m_scene && (connectivityNoteBox(scene, layout) != connectivityNoteBox(m_scene, layout) ||
-                              linkFaultBoxes(scene, layout) != linkFaultBoxes(m_scene, layout)));
+    bool linksChanged = isInvalid || scene.links != m_scene.links || scene.focusedLink != m_scene.focusedLink ||
+                        scene.sides != m_scene.sides || scene.connectivity != m_scene.connectivity;
+    if (linksChanged || scene != m_scene) {
+        // Fault labels and the connectivity note avoid these boxes, so they move only if these do.
+        std::vector<QRectF> labels = scene.paxos ? std::vector<QRectF>() : occupiedBoxes(scene, layout);
+        const bool canMove = !m_faultBoxes.empty() || scene.connectivity;
+        linksChanged = linksChanged || (canMove && labels != m_labelBoxes);
+        m_labelBoxes = std::move(labels);
+    }
     if (linksChanged) {
+        m_faultBoxes = linkFaultBoxes(scene, layout);
         m_links.fill(theme.surface);
         QPainter p(&m_links);
         p.setTransform(camera.transform());
@@ -40,18 +45,18 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         p.setTransform(camera.transform());
         if (scene.paxos) {
             m_occupied = paintPaxosScene(p, scene, layout, theme);
-            paintLinkFaults(p, scene, layout, theme);
-            std::ranges::copy(linkFaultBoxes(scene, layout), std::back_inserter(m_occupied));
+            paintLinkFaults(p, scene, m_faultBoxes, theme);
         } else {
             paintCardConnectors(p, scene.cards, cards.positions(), layout, theme);
             paintQuorumTallies(p, scene, layout, theme);
             paintNodes(p, scene, layout, theme, changed);
-            paintLinkFaults(p, scene, layout, theme);
+            paintLinkFaults(p, scene, m_faultBoxes, theme);
             paintClientCards(p, scene.cards, cards.positions(), layout, theme);
-            m_occupied = occupiedBoxes(scene, layout);
+            m_occupied = m_labelBoxes;
             for (const auto& [node, place] : cards.positions())
                 m_occupied.push_back(place);
         }
+        m_occupied.insert(m_occupied.end(), m_faultBoxes.begin(), m_faultBoxes.end());
     }
     m_scene = scene;
     return m_pixmap;

@@ -28,6 +28,8 @@ private:
     TopologyScene m_scene;
     QPixmap m_links;   ///< The background, the partition areas and the links. Null if the cache is invalid.
     QPixmap m_pixmap;  ///< m_links, overlaid with nodes, proposals, link faults and cards.
+    std::vector<QRectF> m_labelBoxes;
+    std::vector<QRectF> m_faultBoxes;
     std::vector<QRectF> m_occupied;
 };
 

@@ -25,9 +25,9 @@ QColor nodeBackgroundColor(const TopologyScene& scene, NodeId node, const Theme&
 // --- link_painter.cpp ----------------------------------------------------------------------------------------------
 
 void paintLinks(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
-/// Paints the link fault labels. Call this last, because the labels may overlap nodes.
-void paintLinkFaults(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
-/// Returns the boxes of the link fault labels. Labels of the same link never overlap.
+/// Paints the link fault labels. `boxes` must be the result of linkFaultBoxes().
+void paintLinkFaults(QPainter& p, const TopologyScene& scene, const std::vector<QRectF>& boxes, const Theme& theme);
+/// Returns a box for each link fault label. The box is null if the label does not fit anywhere near its link.
 std::vector<QRectF> linkFaultBoxes(const TopologyScene& scene, const TopologyLayout& layout);
 
 /// Returns the size of the pill that labels a message with `text`.
@@ -64,8 +64,7 @@ void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& la
 
 /// Returns the boxes of node labels, crowns, and the text that describes cuts.
 std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout);
-/// Returns the boxes that message labels must not cover: labelBoxes(), client symbols, link fault labels and the
-/// quorum tallies.
+/// Returns labelBoxes() and the boxes of the client symbols and the quorum tallies.
 std::vector<QRectF> occupiedBoxes(const TopologyScene& scene, const TopologyLayout& layout);
 
 // --- node_card_painter.cpp -----------------------------------------------------------------------------------------

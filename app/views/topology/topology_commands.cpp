@@ -141,12 +141,16 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     messages.to = command::selectNode(b);
     const auto ofLink = [&](const trace::HoldChanged& h) { return h.from == a && h.to == b && h.anyKind; };
     const bool held = std::any_of(m_index.messageHolds().begin(), m_index.messageHolds().end(), ofLink);
-    const bool waits = std::any_of(
-        m_index.inFlightMessages().begin(), m_index.inFlightMessages().end(),
-        [&](const auto& f) { return f.second.isBlocked && f.second.from == a && f.second.message.to == b; });
+    const auto first = std::ranges::find_if(m_index.inFlightMessages(), [&](const auto& f) {
+        return f.second.isBlocked && f.second.from == a && f.second.message.to == b;
+    });
+    const bool waits = first != m_index.inFlightMessages().end();
+    command::Deliver deliver{messages};
+    // A lesson recognizes a delivery by its message type.
+    if (waits && m_index.settings().protocol == Protocol::Paxos) deliver.messages.kind = first->second.message.kind;
     addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::Hold{messages}, !held);
     addCommand(menu, tr("Release messages"), command::Release{messages}, held);
-    addCommand(menu, tr("Deliver next held message"), command::Deliver{messages}, waits && !m_index.isLinkCut(a, b));
+    addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
     const bool delayed = m_index.linkDelays().contains(link);
     addCommand(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),

@@ -40,7 +40,7 @@ public:
 };
 
 /// Returns an image of the topology at each question, in the light theme.
-QList<QImage> drawQuestions(const scenario::Scenario& lesson) {
+Result<QList<QImage>> drawQuestions(const scenario::Scenario& lesson) {
     Run run(sim::Simulator(lesson.config).ensembleSettings());
     IgnoringSink sink;
     TopologyCanvas canvas(run.index, run.viewState, sink);
@@ -48,8 +48,8 @@ QList<QImage> drawQuestions(const scenario::Scenario& lesson) {
     canvas.setReducedMotion(true);
     canvas.resize(WorksheetCanvasSize * fontScale());
     QList<QImage> out;
-    playLessonQuestions(lesson, [&](const trace::Batch& batch) {
-        if (std::cmp_equal(out.size(), MaxWorksheetDiagrams)) return;
+    const std::size_t lastPage = std::min(MaxWorksheetDiagrams, scenario::lessonPages(lesson).size());
+    const std::optional<Error> failure = playLessonQuestions(lesson, lastPage, [&](const trace::Batch& batch) {
         run.append(batch);
         constexpr int Resolution = 2;
         QImage image(canvas.size() * Resolution, QImage::Format_RGB32);
@@ -57,6 +57,7 @@ QList<QImage> drawQuestions(const scenario::Scenario& lesson) {
         canvas.render(&image);
         out << image;
     });
+    if (failure) return *failure;
     return out;
 }
 
@@ -102,9 +103,11 @@ QString answerHtml(const LessonPage& page, int number) {
 
 }  // namespace
 
-void buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
+QString buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
     const QString name = toHtml(lesson.name);
-    const QList<QImage> diagrams = drawQuestions(lesson);
+    const auto drawn = drawQuestions(lesson);
+    if (!drawn) return QString::fromStdString(drawn.error().message());
+    const QList<QImage>& diagrams = *drawn;
     QString questions = u"<h2>%1</h2>"_s.arg(name);
     QString answers =
         u"<h2 style='page-break-before:always'>%1</h2>"_s.arg(LessonPanel::tr("Answer key: %1").arg(name));
@@ -120,15 +123,16 @@ void buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
     document.setHtml(questions + answers + recapHtml(lesson.recap));
     for (int i = 0; i < diagrams.size(); ++i)
         document.addResource(QTextDocument::ImageResource, QUrl(diagramUrl(i + 1)), diagrams.at(i));
+    return {};
 }
 
 QString saveWorksheet(const scenario::Scenario& lesson, const QString& file) {
-    return saveFile(file, [&lesson](QIODevice& out) {
+    QTextDocument document;
+    if (QString problem = buildWorksheet(lesson, document); !problem.isEmpty()) return problem;
+    return saveFile(file, [&](QIODevice& out) {
         QPdfWriter paper(&out);
         paper.setPageSize(QPageSize(QPageSize::A4));
         paper.setTitle(translated(lesson.name));
-        QTextDocument document;
-        buildWorksheet(lesson, document);
         document.print(&paper);
     });
 }

@@ -9,8 +9,8 @@
 namespace qs::app {
 
 /// Fills `document` with the worksheet in the UI language. Plays the lesson to draw the diagrams. Requires a
-/// QApplication.
-void buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document);
+/// QApplication. Returns an error message if the lesson fails, or an empty string on success.
+QString buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document);
 
 /// Writes the worksheet as an A4 PDF. Returns an error message, or an empty string on success.
 QString saveWorksheet(const scenario::Scenario& lesson, const QString& file);

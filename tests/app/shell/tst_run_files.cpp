@@ -287,6 +287,27 @@ private slots:
         QVERIFY(QDir(keptRunsFolder()).entryList(QDir::Files).size() < 3 * RecentFiles::MaxRecentFiles);
     }
 
+    void recentFilesOfTwoWindowsAreMerged() {
+        RecentFiles first;
+        RecentFiles second;
+        first.add(path(u"a.scenario"_s), true);
+        second.add(path(u"b.scenario"_s), true);
+        QCOMPARE(RecentFiles().files().size(), 2);
+    }
+
+    void keepsOnlyCommandsAfterALesson() {
+        startUnsavedRun();
+        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
+        for (const bool isInProgress : {true, false}) {
+            m_files->setLessonInProgress(isInProgress);
+            m_files->confirmEndRun([] {});
+        }
+        QCOMPARE(asked.count(), 0);
+        m_run->markModifiedBy("kill 2");
+        m_files->confirmEndRun([] {});
+        QCOMPARE(asked.count(), 1);
+    }
+
     void asksBeforeEndingRunThatCannotBeKept() {
         qputenv("XDG_DATA_HOME", write(u"not-a-folder"_s, "").toLocal8Bit());
         startUnsavedRun();

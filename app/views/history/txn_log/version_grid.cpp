@@ -47,6 +47,7 @@ void VersionGrid::readNewRecords() {
 std::vector<VersionGrid::Column> VersionGrid::columns(std::size_t maxCount) const {
     constexpr std::ptrdiff_t MaxLookback = 1000;
     const trace::Tables& tables = m_index.tables();
+    const auto orderOf = [&tables](trace::TxnRef txn) { return std::pair(tables.txn(txn)->timeMs, tables.zxid(txn)); };
     const auto end = std::ranges::upper_bound(m_storeSeqs, m_index.shownState().seq());
     std::vector<Column> out;
     for (auto seq = end; seq != m_storeSeqs.begin() && end - seq < MaxLookback;) {
@@ -60,15 +61,15 @@ std::vector<VersionGrid::Column> VersionGrid::columns(std::size_t maxCount) cons
             m_index.node(record.node).versions.find(std::string(tree::pathOf(tables.txn(txn)->body)));
         if (!versions) continue;
         const bool isCurrent = std::ranges::count(*versions, txn, &StoredVersion::txn) > 0;
-        column->cells[record.node] = isCurrent ? CellState::Committed : CellState::Truncated;
+        const auto isNewer = [&](const StoredVersion& other) { return orderOf(other.txn) > orderOf(txn); };
+        if (isCurrent || std::ranges::any_of(*versions, isNewer))
+            column->cells[record.node] = isCurrent ? CellState::Committed : CellState::Truncated;
     }
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         const auto column = std::ranges::find(out, flight.message.txn(), &Column::txn);
         if (column != out.end() && !flight.isBlocked) column->cells.try_emplace(flight.message.to, CellState::InFlight);
     }
-    std::ranges::sort(out, {}, [&tables](const Column& each) {
-        return std::pair(tables.txn(each.txn)->timeMs, tables.zxid(each.txn));
-    });
+    std::ranges::sort(out, {}, [&orderOf](const Column& each) { return orderOf(each.txn); });
     return out;
 }
 

@@ -99,6 +99,17 @@ private slots:
         QCOMPARE(int(s.leader().value), 2);
     }
 
+    void replacedOrRefusedTriggerReleasesItsHold() {
+        for (const bool isRefused : {false, true}) {
+            Fixture s;
+            s.trigger.isolateLeaderDuringWrite("/x", [](NodeId) {});
+            QVERIFY(!s.bench.index.liveState().messageHolds().empty());
+            if (isRefused) s.live.reportCommandResult(u"client ada: create /x"_s, false, {});
+            if (!isRefused) s.trigger.killLeaderAtNextAck();
+            QVERIFY(s.bench.index.liveState().messageHolds().empty());
+        }
+    }
+
     void withheldVoteLetsAnotherCandidateWin() {
         Fixture s;
         QCOMPARE(int(s.leader().value), 3);

@@ -142,7 +142,7 @@ public:
         QPainter painter(&image);
         std::vector<QRectF> occupied =
             scene.paxos ? paintPaxosScene(painter, scene, m_layout, m_theme) : occupiedBoxes(scene, m_layout);
-        if (scene.paxos) std::ranges::copy(linkFaultBoxes(scene, m_layout), std::back_inserter(occupied));
+        std::ranges::copy(linkFaultBoxes(scene, m_layout), std::back_inserter(occupied));
         for (const NodeItem& node : scene.nodes)
             if (m_layout.hasCards()) add(u"a node card"_s, {nodeRect(m_layout, node.id)});
         for (const ProposalItem& tally : scene.proposals)

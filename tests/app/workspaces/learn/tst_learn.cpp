@@ -263,6 +263,8 @@ private slots:
             return document.resource(QTextDocument::ImageResource, u"diagram:%1"_s.arg(number)).value<QImage>();
         };
         QVERIFY(!diagram(1).isNull() && !diagram(2).isNull() && diagram(1) != diagram(2));
+        QVERIFY(
+            buildWorksheet(scenario::parse(page + "restart 1\n" + page, "f").value(), document).startsWith(u"f:6"_s));
     }
 
     void shortPanelKeepsCorrectAndSelectedAnswers() {
