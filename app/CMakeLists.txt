@@ -14,7 +14,7 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} <QAbstractItemVie
               <QToolButton>)
 
 set(precompiled qt_gui)
-qs_module(common USES engine/base engine/base/io engine/trace/record LINKS Qt6::Gui)
+qs_module(common USES engine/base engine/base/io engine/trace/* LINKS Qt6::Gui)
 
 set(precompiled qt_widgets)
 qs_module(ui/style USES common LINKS Qt6::Widgets)
@@ -29,10 +29,13 @@ qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tre
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
           common backend/api backend/net)
-qs_module(backend/daemon USES engine/base engine/base/io engine/base/platform engine/trace/stream common backend/api
+qs_module(backend/daemon USES engine/base engine/base/io engine/base/platform engine/trace/stream engine/invariants
+          common backend/api
           backend/local)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net)
-qs_module(backend USES engine/base backend/simulator backend/local backend/daemon)
+qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/invariants common
+          backend/api backend/net)
+qs_module(backend USES engine/base backend/simulator backend/local backend/daemon backend/recording)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/trace/* engine/invariants common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record

@@ -83,6 +83,7 @@ endforeach()
 
 # Tests that use other directories, mostly to obtain traces from the simulator.
 target_link_libraries(test_engine_protocols PRIVATE engine_trace_text)
+target_link_libraries(test_engine_trace PRIVATE engine_simulation_scenario)
 target_link_libraries(test_app_model PRIVATE engine_simulation_scenario)
 target_link_libraries(test_app_views PRIVATE app_backend)
 

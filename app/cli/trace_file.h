@@ -1,4 +1,4 @@
-// Writes a run's trace to a file, one batch at a time. See engine/trace/stream/stream_writer.h for the format.
+// Writes a run's trace to a file, one batch at a time. engine/trace/README.md specifies the format.
 #pragma once
 
 #include <QString>

@@ -18,6 +18,8 @@ struct Capabilities {
     bool hasServerLogs = false;
     /// The servers keep running after the application exits (DaemonControl).
     bool runsInBackground = false;
+    /// The trace comes from a file, so there is no ensemble that could execute a command.
+    bool isReadOnly = false;
 
     bool operator==(const Capabilities&) const = default;
 };

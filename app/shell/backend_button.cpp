@@ -40,6 +40,7 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
         setText(run.index.settings().storeRules.isAlwaysAvailable()
                     ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
                     : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
+    if (info.capabilities.isReadOnly) setText(tr("Recording: %n node(s)", nullptr, nodes));
     if (!bugDescription().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));
     setAccessibleName(text());
     setPopupMode(QToolButton::InstantPopup);
@@ -59,7 +60,8 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
 bool BackendButton::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QToolButton::event(event);
     const TraceIndex& index = m_run.index;
-    const QString kind = m_info.capabilities.hasTimeControl
+    const QString kind = m_info.capabilities.isReadOnly ? tr("The window shows a file. No node is running.")
+                         : m_info.capabilities.hasTimeControl
                              ? tr("The nodes are simulated in this process using virtual time. The same seed and "
                                   "commands always produce the same run.")
                              : tr("The nodes are server processes on this computer and run in real time.");

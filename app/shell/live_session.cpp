@@ -1,14 +1,22 @@
 #include "app/shell/live_session.h"
 
 #include <QApplication>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QProgressDialog>
+#include <QStandardPaths>
 #include <algorithm>
+#include <future>
 #include <utility>
 
 #include "engine/base/phrases.h"
 
 #include "app/backend/net/listen_address.h"
+#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/plain_text.h"
 #include "app/model/store/text.h"
+#include "app/shell/background_task.h"
 #include "app/shell/host_window.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
@@ -34,7 +42,16 @@ QString offTaskHint(const LessonState& lesson) {
                                                     : MainWindow::tr("Wait until the lesson has shown the answer");
 }
 
-LaunchOptions initialOptionsOf(const AnyBackendOptions& backendOptions) {
+HistoryPagerOptions pagerOptionsOf(const AnyBackendOptions& backendOptions) {
+    const Capabilities capabilities = capabilitiesOf(backendOptions);
+    return {{settingsOf(backendOptions), 0, capabilities.tracesAllReads},
+            capabilities.hasTimeControl,
+            QStandardPaths::writableLocation(QStandardPaths::CacheLocation),
+            Preferences().historyLimits()};
+}
+
+std::optional<LaunchOptions> initialOptionsOf(const AnyBackendOptions& backendOptions) {
+    if (std::holds_alternative<FileBackendOptions>(backendOptions)) return std::nullopt;
     if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) return *local;
     const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);
     return EnsembleOptions{configOf(simulator), simulator.clientPort, false};
@@ -65,6 +82,8 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
       m_language(language) {
     m_info.comparison = hostWindow.sharedComparison();
     m_wall.start();
+    m_pager = std::make_unique<HistoryPager>(m_handle.backend(), pagerOptionsOf(backendOptions));
+    connectPager();
     connectBackendSignals();
     if (startMode == StartMode::Immediately)
         // Start the ensemble while the window is being built. This is safe because the ensemble's signals are queued.
@@ -80,8 +99,8 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
         m_run.index.settings().protocol == Protocol::Zab && m_info.title.text.empty() && !m_info.lesson;
     if (isNewZab && (previous == u"recipes" || previous == u"debug")) m_window->frame().open(previous);
     restorePresenterMode();
-    m_nextBatch.setSingleShot(true);
-    connect(&m_nextBatch, &QTimer::timeout, this, &LiveSession::applyNextBatch);
+    m_nextUpdate.setSingleShot(true);
+    connect(&m_nextUpdate, &QTimer::timeout, this, &LiveSession::applyNextUpdate);
     m_frame.setTimerType(Qt::PreciseTimer);
     m_frame.setInterval(FrameMs);
     connect(&m_frame, &QTimer::timeout, this, &LiveSession::updateDisplayTime);
@@ -139,6 +158,10 @@ void LiveSession::startBackend(const LocalBackendOptions& local) {
                      : MainWindow::tr("Starting a local cluster in %1").arg(folder));
 }
 
+void LiveSession::startBackend(const FileBackendOptions& file) {
+    m_window->runFiles().addRecentFile(file.path, false);
+}
+
 LiveSession::~LiveSession() = default;
 
 /// Updates the displayed virtual time. The animation timer runs only while that time advances between trace batches.
@@ -158,7 +181,7 @@ void LiveSession::openWindow() {
     if (m_window) window->takeUnsavedTextFrom(*m_window);
     m_window = std::move(window);
     connectWindowSignals();
-    m_window->runFiles().setInitialOptions(m_initialOptions);
+    if (m_initialOptions) m_window->runFiles().setInitialOptions(*m_initialOptions);
     m_window->runFiles().setClientPortOverride(m_port);
     connect(&m_window->frame(), &WindowFrame::workspaceOpened, this, [this](const Workspace& workspace) {
         if (!workspace.showsEnsemble || m_started) return;
@@ -192,12 +215,48 @@ void LiveSession::showFailure(const Text& why) {
     m_live.setFailureReason(translated(why));
 }
 
+void LiveSession::callPager(std::function<void(HistoryPager&)> call) {
+    m_handle.backend().post([pager = m_pager.get(), call = std::move(call)] { call(*pager); });
+}
+
+void LiveSession::connectPager() {
+    connect(m_pager.get(), &HistoryPager::updateReady, this, [this](const HistoryUpdatePtr& update) {
+        m_updates.push_back(update);
+        m_nextUpdate.start();
+    });
+    connect(m_pager.get(), &HistoryPager::problemFound, this, [this](const Text& problem) {
+        m_live.appendConsoleLine(translated(problem));
+        emit m_live.noticePosted(translated(problem));
+    });
+    connect(&m_run.viewState, &ViewState::cursorChanged, this, [this] {
+        callPager([cursor = m_run.viewState.cursor()](HistoryPager& pager) { pager.setCursor(cursor); });
+    });
+}
+
+void LiveSession::saveRecordingAs(const QString& file) {
+    // The pager lists the contents on its thread, and the task copies them on another.
+    const auto listed = std::make_shared<std::promise<Result<std::vector<trace::FileRange>>>>();
+    callPager([listed](HistoryPager& pager) { listed->set_value(pager.contents()); });
+    const auto save = [this, file, future = listed->get_future().share()](const BackgroundTask::Progress& progress) {
+        constexpr std::chrono::milliseconds PollInterval{20};
+        while (future.wait_for(PollInterval) != std::future_status::ready)
+            if (!progress(0)) return std::function<void()>();
+        const auto& contents = future.get();
+        const auto error = contents ? saveRecording(*contents, file, progress) : contents.error();
+        return std::function<void()>([this, file, error] {
+            if (error) return void(QMessageBox::warning(m_window.get(), RunFiles::tr("Not saved"), translated(*error)));
+            m_window->runFiles().addRecentFile(file, false);
+            emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
+        });
+    };
+    const QString label = RunFiles::tr("Saving %1").arg(abbreviated(QFileInfo(file).fileName()));
+    auto* task = new BackgroundTask(RunFiles::tr("Save recording"), label, *m_window, save);
+    task->setParent(this);
+    task->dialog().setWindowModality(Qt::WindowModal);  // Ending the run would cancel the task.
+}
+
 void LiveSession::connectBackendSignals() {
     Backend& backend = m_handle.backend();
-    connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
-        m_batches.push_back(batch);
-        m_nextBatch.start();
-    });
     connect(&backend, &Backend::speedChanged, this, [this](double speed, const Text& why) {
         m_clock.setSpeed(speed, wallUs());
         SpeedStatus now = m_live.speed();
@@ -281,6 +340,10 @@ void LiveSession::connectWindowSignals() {
     }
     const RunFiles& files = m_window->runFiles();
     connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
+    connect(&files, &RunFiles::recordingSaveRequested, this, &LiveSession::saveRecordingAs);
+    connect(&m_window->preferences(), &Preferences::changed, this, [this] {
+        callPager([limits = m_window->preferences().historyLimits()](HistoryPager& pager) { pager.setLimits(limits); });
+    });
     connect(&files, &RunFiles::scenarioTextRequested, this,
             [this] { m_handle.call(&RunRecorder::requestRunScenario, m_info.title); });
     // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
@@ -330,27 +393,28 @@ void LiveSession::undoLastMove(const QString& run) {
     m_reopen(ChallengeReplay{m_info.challenge, *moves});
 }
 
-/// Applies one batch and schedules the next for a later event loop iteration. At full speed another batch is always
+/// Applies one update and schedules the next for a later event loop iteration. At full speed another update is always
 /// waiting, so applying them all at once would starve keyboard and mouse events.
-void LiveSession::applyNextBatch() {
-    const trace::BatchPtr batch = std::move(m_batches.front());
-    m_batches.pop_front();
-    if (m_batches.empty()) {
-        m_nextBatch.stop();
+void LiveSession::applyNextUpdate() {
+    const HistoryUpdatePtr update = std::move(m_updates.front());
+    m_updates.pop_front();
+    if (m_updates.empty()) {
+        m_nextUpdate.stop();
     } else {
-        m_nextBatch.start();
+        m_nextUpdate.start();
     }
-    m_handle.backend().acknowledge();
-    m_window->appendBatch(*batch);
-    if (m_live.speedSetting().pausesAtCaptions && !batch->records.empty())
-        m_handle.call(&TimeControl::resumeAfter, batch->records.back().seq);
-    m_clock.onBatchReceived(batch->endTime, wallUs());
+    callPager(&HistoryPager::acknowledge);
+    m_window->applyUpdate(*update);
+    if (m_live.speedSetting().pausesAtCaptions && !update->batch.records.empty())
+        m_handle.call(&TimeControl::resumeAfter, m_run.newestSeq());
+    m_newestTime = std::max(m_newestTime, update->batch.endTime);
+    m_clock.onBatchReceived(m_newestTime, wallUs());
     updateDisplayTime();
 }
 
 void LiveSession::stopAt(quint64 record) {
-    while (!m_batches.empty())
-        applyNextBatch();
+    while (!m_updates.empty())
+        applyNextUpdate();
     m_window->playbackController().handleGoalReached();
     if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
     if (!std::exchange(m_isReplaying, false)) return;

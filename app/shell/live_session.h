@@ -12,6 +12,7 @@
 
 #include "app/backend/any_backend_options.h"
 #include "app/backend/api/backend_handle.h"
+#include "app/backend/recording/history_pager.h"
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 #include "app/model/store/command_sink.h"
@@ -67,6 +68,11 @@ private:
     void start();
     void startBackend(const SimulatorBackendOptions& simulator);
     void startBackend(const LocalBackendOptions& local);
+    void startBackend(const FileBackendOptions& file);
+    void connectPager();
+    /// Queues a call of the pager on the backend's thread.
+    void callPager(std::function<void(HistoryPager&)> call);
+    void saveRecordingAs(const QString& file);
     void openWindow();
     void restorePresenterMode();
     void rebuild();
@@ -75,7 +81,7 @@ private:
     void connectBackendSignals();
     void connectWindowSignals();
     void setRecording(bool on);
-    void applyNextBatch();
+    void applyNextUpdate();
     void stopAt(quint64 record);
     void switchTo(const OpenRequest& what);
     /// Starts the challenge attempt stored in m_nextAttempt. `run` is the scenario text of the attempt being replaced.
@@ -84,13 +90,14 @@ private:
     /// attempt.
     void undoLastMove(const QString& run);
 
+    std::unique_ptr<HistoryPager> m_pager;  ///< Declared before m_handle, whose destructor stops the pager's thread.
     BackendHandle m_handle;
     EnsembleSink m_sink;
     Run m_run;
     LiveStatus m_live;
     WindowInfo m_info;
-    LaunchOptions m_initialOptions;
-    const std::optional<quint16> m_port;  ///< The client port from the command line.
+    std::optional<LaunchOptions> m_initialOptions;  ///< Unset for a recording.
+    const std::optional<quint16> m_port;            ///< The client port from the command line.
     HostWindow& m_hostWindow;
     bool m_started = false;
     bool m_isReplaying = false;  ///< Whether a saved run is still being replayed.
@@ -104,9 +111,10 @@ private:
     std::unique_ptr<MainWindow> m_window;
     CanvasClock m_clock;
     QElapsedTimer m_wall;
-    QTimer m_frame;                         ///< Advances the animation between batches.
-    std::deque<trace::BatchPtr> m_batches;  ///< Batches that have been received but not applied.
-    QTimer m_nextBatch;
+    QTimer m_frame;                          ///< Advances the animation between batches.
+    VirtualTime m_newestTime;                ///< The latest time that an update has reached.
+    std::deque<HistoryUpdatePtr> m_updates;  ///< Updates that have been received but not applied.
+    QTimer m_nextUpdate;
 };
 
 }  // namespace qs::app

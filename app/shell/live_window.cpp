@@ -29,6 +29,7 @@ namespace {
 /// launch shows the Start tab instead. An empty simulator on the same ports would make it look as if the cluster had
 /// lost its data.
 void saveStartupMode(const AnyBackendOptions& backendOptions) {
+    if (capabilitiesOf(backendOptions).isReadOnly) return;
     QSettings().setValue(u"window/started"_s, capabilitiesOf(backendOptions).isInMemory);
 }
 
@@ -54,7 +55,12 @@ int runGuiApplication(const CommandLineOptions& options) {
     UiSettings ui(options);
     SimulatorBackendOptions simulator =
         simulatorOptions(options, options.clientPort.value_or(Preferences().clientPort()));
-    if (!options.scenarioPath.isEmpty()) {
+    std::optional<FileBackendOptions> recording;
+    if (isRecordedTrace(options.scenarioPath)) {
+        const auto read = readFileBackendOptions(options.scenarioPath);
+        if (!read) return failWith(read.error().message());
+        recording = *read;
+    } else if (!options.scenarioPath.isEmpty()) {
         const auto branches = readBranches(options.scenarioPath);
         if (!branches) return failWith(branches.error().message());
         simulator.scenario = branches->front();
@@ -68,6 +74,7 @@ int runGuiApplication(const CommandLineOptions& options) {
     if (!local) return failWith(local.error().message());
     AnyBackendOptions backendOptions =
         *local ? AnyBackendOptions(reattachIfRunning(**local)) : AnyBackendOptions(simulator);
+    if (recording) backendOptions = *recording;
     // The port from the command line applies until the user selects another one.
     std::optional<quint16> port = options.clientPort;
     HostWindow screen;
@@ -86,7 +93,7 @@ int runGuiApplication(const CommandLineOptions& options) {
     };
     const bool startsImmediately = QSettings().value(u"window/started"_s).toBool();
     saveStartupMode(backendOptions);
-    const bool chosen = options.hasEnsembleOptions || simulator.scenario || *local;
+    const bool chosen = options.hasEnsembleOptions || simulator.scenario || *local || recording;
     session = std::make_unique<LiveSession>(
         backendOptions, screen, ui.theme, ui.language, reopen,
         startsImmediately || chosen ? LiveSession::StartMode::Immediately : LiveSession::StartMode::OnDemand, port);

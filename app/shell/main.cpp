@@ -182,9 +182,11 @@ int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& jun
     // Ignore SIGPIPE so that writing to a closed pipe returns an error instead of killing the process.
     std::signal(SIGPIPE, SIG_IGN);
     if (!options.reportPath.isEmpty()) return render(argc, argv, options);
+    const bool opensWindow = !options.headless && options.worksheetPath.isEmpty() && options.screenshotPath.isEmpty();
+    if (!opensWindow && isRecordedTrace(options.scenarioPath))
+        return failWith(options.scenarioPath.toStdString() + ": a recording or trace can only be opened in the window");
     if (options.headless) return headless(argc, argv, options, junit);
-    if (!options.worksheetPath.isEmpty() || !options.screenshotPath.isEmpty()) return render(argc, argv, options);
-    return window(argc, argv, options);
+    return opensWindow ? window(argc, argv, options) : render(argc, argv, options);
 }
 
 int dispatch(int argc, char** argv, const ParsedArguments& parsed) {

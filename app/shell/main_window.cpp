@@ -21,6 +21,7 @@
 #include "app/ui/widgets/enter_key_filter.h"
 #include "app/ui/widgets/window_placement.h"
 #include "app/views/faults/fault_history.h"
+#include "app/views/history/timeline/history_bar.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/playback/caption_controller.h"
 #include "app/views/playback/fault_trigger.h"
@@ -150,7 +151,7 @@ WindowFrame* MainWindow::makeFrame() {
     timeBar->setBackgroundRole(QPalette::Base);
     timeBar->setAutoFillBackground(true);
     timeBar->setFocusProxy(band);
-    hbox(timeBar, {16, 0, 0, 0}, {band});
+    vbox(timeBar, {16, 0, 0, 0}, {new HistoryBar(m_run.index, m_run.viewState, timeBar), {band, 1}})->setSpacing(0);
     auto* frame = new WindowFrame(bar, controls, timeBar, this);
     connect(m_narrator, &CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
@@ -235,22 +236,20 @@ void MainWindow::showSettings() {
 }
 
 void MainWindow::appendBatch(const trace::Batch& batch) {
-    m_run.append(batch);
-    for (const trace::Narration& narration : batch.narrations)
-        m_live.appendConsoleLine(translated(narration.message));
+    applyUpdate({{std::nullopt, batch}, m_run.index.extent()});
+}
+
+void MainWindow::applyUpdate(const HistoryUpdate& update) {
+    const std::uint64_t newestSeq = m_run.newestSeq();
+    m_run.apply(update);
+    for (const trace::Narration& narration : update.batch.narrations)
+        if (narration.precedingSeq >= newestSeq) m_live.appendConsoleLine(translated(narration.message));
 }
 
 /// Seeks the trace to the cursor that the user set in a view.
 void MainWindow::seekToCursor() {
-    TraceIndex& index = m_run.index;
-    const auto& cursor = m_run.viewState.cursor();
-    if (!cursor) {
-        index.goLive();
-    } else if (index.records().contains(cursor->recordSeq)) {
-        index.seekToRecord(cursor->recordSeq);
-    } else {
-        index.seekToTime(cursor->time);
-    }
+    if (const auto& cursor = m_run.viewState.cursor()) return m_run.index.seekTo(*cursor);
+    m_run.index.goLive();
 }
 
 void MainWindow::restoreLayout() {

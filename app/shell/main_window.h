@@ -40,6 +40,7 @@ public:
     void takeUnsavedTextFrom(MainWindow& previous);
     /// Appends a batch to the run.
     void appendBatch(const trace::Batch& batch);
+    void applyUpdate(const HistoryUpdate& update);
 
     void showSettings();
     bool isSettingsDialogOpen() const { return !m_settings.isNull(); }
@@ -51,6 +52,7 @@ public:
     WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenterMode() { return *m_presenter; }
     PlaybackController& playbackController() { return *m_playback; }
+    const Preferences& preferences() const { return m_preferences; }
     RunFiles& runFiles() { return *m_files; }
 
 signals:

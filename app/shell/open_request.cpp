@@ -28,6 +28,7 @@ AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOption
             servers.listenAddress = before.listenAddress;
         return servers;
     }
+    if (const auto* recording = std::get_if<FileBackendOptions>(&what)) return *recording;
     if (const auto* challenge = std::get_if<Challenge>(&what)) return challengeOptions(*challenge);
     if (const auto* moves = std::get_if<ChallengeReplay>(&what)) {
         SimulatorBackendOptions game = challengeOptions(moves->challenge);

@@ -23,7 +23,8 @@ struct ChallengeReplay {
     scenario::Scenario scenario;  ///< The moves to replay, from CommandLog::text().
 };
 
-using OpenRequest = std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ChallengeReplay>;
+using OpenRequest =
+    std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ChallengeReplay, FileBackendOptions>;
 
 /// Returns `servers` with background mode enabled if a daemon is already running them. The GUI then reattaches to the
 /// servers instead of restarting them.

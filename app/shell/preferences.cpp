@@ -14,6 +14,8 @@ namespace {
 constexpr QLatin1StringView MotionKey("window/reducedMotion");
 constexpr QLatin1StringView AskKey("window/askBeforeStopping");
 constexpr QLatin1StringView PortKey("ensemble/clientPort");
+constexpr QLatin1StringView MemoryKey("history/memoryMiB");
+constexpr QLatin1StringView DiskKey("history/diskMiB");
 
 }  // namespace
 
@@ -24,6 +26,12 @@ Preferences::Preferences(QObject* parent) : QObject(parent) {
     const quint16 defaultPort = EnsembleOptions{}.clientPort;
     const uint stored = settings.value(PortKey, defaultPort).toUInt();
     m_clientPort = stored >= 1 && stored <= MaxPort ? static_cast<quint16>(stored) : defaultPort;
+    const auto readLimit = [&](QLatin1StringView key, int HistoryLimits::*limit) {
+        const int value = settings.value(key).toInt();
+        if (value >= MinHistoryLimits.*limit && value <= MaxHistoryMiB) m_historyLimits.*limit = value;
+    };
+    readLimit(MemoryKey, &HistoryLimits::memoryMiB);
+    readLimit(DiskKey, &HistoryLimits::diskMiB);
 }
 
 void Preferences::saveSetting(const QString& key, const QVariant& value) {
@@ -37,6 +45,12 @@ void Preferences::setReducedMotion(bool on) {
 
 void Preferences::setConfirmBeforeStoppingCluster(bool on) {
     if (std::exchange(m_askBeforeStopping, on) != on) saveSetting(AskKey, on);
+}
+
+void Preferences::setHistoryLimits(const HistoryLimits& limits) {
+    const HistoryLimits before = std::exchange(m_historyLimits, limits);
+    if (before.memoryMiB != limits.memoryMiB) saveSetting(MemoryKey, limits.memoryMiB);
+    if (before.diskMiB != limits.diskMiB) saveSetting(DiskKey, limits.diskMiB);
 }
 
 void Preferences::setClientPort(quint16 port) {

@@ -4,6 +4,8 @@
 
 #include <QObject>
 
+#include "app/common/history_extent.h"
+
 namespace qs::app {
 
 class Preferences : public QObject {
@@ -21,6 +23,11 @@ public:
     quint16 clientPort() const { return m_clientPort; }
     void setClientPort(quint16 port);
 
+    const HistoryLimits& historyLimits() const { return m_historyLimits; }
+    void setHistoryLimits(const HistoryLimits& limits);
+    static constexpr HistoryLimits MinHistoryLimits{150, 16};
+    static constexpr int MaxHistoryMiB = 1 << 20;
+
 signals:
     void changed();
 
@@ -30,6 +37,7 @@ private:
     bool m_reducedMotion;
     bool m_askBeforeStopping;
     quint16 m_clientPort;
+    HistoryLimits m_historyLimits;
 };
 
 }  // namespace qs::app

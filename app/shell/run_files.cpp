@@ -5,6 +5,7 @@
 #include <QFileInfo>
 #include <QInputDialog>
 #include <QMessageBox>
+#include <QProgressDialog>
 #include <QPushButton>
 #include <QSettings>
 #include <QStandardPaths>
@@ -16,6 +17,7 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "app/shell/branch_dialog.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/second_click.h"
@@ -67,6 +69,13 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
     open->addAction(tr("&Continue saved run..."), QKeySequence(u"Ctrl+Shift+O"_s), this,
                     [this] { promptForScenarioFile(true); })
         ->setToolTip(tr("Replay a saved run and pause where it was saved"));
+    const auto promptForRecording = [this] {
+        const QString filter = tr("Recordings and traces (*.qsrec *.trace);;All files (*)");
+        const QString file = FileDialog(&m_window, tr("Open recording"), filter).getFileName();
+        if (!file.isEmpty()) openRecording(file);
+    };
+    open->addAction(tr("&Recording or trace..."), this, promptForRecording)
+        ->setToolTip(tr("Inspect a saved recording, or a file from the --trace option"));
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
@@ -86,11 +95,19 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
+    QAction* record = menu.addAction(tr("Save recor&ding..."), this, [this] {
+        const QString file =
+            FileDialog(&m_window, tr("Save recording"), tr("Recordings (*.qsrec)"), defaultFileName() + u".qsrec"_s)
+                .getFileName();
+        if (!file.isEmpty()) emit recordingSaveRequested(file);
+    });
+    record->setObjectName(u"saveRecording"_s);
+    record->setToolTip(tr("Save everything that has happened so far, to inspect it later"));
     m_export = menu.addAction(tr("Export &zoo.cfg files..."), this, &RunFiles::exportConfigs);
     m_export->setObjectName(u"exportConfigs"_s);
     m_export->setEnabled(false);
     m_export->setToolTip(tr("Write ZooKeeper-compatible configuration files to an empty folder"));
-    return {m_save, m_export};
+    return {m_save, record, m_export};
 }
 
 void RunFiles::setSavingDisabled(bool savingDisabled) {
@@ -349,10 +366,22 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
         });
     };
     delete m_loader;
+    if (isRecordedTrace(file)) return openRecording(file);
     const QFileInfo info(file);
     if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(readScenario(file));
-    m_loader = new ScenarioLoader(file, m_window, onLoaded);
+    const auto read = [file, onLoaded](const BackgroundTask::Progress& progress) {
+        return std::bind_front(onLoaded, readScenario(file, io::PipePolicy::Refuse, progress));
+    };
+    m_loader = new BackgroundTask(tr("Open"), tr("Reading %1").arg(abbreviated(info.fileName())), m_window, read);
+    m_loader->dialog().setObjectName(u"readingFile"_s);
     m_loader->setParent(this);
+}
+
+void RunFiles::openRecording(const QString& file) {
+    const auto options = readFileBackendOptions(file);
+    if (!options)
+        return void(QMessageBox::warning(&m_window, tr("Cannot open recording"), translated(options.error())));
+    confirmEndRun([this, what = *options] { emit openRequested(what); });
 }
 
 void RunFiles::continueRun(const scenario::Scenario& run) {

@@ -10,10 +10,10 @@
 
 #include "app/backend/api/backend.h"
 #include "app/model/run/run.h"
+#include "app/shell/background_task.h"
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"
 #include "app/shell/recent_files.h"
-#include "app/shell/scenario_loader.h"
 #include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/profiles.h"
 
@@ -72,9 +72,9 @@ public:
     /// the dialog appears only if they are invalid.
     void promptForLocalCluster(bool skipDialog = false);
     void promptForScenarioFile(bool replay);
-    /// Opens a scenario file. The file is read before the current run ends, so an invalid file leaves the run intact.
-    /// Large files are read in the background, and a later call cancels the read. `page` is the page on which a lesson
-    /// starts.
+    /// Opens a scenario file, or a recording. The file is read before the current run ends, so an invalid file leaves
+    /// the run intact. Large files are read in the background, and a later call cancels the read. `page` is the page on
+    /// which a lesson starts.
     void openScenarioFile(const QString& file, bool replay, std::size_t page = 1);
     void openRecentFile(const RecentFile& file);
     /// Starts a simulated ensemble with `voters` voters and default settings.
@@ -102,6 +102,7 @@ signals:
     void newWindowRequested();
     /// Emitted to request the current run as scenario text. The receiver responds by calling save().
     void scenarioTextRequested();
+    void recordingSaveRequested(const QString& file);
     void noticePosted(const QString& line);
 
 private:
@@ -116,6 +117,7 @@ private:
     };
 
     void createNewActions();
+    void openRecording(const QString& file);
     void fillRecent();
     void fillProfiles();
     void askProfileName();
@@ -154,7 +156,7 @@ private:
     bool m_savingDisabled = false;
     bool m_isLesson = false;
     bool m_isAttempt = false;
-    QPointer<ScenarioLoader> m_loader;  ///< Set while a large file is loading.
+    QPointer<BackgroundTask> m_loader;  ///< Set while a large file is loading.
     QAction* m_save = nullptr;
     QPointer<QDialog> m_local;
     Confirmation m_confirmLoseRun{*this, QStringLiteral("loseRun")};

@@ -44,6 +44,12 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
     form->addRow(m_motion);
     form->addRow(m_ask);
     form->addRow(tr("First client &port"), m_port);
+    form->addRow(tr("Memory &budget"),
+                 makeLimitBox(&HistoryLimits::memoryMiB, u"settingsMemory"_s,
+                              tr("History that does not fit in this budget is moved to a temporary file.")));
+    form->addRow(tr("&Disk quota for history"),
+                 makeLimitBox(&HistoryLimits::diskMiB, u"settingsDisk"_s,
+                              tr("When the history of a run exceeds this quota, its oldest part is dropped.")));
     form->addRow(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
@@ -67,6 +73,25 @@ QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>
         box->addItem(QString(title).remove(bracket).remove(u'&'), value);
     box->setObjectName(name);
     box->setAccessibleName(label);
+    return box;
+}
+
+/// The limit applies only when editing ends, because a half-typed quota would drop history.
+QSpinBox* SettingsDialog::makeLimitBox(int HistoryLimits::*limit, const QString& name, const QString& toolTip) {
+    constexpr int StepMiB = 50;
+    auto* box = new QSpinBox(this);
+    box->setObjectName(name);
+    box->setToolTip(toolTip);
+    box->setRange(Preferences::MinHistoryLimits.*limit, Preferences::MaxHistoryMiB);
+    box->setSingleStep(StepMiB);
+    box->setSuffix(tr(" MB"));
+    box->setKeyboardTracking(false);
+    box->setValue(m_preferences.historyLimits().*limit);
+    connect(box, &QSpinBox::valueChanged, this, [this, limit](int value) {
+        HistoryLimits limits = m_preferences.historyLimits();
+        limits.*limit = value;
+        m_preferences.setHistoryLimits(limits);
+    });
     return box;
 }
 

@@ -22,6 +22,7 @@ public:
 private:
     QComboBox* makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
                             const QString& label);
+    QSpinBox* makeLimitBox(int HistoryLimits::*limit, const QString& name, const QString& toolTip);
     void refresh();
 
     Preferences& m_preferences;

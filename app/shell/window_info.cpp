@@ -18,6 +18,7 @@ BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
 }  // namespace
 
 QString WindowInfo::backendSummary() const {
+    if (capabilities.isReadOnly) return MainWindow::tr("Recording - %1").arg(recordingFile);
     if (capabilities.runsInBackground) return MainWindow::tr("Local cluster (background) - %1").arg(configFolder);
     return capabilities.isInMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
                                    : MainWindow::tr("Local cluster - %1").arg(configFolder);
@@ -30,6 +31,11 @@ WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) {
         out.configFolder = directoryOf(*local);
         out.logFiles = logFilesOf(*local);
+        return out;
+    }
+    if (const auto* file = std::get_if<FileBackendOptions>(&backendOptions)) {
+        out.recordingFile = file->path;
+        out.title = {QFileInfo(file->path).fileName().toStdString()};
         return out;
     }
     const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);

@@ -21,6 +21,7 @@ struct WindowInfo {
     Challenge challenge = {};                             ///< The challenge being played, if any.
     std::shared_ptr<LessonState> lesson = {};             ///< The lesson being played, or null.
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< The listen address for external clients.
+    QString recordingFile = {};                           ///< The recording or trace file that is shown, if any.
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
     /// Returns the backend type with its seed or folder, such as "Simulator - seed 1", in the UI language.

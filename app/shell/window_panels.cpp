@@ -123,6 +123,11 @@ QWidget* WindowPanels::makeInvariants() {
     panel->setTraceIndex(m_index);
     connect(panel, &InvariantsPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
         m_column.open(u"events"_s);
+        const TraceIndex& index = m_context.run.index;
+        if (record < index.records().firstSeq() || record > index.records().lastSeq()) {
+            m_context.run.viewState.selectRecord(record);
+            return m_context.run.viewState.setCursor(Cursor{index.extent().endTime, record});  // Loads the record.
+        }
         eventsPanel().list().showRecord(record);
     });
     return panel;

@@ -18,7 +18,7 @@ public:
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         for (const trace::TxnRef ref : m_order.advance(r, tables))
-            verify(r, *tables.txn(ref));
+            if (const tree::TxnPtr& txn = tables.txn(ref)) verify(r, *txn);
     }
 
 private:

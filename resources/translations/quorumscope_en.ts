@@ -79,6 +79,13 @@
             <numerusform>Simulate &amp;%n nodes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Recording: %n node(s)</source>
+        <translation>
+            <numerusform>Recording: %n node</numerusform>
+            <numerusform>Recording: %n nodes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>CallStrings</name>
@@ -450,6 +457,13 @@
         <translation>
             <numerusform>%n change</numerusform>
             <numerusform>%n changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recent change(s). Go back on the timeline to see older ones.</source>
+        <translation>
+            <numerusform>%n recent change. Go back on the timeline to see older ones.</numerusform>
+            <numerusform>%n recent changes. Go back on the timeline to see older ones.</numerusform>
         </translation>
     </message>
 </context>

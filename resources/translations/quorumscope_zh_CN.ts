@@ -567,6 +567,23 @@
         <source>The nodes are server processes on this computer and run in real time.</source>
         <translation>各节点是本机上实时运行的服务器进程。</translation>
     </message>
+    <message numerus="yes">
+        <source>Recording: %n node(s)</source>
+        <translation>
+            <numerusform>录制文件：%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The window shows a file. No node is running.</source>
+        <translation>窗口显示的是一个文件，没有节点在运行。</translation>
+    </message>
+</context>
+<context>
+    <name>BackgroundTask</name>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
 </context>
 <context>
     <name>BallotGrid</name>
@@ -5208,6 +5225,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Active: %1</source>
         <translation>生效中：%1</translation>
     </message>
+    <message>
+        <source>This is a recording. It cannot be changed.</source>
+        <translation>这是录制文件，不能更改。</translation>
+    </message>
 </context>
 <context>
     <name>EnsembleForm</name>
@@ -6116,6 +6137,41 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>HistoryBar</name>
+    <message>
+        <source>Whole history</source>
+        <translation>完整历史</translation>
+    </message>
+    <message>
+        <source>Use the arrow keys to move through the whole history, and End to go to its end.</source>
+        <translation>使用方向键在完整历史中移动，按 End 跳到末尾。</translation>
+    </message>
+    <message>
+        <source>Partial history from %1</source>
+        <translation>历史不完整，始于 %1</translation>
+    </message>
+    <message>
+        <source>History begins at %1</source>
+        <translation>历史始于 %1</translation>
+    </message>
+    <message>
+        <source>Click to go to %1. The bars show the commit rate, and the symbols show elections and faults. The other views show the framed part.</source>
+        <translation>点击可跳到 %1。柱形表示提交速率，符号表示选举和故障。其他视图显示的是框出的部分。</translation>
+    </message>
+    <message>
+        <source>The recording is damaged, or it could not be written to disk.</source>
+        <translation>录制文件已损坏，或者无法写入磁盘。</translation>
+    </message>
+    <message>
+        <source>Older history was dropped to stay within the disk quota.</source>
+        <translation>为了不超出磁盘配额，更早的历史已被丢弃。</translation>
+    </message>
+    <message>
+        <source>Older history is read from disk when you go back to it.</source>
+        <translation>回到更早的历史时，会从磁盘读取。</translation>
+    </message>
+</context>
+<context>
     <name>HistoryModel</name>
     <message>
         <source>zxid</source>
@@ -6234,6 +6290,12 @@ Select one of the last two items in the Partition menu.</source>
         <source>%n change(s)</source>
         <translation>
             <numerusform>%n 次变更</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recent change(s). Go back on the timeline to see older ones.</source>
+        <translation>
+            <numerusform>最近有 %n 次变更。在时间线上回退可查看更早的变更。</numerusform>
         </translation>
     </message>
 </context>
@@ -7265,6 +7327,10 @@ token (czxid) %4</source>
         <source>Node %1 does not have this transaction.</source>
         <translation>节点 %1 上没有该事务。</translation>
     </message>
+    <message>
+        <source>before %1</source>
+        <translation>早于 %1</translation>
+    </message>
 </context>
 <context>
     <name>LogPane</name>
@@ -7451,6 +7517,10 @@ token (czxid) %4</source>
     <message>
         <source>Wait until the lesson has shown the answer</source>
         <translation>请等待课程演示完答案</translation>
+    </message>
+    <message>
+        <source>Recording - %1</source>
+        <translation>录制文件 - %1</translation>
     </message>
 </context>
 <context>
@@ -7894,6 +7964,10 @@ token (czxid) %4</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>synchronizing</source>
+        <translation>正在同步</translation>
     </message>
 </context>
 <context>
@@ -10618,6 +10692,26 @@ token (czxid) %4</source>
         <source>node %1 stored version %2 of %3, replacing the newer version %4</source>
         <translation>节点 %1 存储了 %3 的版本 %2，覆盖了更新的版本 %4</translation>
     </message>
+    <message>
+        <source>the ensemble has too much data to record</source>
+        <translation>集群的数据过多，无法录制</translation>
+    </message>
+    <message>
+        <source>a recording cannot be changed</source>
+        <translation>录制文件不能更改</translation>
+    </message>
+    <message>
+        <source>Recording has stopped: %1. The ensemble keeps running, but its older history is no longer kept.</source>
+        <translation>录制已停止：%1。集群仍在运行，但不再保留较早的历史。</translation>
+    </message>
+    <message>
+        <source>This recording is incomplete. It is shown up to the damage (%1).</source>
+        <translation>此录制文件不完整，仅显示到损坏处为止（%1）。</translation>
+    </message>
+    <message>
+        <source>Part of the recording cannot be read (%1).</source>
+        <translation>录制文件的一部分无法读取（%1）。</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -12177,6 +12271,54 @@ token (czxid) %4</source>
         <source>The servers of the local cluster will stop. Their data will be kept.</source>
         <translation>本地集群的服务器将停止，数据会保留。</translation>
     </message>
+    <message>
+        <source>Saving %1</source>
+        <translation>正在保存 %1</translation>
+    </message>
+    <message>
+        <source>Save recording</source>
+        <translation>保存录制文件</translation>
+    </message>
+    <message>
+        <source>Recordings and traces (*.qsrec *.trace);;All files (*)</source>
+        <translation>录制文件和追踪文件 (*.qsrec *.trace);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Open recording</source>
+        <translation>打开录制文件</translation>
+    </message>
+    <message>
+        <source>&amp;Recording or trace...</source>
+        <translation>录制文件或追踪文件(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>Inspect a saved recording, or a file from the --trace option</source>
+        <translation>查看已保存的录制文件，或 --trace 选项写出的文件</translation>
+    </message>
+    <message>
+        <source>Save recor&amp;ding...</source>
+        <translation>保存录制文件(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Recordings (*.qsrec)</source>
+        <translation>录制文件 (*.qsrec)</translation>
+    </message>
+    <message>
+        <source>Save everything that has happened so far, to inspect it later</source>
+        <translation>保存到目前为止发生的一切，以便日后查看</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Reading %1</source>
+        <translation>正在读取 %1</translation>
+    </message>
+    <message>
+        <source>Cannot open recording</source>
+        <translation>无法打开录制文件</translation>
+    </message>
 </context>
 <context>
     <name>RunUntilDialog</name>
@@ -12318,21 +12460,6 @@ token (czxid) %4</source>
     <message>
         <source>Scanning znodes…</source>
         <translation>正在扫描 znode…</translation>
-    </message>
-</context>
-<context>
-    <name>ScenarioLoader</name>
-    <message>
-        <source>Reading %1</source>
-        <translation>正在读取 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>打开</translation>
     </message>
 </context>
 <context>
@@ -12901,6 +13028,26 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Ask before stopping a local cluster</source>
         <translation>停止本地集群前询问(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Memory &amp;budget</source>
+        <translation>内存预算(&amp;B)</translation>
+    </message>
+    <message>
+        <source>History that does not fit in this budget is moved to a temporary file.</source>
+        <translation>超出此预算的历史会移到临时文件中。</translation>
+    </message>
+    <message>
+        <source>&amp;Disk quota for history</source>
+        <translation>历史的磁盘配额(&amp;D)</translation>
+    </message>
+    <message>
+        <source>When the history of a run exceeds this quota, its oldest part is dropped.</source>
+        <translation>运行的历史超出此配额后，最早的部分会被丢弃。</translation>
+    </message>
+    <message>
+        <source> MB</source>
+        <translation> MB</translation>
     </message>
 </context>
 <context>
@@ -13797,6 +13944,18 @@ token (czxid) %4</source>
         <source>Time since the servers started</source>
         <translation>服务器启动以来的时间</translation>
     </message>
+    <message>
+        <source>catching up</source>
+        <translation>正在追赶</translation>
+    </message>
+    <message>
+        <source>recording</source>
+        <translation>录制文件</translation>
+    </message>
+    <message>
+        <source>Time since the run started</source>
+        <translation>运行开始以来的时间</translation>
+    </message>
 </context>
 <context>
     <name>TlsReader</name>
@@ -14330,10 +14489,6 @@ token (czxid) %4</source>
         <translation>此分区已形成多数派，且 Leader 正常服务，写入可以提交。</translation>
     </message>
     <message>
-        <source>This side has a quorum but no active leader yet. Clients wait until a leader is elected.</source>
-        <translation>此分区已形成多数派，但尚无 Leader 提供服务。客户端需等待选举完成。</translation>
-    </message>
-    <message>
         <source>This side has a quorum but cannot reach the leader. The nodes will time out and elect a new leader.</source>
         <translation>此分区已形成多数派，但无法连接 Leader。节点将在超时后选出新的 Leader。</translation>
     </message>
@@ -14388,6 +14543,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 ACKs, only %2 on disk</source>
         <translation>%1 个 ACK，仅 %2 个已落盘</translation>
+    </message>
+    <message>
+        <source>This side has a quorum but no active leader yet. Clients wait until a leader is elected and has synchronized its followers.</source>
+        <translation>这一侧构成多数派，但还没有可用的 Leader。客户端需要等待 Leader 当选并完成与 Follower 的同步。</translation>
     </message>
 </context>
 <context>

@@ -86,7 +86,7 @@ private slots:
         std::vector<std::uint64_t> allocations;
         for (int i = 0; i < 800; ++i) {
             canvas.setTime(VirtualTime::ofMs(std::max(messages, 2000 * changes) + i * 2));
-            if (changes) index.append(oneMoreRole(index.records().size(), i));
+            if (changes) index.append(oneMoreRole(index.records().lastSeq(), i));
             const auto allocated = test::allocated;
             const double begin = cpuMs();
             canvas.render(&frame);

@@ -89,7 +89,7 @@ private slots:
         const double begin = cpuMs();
         m_index.append(run);
         QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().columns().size(), std::size_t{Transactions}, 60'000);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().commitRecordSeqOf({Transactions}, m_index.records().size()) != 0,
+        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().commitRecordSeqOf({Transactions}, m_index.records().lastSeq()) != 0,
                                   true, 60'000);
         qInfo("loading the run into the index and the grid: %.0f ms", cpuMs() - begin);
     }
@@ -120,7 +120,7 @@ private slots:
 
     void redrawHistory() {
         Frames frames;
-        const std::uint64_t size = m_index.records().size();
+        const std::uint64_t size = m_index.records().lastSeq();
         for (std::uint64_t i = 1; i <= 20; ++i) {
             m_index.seekToRecord(size - i * 50);
             paint(frames);

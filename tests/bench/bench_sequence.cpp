@@ -69,7 +69,7 @@ private slots:
         diagram.resize(1200, 400);
         double begin = cpuMs();
         diagram.show();
-        QTRY_VERIFY_WITH_TIMEOUT(diagram.sequenceIndex().rows().back().seq == run.index.records().size(), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(diagram.sequenceIndex().rows().back().seq == run.index.records().lastSeq(), 60'000);
         qInfo("sequence diagram: %zu rows indexed in %.0f ms", diagram.sequenceIndex().rows().size(), cpuMs() - begin);
 
         QImage frame(1200, 400, QImage::Format_ARGB32_Premultiplied);

@@ -173,7 +173,7 @@ private slots:
             if (sinceIteration.isValid()) longestNs = std::max(longestNs, sinceIteration.nsecsElapsed());
             const double cpu = test::cpuMs();
             longestCpu = std::max(longestCpu, cpu - std::exchange(cpuAtIteration, cpu));
-            const std::uint64_t size = session.run().index.records().size();
+            const std::uint64_t size = session.run().index.records().lastSeq();
             maxAtOnce = std::max(maxAtOnce, size - std::exchange(seenAtIteration, size));
             sinceIteration.start();
             ++iterations;
@@ -181,14 +181,14 @@ private slots:
         QTest::qWait(1000);  // waits for startup to finish
         QElapsedTimer run;
         run.start();
-        const std::uint64_t before = session.run().index.records().size();
+        const std::uint64_t before = session.run().index.records().lastSeq();
         cpuAtIteration = test::cpuMs();
         seenAtIteration = before;
         everyIteration.start(0);
-        while (session.run().index.records().size() < Records && run.elapsed() < 120'000)
+        while (session.run().index.records().lastSeq() < Records && run.elapsed() < 120'000)
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         everyIteration.stop();
-        const auto seen = session.run().index.records().size();
+        const auto seen = session.run().index.records().lastSeq();
         const double rate = static_cast<double>(seen - before) * 1000 / static_cast<double>(run.elapsed());
         const double full = test::residentMb();
         qInfo(

@@ -14,6 +14,7 @@
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_record.h"
 #include "tests/engine/zookeeper/codec/captured.h"
+#include "tests/support/recordings.h"
 
 using namespace qs;
 
@@ -145,6 +146,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
     Corpus scenarioCorpus(folder, "fuzz_scenario");
     Corpus commands(folder, "fuzz_command");
     Corpus traces(folder, "fuzz_trace");
+    Corpus recordings(folder, "fuzz_recording");
     Corpus disk(folder, "fuzz_disk");
     Corpus peerConnections(folder, "fuzz_peer_bytes");
     Corpus inputs(folder, "fuzz_inputs");
@@ -160,6 +162,9 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
         std::string stream;
         trace::StreamWriter(stream, runner.simulator().ensembleSettings()).write(batch);
         if (stream.size() < 60'000) traces.add(stream);
+        test::MemoryRecorder memory(runner.simulator().ensembleSettings(), 100);
+        memory.recorder.append(batch);
+        if (stream.size() < 20'000) recordings.add(memory.bytes());
         if (batch.txns.size() < 20) addDisk(disk, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peerConnections, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addInputs(inputs, batch.txns);

@@ -16,6 +16,7 @@ public:
         QCoreApplication::setOrganizationName(QStringLiteral("quorumscope-test"));
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_directory.path());
         qputenv("XDG_DATA_HOME", m_directory.path().toLocal8Bit());
+        qputenv("XDG_CACHE_HOME", m_directory.path().toLocal8Bit());
     }
 
 private:

@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 
 #include "app/backend/api/controls.h"
 #include "app/common/capabilities.h"
@@ -42,6 +43,11 @@ public:
     virtual void reportStatus() = 0;
     /// Returns why this backend can never execute the command, or an empty text if it can. Thread-safe.
     virtual Text unsupportedReason(const command::Command&) const { return {}; }
+
+    /// Returns the monotonic time that is time 0 of the trace, or nullopt if the time is virtual or not known yet.
+    virtual std::optional<VirtualTime> clockOrigin() const { return std::nullopt; }
+    /// Returns true while the backend is still reading its trace from a file.
+    virtual bool isLoading() const { return false; }
 
     /// The consumer must call this once for each batch, before reading the batch. Thread-safe and nonblocking.
     void acknowledge() {

@@ -51,7 +51,7 @@ QStringList argumentsFor(const LocalBackendOptions& options) {
 
 }  // namespace
 
-DaemonBackend::DaemonBackend(const LocalBackendOptions& options) : m_options(options), m_suite(settingsOf(options)) {}
+DaemonBackend::DaemonBackend(const LocalBackendOptions& options) : m_options(options), m_checker(settingsOf(options)) {}
 
 DaemonBackend::~DaemonBackend() {
     if (m_socket) m_socket->disconnect(this);
@@ -237,6 +237,7 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
                 emit speedChanged(1.0, {});
                 return true;
             },
+            [this](const daemon_protocol::ClockOrigin& m) { return m_clockOrigin = m.origin, true; },
             [this](const daemon_protocol::TraceChunk& m) { return handleTrace(m); },
             [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
             [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
@@ -281,8 +282,7 @@ void DaemonBackend::flushTrace() {
     const bool hasData = !m_batch.records.empty() || !m_batch.texts.empty() || !m_batch.txns.empty();
     if (!hasData && m_batch.endTime <= m_emittedUpTo) return;
     m_emittedUpTo = m_batch.endTime;
-    m_tables.append(m_batch.texts, m_batch.txns);
-    m_suite.observe(m_batch, m_tables);
+    m_checker.check(m_batch);
     emitBatch(std::make_shared<const trace::Batch>(std::exchange(m_batch, {})));
 }
 

@@ -10,6 +10,7 @@
 
 #include "app/backend/daemon/daemon_protocol.h"
 #include "app/backend/local/local_backend.h"
+#include "engine/invariants/stream_checker.h"
 #include "engine/trace/stream/stream_reader.h"
 
 namespace qs::app {
@@ -29,6 +30,7 @@ public:
         return localUnsupportedReason(command);
     }
     void reportStatus() override;
+    std::optional<VirtualTime> clockOrigin() const override { return m_clockOrigin; }
 
 private:
     /// Connecting: no daemon has accepted the connection yet. Connected: waiting for the daemon's Hello. Ready: Hello
@@ -70,8 +72,8 @@ private:
     std::optional<trace::StreamReader> m_reader;
     trace::Batch m_batch;  ///< trace data that has been read but not yet emitted
     VirtualTime m_emittedUpTo;
-    trace::Tables m_tables;
-    check::CheckerSuite m_suite;
+    check::StreamChecker m_checker;
+    std::optional<VirtualTime> m_clockOrigin;
     QQueue<PendingRequest> m_pending;  ///< requests that are waiting for a response
 };
 

@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 2;
+inline constexpr quint32 Version = 3;
 
 // --- Daemon to GUI
 
@@ -66,6 +66,12 @@ struct ClusterFailed {
     bool operator==(const ClusterFailed&) const = default;
 };
 
+/// Follows Hello.
+struct ClockOrigin {
+    VirtualTime origin;  ///< See Backend::clockOrigin().
+    bool operator==(const ClockOrigin&) const = default;
+};
+
 // --- GUI to daemon
 
 struct Request {
@@ -78,7 +84,7 @@ struct ShutdownRequest {
 };
 
 using Message = std::variant<Hello, TraceChunk, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport,
-                             LogLine, TraceUnavailable, ClusterFailed, Request, ShutdownRequest>;
+                             LogLine, TraceUnavailable, ClusterFailed, Request, ShutdownRequest, ClockOrigin>;
 
 QByteArray encode(Message message);
 

@@ -27,7 +27,10 @@ bool isSameUser(const QLocalSocket& socket) {
 
 DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettings& settings, BackendHandle& backend,
                            CommandDispatcher& dispatcher, qint64 maxBytes)
-    : m_directory(directory), m_dispatcher(dispatcher), m_spool(directory, settings, maxBytes) {
+    : m_directory(directory),
+      m_dispatcher(dispatcher),
+      m_spool(directory, settings, maxBytes),
+      m_clockOrigin(backend.backend().clockOrigin()) {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &DaemonServer::accept);
     connect(&m_socketCheckTimer, &QTimer::timeout, this, &DaemonServer::restoreSocketFile);
@@ -113,6 +116,7 @@ void DaemonServer::accept() {
 
 void DaemonServer::sendHandshake(QLocalSocket* socket) {
     socket->write(daemon_protocol::encode(daemon_protocol::Hello{}));
+    if (m_clockOrigin) socket->write(daemon_protocol::encode(daemon_protocol::ClockOrigin{*m_clockOrigin}));
     socket->write(daemon_protocol::encode(m_endpoints));
     socket->write(daemon_protocol::encode(m_leader));
     if (m_spool.error().empty()) return sendTrace(socket);

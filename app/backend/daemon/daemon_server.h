@@ -56,6 +56,7 @@ private:
     const QString m_directory;
     CommandDispatcher& m_dispatcher;
     TraceSpool m_spool;
+    const std::optional<VirtualTime> m_clockOrigin;
     QLocalServer m_server;
     QTimer m_socketCheckTimer;          ///< periodically checks that the socket file still exists
     std::unique_ptr<QLockFile> m_lock;  ///< ensures that there is only one daemon per directory

@@ -61,6 +61,8 @@ public:
         return localUnsupportedReason(command);
     }
     void reportStatus() override;
+    /// The origin never changes, so any thread may call this.
+    std::optional<VirtualTime> clockOrigin() const override { return m_trace.origin(); }
 
 private:
     /// Creates the servers. Returns false and emits startFailed if they cannot be started.

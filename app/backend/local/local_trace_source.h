@@ -27,6 +27,7 @@ public:
     /// Returns the collector that merges the servers' records. Callers use it to attribute client actions to client
     /// names and commands.
     control::TraceCollector& collector() { return m_collector; }
+    VirtualTime origin() const { return m_collector.origin(); }
 
     void onServerStarting(NodeId server);
     void onServerEnded(NodeId server, VirtualTime at) { m_collector.onProcessExited(at, server, m_cause); }

@@ -7,10 +7,6 @@ namespace qs::app {
 
 namespace {
 
-std::uint32_t seqOf(const trace::Record& record) {
-    return static_cast<std::uint32_t>(record.seq);
-}
-
 std::uint32_t msOf(VirtualTime span) {
     return static_cast<std::uint32_t>(span.ms());
 }
@@ -28,9 +24,9 @@ void CallList::apply(const trace::Record& record) {
         onDisconnected(record, *disconnected);
     } else if (const auto command = connectionResetOf(record, m_index.tables())) {
         if (const auto* reset = std::get_if<command::ResetClient>(&*command))
-            m_resetCommands[reset->client] = seqOf(record);
+            m_resetCommands[reset->client] = record.seq;
         if (const auto* close = std::get_if<command::CloseClientConnection>(&*command))
-            m_closeCommands[close->connection] = seqOf(record);
+            m_closeCommands[close->connection] = record.seq;
     } else if (trace::as<trace::NodeKilled>(record)) {
         abortPending(record, [&record](const auto& open) { return open.second.node == record.node; });
     } else if (const auto* link = trace::as<trace::ClientLinkChanged>(record)) {
@@ -42,7 +38,7 @@ void CallList::apply(const trace::Record& record) {
 }
 
 void CallList::add(const trace::Record& record) {
-    m_calls.push_back({seqOf(record), 0, m_index.clientIndex().lastApplied(record.node), 0, 0});
+    m_calls.push_back({record.seq, 0, m_index.clientIndex().lastApplied(record.node), 0, 0});
 }
 
 /// Lists a disconnect. Clients retry failed connection attempts indefinitely, so most failed attempts are omitted. An
@@ -70,11 +66,11 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
     call.lastApplied = m_index.clientIndex().lastApplied(record.node);
     const ClientLinkFault fault = faultOf(response.session, record);
     if (fault.unreachableNodes.contains(record.node)) {
-        open->second.blockedResponseSeq = seqOf(record);
+        open->second.blockedResponseSeq = record.seq;
         open->second.returnedAt = record.at;
         return;
     }
-    call.endSeq = seqOf(record);
+    call.endSeq = record.seq;
     call.responseDelayMs = msOf(fault.delay);
     m_pending.erase(open);
 }
@@ -100,7 +96,7 @@ template <class Predicate>
 void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) {
     std::erase_if(m_pending, [&](const auto& each) {
         if (!shouldAbort(each)) return false;
-        m_calls[each.second.callIndex].endSeq = seqOf(record);
+        m_calls[each.second.callIndex].endSeq = record.seq;
         return true;
     });
 }

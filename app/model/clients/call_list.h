@@ -1,5 +1,5 @@
 // Lists all client activity in a run: requests and their responses, watch events, connects, disconnects and client
-// faults. A run can have millions of entries, so each entry is small and holds no text. The details are in the trace
+// faults. There can be many entries, so each is small and holds no text. The details are in the trace
 // records that it references.
 #pragma once
 
@@ -16,11 +16,11 @@ namespace qs::app {
 struct ClientCallEntry {
     /// Sequence number of the record that started this entry. The record is a ClientCall, WatchFired, SessionOpened,
     /// SessionExpired, ClientDisconnected or ClientLinkChanged.
-    std::uint32_t beginSeq = 0;
+    std::uint64_t beginSeq = 0;
     /// Sequence number of the record that ended the call. For a ClientCall, this is its ClientReturn or the record that
     /// closed the connection, or 0 while the call is pending. For a ClientDisconnected, this is the command that reset
     /// the connection, or 0 if there was none.
-    std::uint32_t endSeq = 0;
+    std::uint64_t endSeq = 0;
     trace::TxnRef lastApplied;          ///< The last transaction that the node had applied when it responded.
     std::uint32_t requestDelayMs = 0;   ///< Injected request delay, which precedes `beginSeq`.
     std::uint32_t responseDelayMs = 0;  ///< Injected response delay, which follows `endSeq`.
@@ -41,7 +41,7 @@ private:
         std::size_t callIndex = 0;  ///< index in m_calls
         NodeId node;
         SessionId session;
-        std::uint32_t blockedResponseSeq = 0;  ///< Sequence number of a response blocked by a cut link, or 0.
+        std::uint64_t blockedResponseSeq = 0;  ///< Sequence number of a response blocked by a cut link, or 0.
         VirtualTime returnedAt;
     };
 
@@ -57,9 +57,9 @@ private:
     const RequestTracker& m_requests;
     std::vector<ClientCallEntry> m_calls;
     std::map<RequestKey, PendingCall> m_pending;  ///< Includes requests whose response is blocked by a cut link.
-    std::map<std::string, std::uint32_t> m_resetCommands;  ///< The latest connection reset command, by client name.
+    std::map<std::string, std::uint64_t> m_resetCommands;  ///< The latest connection reset command, by client name.
     /// The latest close command for each unnamed client's connection.
-    std::map<ConnectionId, std::uint32_t> m_closeCommands;
+    std::map<ConnectionId, std::uint64_t> m_closeCommands;
     /// Identifies the listed rejections of clients that had seen a newer zxid than the server.
     std::set<std::string> m_listedRejections;
 };

@@ -43,11 +43,44 @@ ClientInfo::ClientInfo(TraceIndex& index)
       calls(index, requests),
       m_index(index) {
     index.attach(*this);
+    connect(&index, &TraceIndex::aboutToRestart, this, &ClientInfo::prepareRestart);
+}
+
+void ClientInfo::prepareRestart(bool isContinuous) {
+    m_isContinuous = isContinuous;
+    if (isContinuous) {
+        requests.forgetTables();
+    } else {
+        // Whoever waits for a response must not wait forever, because the response may be among the skipped records.
+        for (RequestOutcome& request : requests.unansweredRequests()) {
+            request.isOutcomeKnown = false;
+            m_responses.push_back(std::move(request));
+        }
+        reconstruct(requests, sessions, m_index.tables());
+    }
+    reconstruct(expiryTracker, m_index, requests);
+    reconstruct(locks, sessions, m_index.tables());
+    reconstruct(calls, m_index, requests);
+    m_reportedWatches = 0;
+}
+
+void ClientInfo::restore(const trace::Checkpoint& checkpoint) {
+    if (!m_isContinuous) requests.restore(checkpoint);
+    locks.restoreFrom(m_index);
 }
 
 void ClientInfo::apply(const trace::Record& record) {
-    requests.apply(record);
-    m_responses.insert(m_responses.end(), requests.responses().begin(), requests.responses().end());
+    if (m_index.isReplayed(record)) {
+        requests.trackStoredData(record);
+    } else {
+        requests.apply(record);
+    }
+    if (record.seq > m_newestSeq) {
+        m_newestSeq = record.seq;
+        m_responses.insert(m_responses.end(), requests.responses().begin(), requests.responses().end());
+    } else {
+        m_reportedWatches = sessions.watchEvents().size();
+    }
     expiryTracker.apply(record);
     locks.apply(record);
     calls.apply(record);

@@ -35,10 +35,14 @@ signals:
 
 private:
     void apply(const trace::Record& record) override;
+    void restore(const trace::Checkpoint& checkpoint) override;
+    void prepareRestart(bool isContinuous);
 
     const TraceIndex& m_index;
     std::vector<RequestOutcome> m_responses;  ///< Responses that finishBatch() has not emitted yet.
     std::size_t m_reportedWatches = 0;
+    std::uint64_t m_newestSeq = 0;  ///< Older records are not reported again when they are replayed.
+    bool m_isContinuous = true;     ///< Whether `requests` has kept its state in the last restart.
 };
 
 /// Returns the node whose data tree the session and znode lists should show. The leader is preferred. Without a leader,

@@ -15,13 +15,39 @@ void LockTracker::apply(const trace::Record& record) {
     const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
     if (call && verbForOpcode(call->opcode) == command::ClientVerb::Delete) markReleased(m_tables.text(call->path));
     const auto* applied = trace::as<trace::Applied>(record);
-    if (!applied || applied->txn.index <= m_applied.index) return;
+    const Zxid known = m_tables.zxid(m_applied);
+    if (!applied || applied->zxid <= known) return;
     std::vector<trace::TxnRef> newTxns;
-    for (trace::TxnRef txn = applied->txn; txn.index > m_applied.index; txn = m_tables.previous(txn))
+    for (trace::TxnRef txn = applied->txn; m_tables.zxid(txn) > known; txn = m_tables.previous(txn))
         newTxns.push_back(txn);
     for (; !newTxns.empty(); newTxns.pop_back())
         applyTxn(*m_tables.txn(newTxns.back()));
     m_applied = applied->txn;
+}
+
+void LockTracker::restoreFrom(const TraceIndex& index) {
+    const trace::Checkpoint& checkpoint = index.records().checkpoint();
+    m_seq = checkpoint.lastSeq;
+    m_now = checkpoint.time;
+    for (const auto& [node, log] : checkpoint.logs)
+        if (m_tables.zxid(log.lastCommittedTxn) > m_tables.zxid(m_applied)) m_applied = log.lastCommittedTxn;
+    const tree::Tree tree = index.treeAfter(m_applied);
+    std::multimap<Zxid, std::string> ephemerals;  // in the order of creation
+    tree.sessions().forEach([&](SessionId session, const tree::SessionInfo&) {
+        for (const std::string& path : tree.ephemeralsOf(session))
+            ephemerals.emplace(tree.find(path)->czxid, path);
+    });
+    for (const auto& [zxid, path] : ephemerals) {
+        const tree::Znode& znode = *tree.find(path);
+        tree::CreateTxn create;
+        create.path = path;
+        create.data = znode.data;
+        create.kind = znode.kind;
+        tree::Txn txn;
+        txn.session = znode.owner;
+        txn.zxid = zxid;
+        enqueue(create, txn);
+    }
 }
 
 void LockTracker::applyTxn(const tree::Txn& txn) {

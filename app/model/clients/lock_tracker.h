@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/state/client_index.h"
+#include "app/model/history/trace_index.h"
 
 namespace qs::app {
 
@@ -37,9 +37,8 @@ public:
     LockTracker(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}
 
     void apply(const trace::Record& record) override;
-    /// Drops the finished LockHold entries that began before record `seq`. An entry is kept if its client may not know
-    /// yet that it lost the lock.
-    void dropBefore(std::uint64_t seq) override;
+    /// Queues the lock znodes that exist at the checkpoint of `index`.
+    void restoreFrom(const TraceIndex& index);
     /// Returns the intervals during which locks were held, in order of acquisition.
     const std::vector<LockHold>& lockHolds() const { return m_lockHolds; }
 
@@ -52,6 +51,9 @@ private:
     /// stored in m_lockHolds.
     using Queue = std::map<EntryKey, LockHold>;
 
+    /// Drops the finished LockHold entries that began before record `seq`. An entry is kept if its client may not know
+    /// yet that it lost the lock.
+    void dropBefore(std::uint64_t seq);
     void applyTxn(const tree::Txn& txn);
     void enqueue(const tree::CreateTxn& create, const tree::Txn& txn);
     void dequeue(const std::string& znode, bool isLost);

@@ -145,10 +145,38 @@ void RequestTracker::apply(const trace::Record& record) {
         onReturn(record, *response);
     } else if (const auto* abandoned = trace::as<trace::RequestAbandoned>(record)) {
         onAbandoned(record, *abandoned);
-    } else if (const auto* committed = trace::as<trace::Committed>(record)) {
-        if (committed->zxid > tables.zxid(m_committed)) m_committed = committed->txn;
     }
-    m_disks.observe(record, tables);
+    trackStoredData(record);
+}
+
+void RequestTracker::trackStoredData(const trace::Record& record) {
+    const auto* committed = trace::as<trace::Committed>(record);
+    if (committed && committed->zxid > m_tables->zxid(m_committed)) m_committed = committed->txn;
+    m_disks.observe(record, *m_tables);
+}
+
+void RequestTracker::forgetTables() {
+    m_committed = {};
+    m_disks = {};
+}
+
+void RequestTracker::restore(const trace::Checkpoint& checkpoint) {
+    for (const auto& [name, progress] : checkpoint.clients) {
+        m_clients[name].requestCount = progress.requestCount;
+        if (!progress.session) continue;
+        nameBuiltIn(progress.session, name);
+        std::erase_if(m_guesses, [&name = name](const auto& guess) { return guess.second == name; });
+    }
+}
+
+std::vector<RequestOutcome> RequestTracker::unansweredRequests() const {
+    std::vector<RequestOutcome> out;
+    for (const auto& [key, tracked] : m_inFlight)
+        if (!tracked.external) out.push_back(tracked.request);
+    for (const auto& [client, waiting] : m_waiting)
+        for (const TrackedRequest& tracked : waiting)
+            out.push_back(tracked.request);
+    return out;
 }
 
 std::set<std::string_view> RequestTracker::connectedClients() const {
@@ -332,8 +360,9 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
     // A client's requests arrive in order, so those sent before `found` were lost in transit.
     for (auto lost = waiting.begin(); lost != found; ++lost)
         finishWithConnectionLoss(*lost, record.at);
-    found->path = call.path;
+    found->path = path;
     found->request.node = record.node;
+    found->request.receivedAt = record.at;
     m_history.update(found->number, found->request);
     m_inFlight[{call.connection, call.xid}] = std::move(*found);
     waiting.erase(waiting.begin(), std::next(found));
@@ -353,7 +382,6 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
     }
     TrackedRequest tracked;
     tracked.number = ++m_externalRequestCount;
-    tracked.path = call.path;
     tracked.external = true;
     tracked.request.client = name->second;
     tracked.request.request.verb = *verb;
@@ -378,7 +406,7 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
     }
     const bool ok = tracked.request.error == tree::ErrorCode::Ok;
     if (verb == ClientVerb::Get && ok && !tracked.external) {
-        const std::string& path = tables.text(tracked.path);
+        const std::string& path = tracked.path;
         const check::DurableVersions::Versions& versions = m_disks.versions(record.node, path);
         tracked.request.getResult = versions.empty()
                                         ? reconstructRead(path, m_index->lastApplied(record.node), m_committed, tables)

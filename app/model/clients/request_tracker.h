@@ -58,6 +58,13 @@ public:
     RequestTracker(const ClientIndex& index, const trace::Tables& tables) : m_index(&index), m_tables(&tables) {}
 
     void apply(const trace::Record& record) override;
+    void restore(const trace::Checkpoint& checkpoint) override;
+    /// Drops all references to the trace tables, which are being replaced. trackStoredData() rebuilds them.
+    void forgetTables();
+    /// The part of apply() that tracks the data from which the result of a read is reconstructed.
+    void trackStoredData(const trace::Record& record);
+    /// Returns the requests of built-in clients that have no outcome yet.
+    std::vector<RequestOutcome> unansweredRequests() const;
     /// Returns the outcomes of the built-in client requests that were completed by the last applied record. Requests
     /// that failed with connection loss are included.
     const std::vector<RequestOutcome>& responses() const { return m_responses; }
@@ -88,7 +95,7 @@ private:
     struct TrackedRequest {
         std::uint64_t number = 0;
         RequestOutcome request;
-        trace::TextRef path = {};  ///< The path of the call, including the client's chroot.
+        std::string path = {};  ///< The path of the call, including the client's chroot.
         bool external = false;
     };
 

@@ -30,10 +30,11 @@ void ActivityBucket::merge(const ActivityBucket& later) {
     }
 }
 
-ActivityHistory::ActivityHistory(const Membership& membership, const trace::Tables& tables,
+ActivityHistory::ActivityHistory(const Membership& membership, const RecordStore& records,
                                  const IntervalIndex& intervals, const ClientIndex& clients,
                                  const ClusterState& stateBefore)
-    : m_tables(tables),
+    : m_records(records),
+      m_begin{records.checkpoint().time.us / BucketWidth.us * BucketWidth.us},
       m_intervals(intervals),
       m_clients(clients),
       m_before(stateBefore),
@@ -48,7 +49,7 @@ ActivityHistory::ActivityHistory(const Membership& membership, const trace::Tabl
 
 void ActivityHistory::apply(const trace::Record& r) {
     if (trace::as<trace::EpochEstablished>(r)) ++ensureBucket(r.at).electionCount;
-    if (trace::as<trace::Committed>(r)) ++ensureBucket(r.at).commitCount;
+    if (trace::as<trace::Committed>(r) && r.seq >= m_records.firstSeq()) ++ensureBucket(r.at).commitCount;
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
@@ -83,7 +84,7 @@ void ActivityHistory::advance(VirtualTime time) {
 // --- Buckets -------------------------------------------------------------------------------------------------------
 
 VirtualTime ActivityHistory::end() const {
-    return m_recent.empty() ? VirtualTime{} : m_recent.back().end();
+    return m_recent.empty() ? m_begin : m_recent.back().end();
 }
 
 /// Returns the bucket that contains time `at`. Missing buckets are appended and initialized with the current metric
@@ -202,14 +203,13 @@ void ActivityHistory::setOutstanding(VirtualTime at, NodeId leader, int open) {
 
 void ActivityHistory::applyToLags(const trace::Record& r) {
     const auto decided = [&](trace::TxnRef txn) {
-        const HistoryPosition position = m_positions.positionOf(txn, m_decided, m_tables);
-        if (position.txnCount > m_decided.txnCount) m_decided = position;
+        m_decided = std::max(m_decided, m_records.positionOf(txn));
         setLags(r.at);
     };
     const auto setApplied = [&](trace::TxnRef txn) {
         const auto it = m_indexOf.find(r.node);
         if (it == m_indexOf.end()) return;
-        m_applied[it->second] = m_positions.positionOf(txn, m_applied[it->second], m_tables);
+        m_applied[it->second] = m_records.positionOf(txn);
         setLags(r.at);
     };
     if (const auto* committed = trace::as<trace::Committed>(r)) decided(committed->txn);
@@ -218,12 +218,23 @@ void ActivityHistory::applyToLags(const trace::Record& r) {
     if (const auto* reset = trace::as<trace::TreeReset>(r)) setApplied(reset->txn);
 }
 
+void ActivityHistory::restore(const trace::Checkpoint& checkpoint) {
+    for (const auto& [node, log] : checkpoint.logs) {
+        m_applied[m_indexOf.at(node)] =
+            m_records.positionOf(log.lastAppliedTxn ? log.lastAppliedTxn : log.lastCommittedTxn);
+        m_decided = std::max(m_decided, m_records.positionOf(log.lastCommittedTxn));
+    }
+    m_recent.clear();  // The retained records have distorted the peaks of the first bucket.
+    std::ranges::for_each(m_levels, [](NodeActivity& level) { level.lagTxnCount = 0; });
+    setLags(checkpoint.time);
+}
+
 void ActivityHistory::setLags(VirtualTime at) {
     ActivityBucket& bucket = ensureBucket(at);
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         // The difference can be negative, because a replica may have applied transactions from its log that no leader
         // has committed yet.
-        const std::int64_t missing = m_decided.txnCount - m_applied[i].txnCount;
+        const std::int64_t missing = m_decided - m_applied[i];
         m_levels[i].lagTxnCount = static_cast<std::int32_t>(std::max<std::int64_t>(missing, 0));
         bucket.nodes[i].lagTxnCount = std::max(bucket.nodes[i].lagTxnCount, m_levels[i].lagTxnCount);
     }

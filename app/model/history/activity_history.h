@@ -11,7 +11,6 @@
 #include "app/model/state/client_index.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
-#include "app/model/store/history_position_cache.h"
 
 namespace qs::app {
 
@@ -43,11 +42,12 @@ struct ActivityBucket {
 class ActivityHistory final : public Projection {
 public:
     /// Requires: `intervals` must apply each trace record before this object does. `clients` and `stateBefore` must
-    /// apply it after this object does.
-    ActivityHistory(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
+    /// apply it after this object does. The history begins at the checkpoint of `records`.
+    ActivityHistory(const Membership& membership, const RecordStore& records, const IntervalIndex& intervals,
                     const ClientIndex& clients, const ClusterState& stateBefore);
 
     void apply(const trace::Record& r) override;
+    void restore(const trace::Checkpoint& checkpoint) override;
     /// Extends the time range to `time` when there are no new records.
     void advance(VirtualTime time);
 
@@ -55,6 +55,7 @@ public:
     const BandList<FaultKind>& faults() const { return m_faults; }
     /// Returns the intervals in which a node was in any state but Serving. A node is Down until it first starts.
     const BandList<ServiceState>& outages() const { return m_outages; }
+    VirtualTime begin() const { return m_begin; }
     /// Returns the end of the newest bucket, which is the only one that can still change.
     VirtualTime end() const;
     /// Returns the buckets that overlap the time range. Adjacent buckets are merged so that at most `maxCount` + 1
@@ -78,7 +79,8 @@ private:
     void setOutstanding(VirtualTime at, NodeId leader, int open);
     void setLags(VirtualTime at);
 
-    const trace::Tables& m_tables;
+    const RecordStore& m_records;
+    const VirtualTime m_begin;  ///< The start of the first bucket.
     const IntervalIndex& m_intervals;
     const ClientIndex& m_clients;
     const ClusterState& m_before;
@@ -86,9 +88,9 @@ private:
     std::map<NodeId, std::size_t> m_indexOf;
     BandList<FaultKind> m_faults;
     BandList<ServiceState> m_outages;
-    HistoryPositionCache m_positions;
-    std::vector<HistoryPosition> m_applied;  ///< The last transaction applied by each node, in the order of m_nodes.
-    HistoryPosition m_decided;               ///< The last committed transaction.
+    /// The position of each node's last applied transaction in the history, in the order of m_nodes.
+    std::vector<std::int64_t> m_applied;
+    std::int64_t m_decided = 0;  ///< The position of the last committed transaction.
     std::map<NodeId, int> m_outstandingByLeader;
     std::vector<NodeActivity> m_levels;  ///< The current values for each node, in the order of m_nodes.
     std::int32_t m_outstanding = 0;

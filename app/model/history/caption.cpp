@@ -305,7 +305,7 @@ private:
         const auto command = userCommand ? command::parse(tables.text(userCommand->text)) : command::Command();
         const auto* start = command ? std::get_if<command::StartClient>(&*command) : nullptr;
         if (!start) return none();
-        for (std::uint64_t seq = m_r.seq - 1; seq > m_r.cause; --seq) {
+        for (std::uint64_t seq = m_r.seq - 1; seq > m_r.cause && m_context.records.contains(seq); --seq) {
             const trace::Record& earlier = m_context.records.at(seq);
             const auto* issued = trace::as<trace::CommandIssued>(earlier);
             const bool hasRequest = issued && tables.text(issued->text).starts_with("client " + start->name + ": ");

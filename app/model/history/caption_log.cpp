@@ -171,6 +171,8 @@ bool CaptionLog::isNotable(const Caption& caption) const {
 }
 
 void CaptionLog::apply(const trace::Record& r) {
+    // The state before a retained record is incomplete, so its caption could be wrong.
+    if (r.seq < m_records.firstSeq()) return m_undecided.apply(r);
     std::optional<Caption> found = captionOf(r, {m_before, m_membership, m_records, m_undecided, m_clients});
     const bool shouldAdd = found && isNotable(*found);
     m_undecided.apply(r);

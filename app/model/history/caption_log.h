@@ -19,8 +19,6 @@ public:
         : m_membership(membership), m_records(records), m_clients(clients), m_before(before) {}
 
     void apply(const trace::Record& r) override;
-    /// Drops the captions whose newest record precedes `seq`.
-    void dropBefore(std::uint64_t seq) override;
 
     /// Adds scenario narration. Requires: record `narration.precedingSeq` has been applied, and all earlier narration
     /// has been added.
@@ -55,6 +53,8 @@ public:
     static constexpr VirtualTime MaxStepDuration = VirtualTime::ofMs(100);
 
 private:
+    /// Drops the captions whose newest record precedes `seq`.
+    void dropBefore(std::uint64_t seq);
     bool isNotable(const Caption& caption) const;
     void mergeAndAppend(Caption found);
     void extendToMessage(const trace::Record& sent);

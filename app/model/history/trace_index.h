@@ -1,5 +1,8 @@
 // Stores a run's trace records for the GUI and provides the cluster state at the cursor. The cursor either follows the
 // live run or points to a past time. The index lives on the GUI thread and receives records from the engine in batches.
+//
+// In a long run, the index holds only a window of the history. When the window is full or the cursor leaves it, the
+// index restarts from a checkpoint, and all projections are rebuilt. Their memory is therefore bounded by design.
 #pragma once
 
 #include <QObject>
@@ -27,17 +30,20 @@ public:
     /// Applies a batch of trace records. If the cursor points to a past time, it stays there. Call notifyUpdated()
     /// afterward.
     void applyBatch(const trace::Batch& batch);
-    void notifyUpdated() { emit updated(); }
+    /// Like applyBatch(), but restarts first if the update has a checkpoint.
+    void applyUpdate(const HistoryUpdate& update);
+    void notifyUpdated();
     /// Calls applyBatch() and notifyUpdated(). Use this when no other model needs updating in between.
     void append(const trace::Batch& batch) {
         applyBatch(batch);
         notifyUpdated();
     }
 
-    /// Moves the cursor to `time`, or goes live if `time` is at or after the end of the trace.
-    void seekToTime(VirtualTime time);
-    /// Moves the cursor to just after record `seq`. Requires: records().contains(seq).
-    void seekToRecord(std::uint64_t seq);
+    /// Moves the cursor, or goes live if it has no record and its time is at or after the end of the trace. If the
+    /// position is not in memory, the nearest state is shown until an update brings it.
+    void seekTo(const Cursor& cursor);
+    void seekToTime(VirtualTime time) { seekTo({time, 0}); }
+    void seekToRecord(std::uint64_t seq) { seekTo({m_records.at(seq).at, seq}); }
     /// Moves the cursor to the end of the trace and keeps it there.
     void goLive();
     /// Returns whether the cursor follows the end of the trace.
@@ -49,18 +55,22 @@ public:
     const trace::Tables& tables() const { return m_records.tables(); }
     /// Returns the state at the cursor. It is valid until the next batch or seek.
     const ClusterState& shownState() const { return m_past ? *m_past : m_live; }
+    /// Returns the state after the last record in memory.
     const ClusterState& liveState() const { return m_live; }
+
+    const HistoryExtent& extent() const { return m_extent; }
+    /// Returns whether the recording has records that are not in memory.
+    bool hasEarlierHistory() const { return m_extent.firstSeq < m_records.firstSeq(); }
+    bool hasLaterHistory() const { return m_extent.lastSeq > m_records.lastSeq(); }
+    /// Returns whether the projections that outlive a restart have already applied the record. Only valid while the
+    /// record is being applied.
+    bool isReplayed(const trace::Record& record) const { return record.seq <= m_appliedUpTo; }
 
     VirtualTime now() const { return shownState().now(); }
     const std::map<NodeId, NodeState>& nodes() const { return shownState().nodes(); }
     const NodeState& node(NodeId id) const { return shownState().node(id); }
     bool isLinkCut(NodeId from, NodeId to) const { return shownState().cutLinks().contains({from, to}); }
     const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return shownState().cutLinks(); }
-    const std::vector<ActiveHold>& messageHolds() const { return shownState().messageHolds(); }
-    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& linkDelays() const {
-        return shownState().linkDelays();
-    }
-    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& linkStalls() const { return shownState().linkStalls(); }
     const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return shownState().inFlightMessages(); }
     const std::deque<ProposalState>& proposals() const { return shownState().zab().proposals(); }
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return shownState().clients(); }
@@ -78,15 +88,24 @@ public:
     const CaptionLog& captions() const { return m_captions; }
 
 signals:
+    /// Emitted during a restart, before the first record is applied. Attached projections must drop their state.
+    /// `isContinuous` is true if no record that follows has been skipped, so that a projection that does not refer to
+    /// the trace tables may keep its state and ignore replayed records (see isReplayed()).
+    void aboutToRestart(bool isContinuous);
+    /// Emitted after a restart. All references to texts and transactions, and all indexes built from the records, are
+    /// invalid. A receiver must drop them, and must not query other views.
+    void restarted();
     /// Emitted after a batch has been applied.
     void updated();
     /// Emitted when the cursor jumps. Views must refresh completely.
     void cursorChanged();
 
 private:
-    /// Moves the cursor to `time`, where the last record is `seq`. Replays from the nearest keyframe or from the
-    /// current cursor.
-    void seek(std::uint64_t seq, VirtualTime time);
+    void restart(const trace::Checkpoint& checkpoint, const trace::Batch& batch);
+    void apply(const trace::Record& record);
+    void applyRecordsOf(const trace::Batch& batch);
+    /// Updates m_past to match m_cursor. Replays from the nearest keyframe or from the previous position.
+    void seek();
 
     trace::EnsembleSettings m_settings;
     RecordStore m_records;
@@ -95,9 +114,16 @@ private:
     ClusterState m_live;
     std::deque<ClusterState> m_keyframes;  ///< Copies of earlier states, ordered by seq().
     std::optional<ClusterState> m_past;
+    Cursor m_cursor;               ///< The requested position. Valid if m_past is set.
+    bool m_isSeekPending = false;  ///< Whether m_past is only the nearest state to m_cursor.
+    bool m_hasJumped = false;      ///< Whether notifyUpdated() must emit cursorChanged().
+    HistoryExtent m_extent;
+    /// The projections that outlive a restart have applied the records after m_appliedAfter, up to m_appliedUpTo.
+    std::uint64_t m_appliedAfter = 0;
+    std::uint64_t m_appliedUpTo = 0;
     IntervalIndex m_intervals;
     ClientIndex m_clients;
-    ActivityHistory m_activity;
+    ActivityHistory m_activity;  ///< Outlives a continuous restart, so that the charts cover the whole run.
     CaptionLog m_captions;
     /// The projections, in the order in which they receive a record. While a projection handles a record, the earlier
     /// projections have already applied it and the later ones have not.

@@ -15,6 +15,8 @@ public:
 
     /// Scans the transactions added since the last call.
     void scanNewTxns(const trace::Tables& tables);
+    /// Makes the next scan start at the first transaction, after the tables have been replaced.
+    void rewind() { m_seen = 1; }
     /// Returns up to MaxPathsPerRecipe paths at which the recipe may be in use, newest first. The lock and election
     /// recipes share their paths, because both use ephemeral sequential znodes.
     const std::deque<std::string>& pathsFor(command::Recipe recipe) const;

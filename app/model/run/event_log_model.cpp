@@ -50,9 +50,9 @@ bool EventLogModel::passesFilter(const trace::Record& record) const {
 }
 
 /// Collapses `record` into the row of record `first`. If there is no such row yet, starts one and returns false.
-bool EventLogModel::collapseInto(std::uint32_t& first, const trace::Record& record) {
+bool EventLogModel::collapseInto(std::uint64_t& first, const trace::Record& record) {
     if (first == 0) {
-        first = static_cast<std::uint32_t>(record.seq);
+        first = record.seq;
         return false;
     }
     ++m_collapsedCounts[first];
@@ -87,12 +87,12 @@ void EventLogModel::readUpTo(quint64 seq) {
 
 template <class Predicate>
 void EventLogModel::readWhile(Predicate shouldContinue) {
-    std::vector<std::uint32_t> newRows;
-    while (m_read < m_records.size() && shouldContinue()) {
+    std::vector<std::uint64_t> newRows;
+    while (m_read < m_records.lastSeq() && shouldContinue()) {
         const trace::Record& record = m_records.at(++m_read);
-        if (!collapseIfRepeated(record) && passesFilter(record)) newRows.push_back(static_cast<std::uint32_t>(m_read));
+        if (!collapseIfRepeated(record) && passesFilter(record)) newRows.push_back(m_read);
     }
-    if (m_read < m_records.size()) m_readTimer.start();
+    if (m_read < m_records.lastSeq()) m_readTimer.start();
     if (newRows.empty()) return;
     const int first = static_cast<int>(m_rows.size());
     beginInsertRows({}, first, first + static_cast<int>(newRows.size()) - 1);
@@ -103,7 +103,7 @@ void EventLogModel::readWhile(Predicate shouldContinue) {
 void EventLogModel::rebuild() {
     beginResetModel();
     m_rows.clear();
-    m_read = 0;
+    m_read = m_records.firstSeq() - 1;
     m_failedConnects.clear();
     m_links.clear();
     m_collapsedCounts.clear();
@@ -142,7 +142,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (index.column() == Type) return typeText(r);
     if (index.column() == TxnId) return zxidText(r);
     const QString text = RecordText::describe(r, m_records.tables(), m_clients);
-    const auto more = m_collapsedCounts.find(static_cast<std::uint32_t>(r.seq));
+    const auto more = m_collapsedCounts.find(r.seq);
     return more == m_collapsedCounts.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
 }
 

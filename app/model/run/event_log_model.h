@@ -37,6 +37,9 @@ public:
     /// Lists only the records whose text contains `text`, ignoring case. An empty string clears the filter.
     void setFilter(const QString& text);
 
+    /// Drops all rows and starts reading the records in the store again.
+    void rebuild();
+
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
@@ -49,19 +52,18 @@ private:
     void readWhile(Predicate shouldContinue);
     bool passesFilter(const trace::Record& record) const;
     bool collapseIfRepeated(const trace::Record& record);
-    bool collapseInto(std::uint32_t& first, const trace::Record& record);
-    void rebuild();
+    bool collapseInto(std::uint64_t& first, const trace::Record& record);
 
     const RecordStore& m_records;
     const ClientInfo* m_clients = nullptr;
-    std::vector<std::uint32_t> m_rows;  ///< Sequence numbers of the listed records, in ascending order.
+    std::vector<std::uint64_t> m_rows;  ///< Sequence numbers of the listed records, in ascending order.
     std::uint64_t m_read = 0;           ///< The number of records read, whether listed or not.
     /// The row of the last failed connection attempt, by node and reason.
-    std::map<std::pair<NodeId, std::uint32_t>, std::uint32_t> m_failedConnects;
+    std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> m_failedConnects;
     /// The row of the first link that a command cut or healed, by the command's sequence number and the new state.
-    std::map<std::pair<std::uint64_t, trace::LinkState>, std::uint32_t> m_links;
+    std::map<std::pair<std::uint64_t, trace::LinkState>, std::uint64_t> m_links;
     /// The number of additional records collapsed into each row, keyed by the row's sequence number.
-    std::map<std::uint32_t, int> m_collapsedCounts;
+    std::map<std::uint64_t, int> m_collapsedCounts;
     QTimer m_readTimer;
     bool m_showAll = false;
     QString m_filter;

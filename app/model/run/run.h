@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <utility>
 
 #include "app/model/clients/client_info.h"
 #include "app/model/history/trace_index.h"
@@ -14,18 +15,19 @@ namespace qs::app {
 struct Run {
     explicit Run(const trace::EnsembleSettings& settings) : index(settings), eventLog(index.records()), clients(index) {
         eventLog.setClients(clients);
+        QObject::connect(&index, &TraceIndex::restarted, &eventLog, &EventLogModel::rebuild);
     }
 
     void append(const trace::Batch& batch) {
-        const std::uint64_t before = index.records().size();
         index.applyBatch(batch);
-        clients.finishBatch();
-        eventLog.readNewRecords();
-        viewState.selectClient(clients.requests.currentName(viewState.selectedClient(), before));
-        index.notifyUpdated();  // Notify the views last, so that they see up-to-date client information.
-        m_unsaved =
-            m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isUnsavedChange(each); });
+        finishBatch(batch);
     }
+    void apply(const HistoryUpdate& update) {
+        index.applyUpdate(update);
+        finishBatch(update.batch);
+    }
+    /// Returns the sequence number of the newest record that has ever been applied.
+    std::uint64_t newestSeq() const { return m_newestSeq; }
 
     /// Returns whether the user has issued a command or an external client has written since the run started or was
     /// saved.
@@ -49,6 +51,16 @@ struct Run {
     ViewState viewState;
 
 private:
+    void finishBatch(const trace::Batch& batch) {
+        const std::uint64_t before = std::exchange(m_newestSeq, std::max(m_newestSeq, index.records().lastSeq()));
+        clients.finishBatch();
+        eventLog.readNewRecords();
+        viewState.selectClient(clients.requests.currentName(viewState.selectedClient(), before));
+        index.notifyUpdated();  // Notify the views last, so that they see up-to-date client information.
+        const auto isNewChange = [&](const trace::Record& each) { return each.seq > before && isUnsavedChange(each); };
+        m_unsaved = m_unsaved || std::ranges::any_of(batch.records, isNewChange);
+    }
+
     /// External clients connect and ping on their own, so only their writes count as unsaved changes.
     bool isUnsavedChange(const trace::Record& record) const {
         if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
@@ -65,6 +77,7 @@ private:
         return span && span->isExternal && span->id > m_lastReplayedConnection;
     }
 
+    std::uint64_t m_newestSeq = 0;
     bool m_unsaved = false;
     bool m_isReplay = false;
     ConnectionId m_lastReplayedConnection;

@@ -39,6 +39,11 @@ void ClientIndex::apply(const trace::Record& record) {
     if (m_keepsHistory) onWatch(record);
 }
 
+void ClientIndex::restore(const trace::Checkpoint& checkpoint) {
+    for (const auto& [node, log] : checkpoint.logs)
+        m_applied[node] = log.lastAppliedTxn;
+}
+
 /// Closes the connection. This invalidates `span` unless the index keeps history.
 void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
     if (m_open.erase(span.id) == 0) return;

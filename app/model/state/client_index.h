@@ -85,6 +85,7 @@ public:
         : m_tables(tables), m_keepsHistory(history == HistoryPolicy::Keep) {}
 
     void apply(const trace::Record& record) override;
+    void restore(const trace::Checkpoint& checkpoint) override;
 
     // The following accessors return the state after the last applied record.
 
@@ -101,7 +102,7 @@ public:
     /// Returns the last transaction that the node has applied, or TxnRef 0 if there is none.
     trace::TxnRef lastApplied(NodeId node) const;
 
-    // The following accessors query the history of the whole run.
+    // The following accessors query the history that is in memory.
 
     /// Returns the connection with this ID, or nullptr.
     const ConnectionSpan* connection(ConnectionId id) const;

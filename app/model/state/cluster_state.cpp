@@ -51,6 +51,7 @@ void ClusterState::endProcess(NodeState& node) {
     m_paxos.onNodeKilled(node.id);
     m_zab.endLeadership(node.id);
     NodeState dead;
+    static_cast<trace::LogPosition&>(dead) = node;
     dead.id = node.id;
     dead.isVoter = node.isVoter;
     dead.hasStarted = node.hasStarted;
@@ -59,8 +60,6 @@ void ClusterState::endProcess(NodeState& node) {
     dead.clockOffset = node.clockOffset;
     dead.clockRatePerMille = node.clockRatePerMille;
     dead.hasManualTimers = node.hasManualTimers;
-    dead.lastLoggedTxn = node.lastLoggedTxn;
-    dead.lastCommittedTxn = node.lastCommittedTxn;
     dead.versions = node.versions;
     std::erase_if(m_clients, [&](const auto& c) { return c.second.node == dead.id; });
     node = std::move(dead);
@@ -69,7 +68,6 @@ void ClusterState::endProcess(NodeState& node) {
 void ClusterState::loseDisk(NodeState& node) {
     m_paxos.onDiskLost(node.id);
     m_zab.onDiskLost(node.id);
-    node.lastLoggedTxn = node.lastCommittedTxn = {};
     node.versions = {};
 }
 
@@ -141,7 +139,7 @@ using IgnoredEvents =
     trace::EventFamily<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
                        trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
                        trace::ResponseReceived, trace::RequestAbandoned, trace::Notice, trace::DiskFailed,
-                       trace::Authenticated, trace::WatchRestored, trace::MessageDuplicated>;
+                       trace::DiskRead, trace::Authenticated, trace::WatchRestored, trace::MessageDuplicated>;
 
 void ClusterState::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;
@@ -185,7 +183,6 @@ void ClusterState::apply(const trace::Record& r) {
             },
             [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
             [&](const trace::ServingStarted&) {
-                m_zab.apply(r, node, tables, *m_histories);
                 if (m_isLeaderless) node.zab.role = trace::Role::Following;
             },
             [&](const trace::InFamily<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
@@ -218,11 +215,6 @@ void ClusterState::apply(const trace::Record& r) {
                 m_clientFaults.erase(tables.text(e.client));
                 if (e.cutFrom != 0 || e.delay.us != 0) m_clientFaults.emplace(tables.text(e.client), e);
             },
-            [&](const trace::DiskRead& e) {
-                while (node.lastLoggedTxn && tables.zxid(node.lastLoggedTxn) > e.last)
-                    node.lastLoggedTxn = tables.previous(node.lastLoggedTxn);
-                if (tables.zxid(node.lastCommittedTxn) > e.last) node.lastCommittedTxn = node.lastLoggedTxn;
-            },
             [&](const trace::DiskLost&) { loseDisk(node); },
             [&](const trace::DiskChanged& e) { node.diskFaults.apply(e); },
             [&](const trace::HoldChanged& e) { onHold(e, r.cause != 0 && r.cause == m_staged); },
@@ -245,6 +237,22 @@ void ClusterState::apply(const trace::Record& r) {
             [](const trace::InFamily<IgnoredEvents> auto&) {},
         },
         r.event);
+    node.update(r, tables);
+}
+
+void ClusterState::restore(const trace::Checkpoint& checkpoint) {
+    m_seq = checkpoint.lastSeq;
+    m_now = checkpoint.time;
+    m_paxos.markBallotsIncomplete();
+    trace::TxnRef newest;
+    for (const auto& [id, log] : checkpoint.logs) {
+        NodeState& node = m_nodes.at(id);
+        static_cast<trace::LogPosition&>(node) = log;
+        if (node.isAlive) node.tree = m_histories->treeAfter(log.lastAppliedTxn, *m_tables);
+        if (m_tables->zxid(log.lastLoggedTxn) > m_tables->zxid(newest)) newest = log.lastLoggedTxn;
+    }
+    for (; newest && m_lastWrittenPath.empty(); newest = m_tables->previous(newest))
+        noteWrite(newest);
 }
 
 }  // namespace qs::app

@@ -32,27 +32,18 @@ struct StoredVersion {
     VirtualTime storedAt;
 };
 
-struct NodeState {
+struct NodeState : trace::LogPosition {
     NodeId id;
     bool isVoter = true;
     bool hasStarted = false;  ///< Whether the replica has ever been started.
     bool isAlive = false;
     bool isFrozen = false;
-    bool isServing = false;
     ZabNodeState zab;  ///< The ZAB state. It keeps its default value if the node runs another protocol.
     trace::DiskFaults diskFaults;
     VirtualTime processingDelay;             ///< The injected processing time per event, or 0 at normal speed.
     VirtualTime clockOffset;                 ///< How far the node's wall clock is ahead. May be negative.
     std::uint32_t clockRatePerMille = 1000;  ///< The clock rate, where 1000 is real time.
     bool hasManualTimers = false;            ///< Whether timers fire only on command.
-    Zxid lastLoggedZxid;                     ///< The last logged zxid, or 0 while the process is down.
-    trace::TxnRef lastLoggedTxn;             ///< The last logged transaction. It is retained while the process is down.
-    Zxid lastAppliedZxid;
-    trace::TxnRef lastAppliedTxn;  ///< The last transaction applied to `tree`.
-    VirtualTime lastAppliedAt;
-    /// The newest transaction that the node has seen committed. It is retained while the process is down. It can be
-    /// older than `lastAppliedTxn`, because a prospective leader applies its whole log.
-    trace::TxnRef lastCommittedTxn;
     /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
     PersistentMap<std::string, std::vector<StoredVersion>> versions;
     std::map<trace::TimerKind, TimerState> timers;
@@ -100,8 +91,9 @@ public:
     ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables, DataTreeCache& histories);
 
     void apply(const trace::Record& r) override;
-    /// Advances the state to `time` when there are no new records. Committed proposals are removed after 1.5 s. The
-    /// latest committed proposal is kept until its leader steps down.
+    void restore(const trace::Checkpoint& checkpoint) override;
+    /// Advances the state to `time` when there are no new records. Committed proposals are removed after 1.5 s, or
+    /// earlier under load. The latest committed proposal is kept until its leader steps down.
     void advance(VirtualTime time);
 
     VirtualTime now() const { return m_now; }

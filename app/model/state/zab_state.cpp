@@ -10,25 +10,19 @@ namespace qs::app {
 namespace {
 
 constexpr VirtualTime CommittedRetention = VirtualTime::ofMs(1500);
+/// The limit on committed proposals. Every keyframe copies them, and a busy ensemble commits thousands per second.
+constexpr std::size_t MaxCommittedProposals = 64;
 
 /// Matches the trace events that ZabState does not handle.
 template <class E>
 concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
-void resetTree(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& histories) {
-    node.tree = histories.treeAfter(txn, tables);
-    node.lastAppliedTxn = txn;
-    node.lastAppliedZxid = tables.zxid(txn);
-}
-
 void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& histories) {
-    if (tables.previous(txn) != node.lastAppliedTxn) {
-        resetTree(node, txn, tables, histories);
+    if (tables.previous(txn) != node.lastAppliedTxn || tables.treeAfter(txn)) {
+        node.tree = histories.treeAfter(txn, tables);
         return;
     }
     node.tree.apply(*tables.txn(txn));
-    node.lastAppliedTxn = txn;
-    node.lastAppliedZxid = tables.zxid(txn);
     histories.maybeAddKeyframe(txn, node.tree);
 }
 
@@ -87,7 +81,6 @@ void ZabState::changeRole(NodeState& node, const trace::RoleChanged& e) {
     zab.phase = e.phase;
     zab.leader = e.leader;
     zab.epoch = e.epoch;
-    node.lastLoggedZxid = e.lastZxid;
 }
 
 void ZabState::onDiskLost(NodeId node) {
@@ -113,21 +106,13 @@ void ZabState::onProposed(const trace::Proposed& e, const trace::Record& r, cons
     ++m_undecided[r.node];
 }
 
-void ZabState::onPersisted(NodeState& node, const trace::Persisted& e, const trace::Tables& tables) {
+void ZabState::onPersisted(const NodeState& node, const trace::Persisted& e) {
     switch (e.what) {
         case trace::PersistedKind::Txn:
-            // A starting process may find a transaction on disk that has no TxnLogged record.
-            if (tables.zxid(e.txn) > tables.zxid(node.lastLoggedTxn)) node.lastLoggedTxn = e.txn;
             if (ProposalState* p = proposal(e.txn)) p->persistedBy.insert(node.id);
             break;
         case trace::PersistedKind::Truncation:
         case trace::PersistedKind::Snapshot:
-            // Transactions that were logged after the tree was reset follow this operation on disk.
-            if (node.lastLoggedZxid <= e.zxid) {
-                node.lastLoggedZxid = e.zxid;
-                node.lastLoggedTxn = e.txn;
-            }
-            if (tables.zxid(node.lastCommittedTxn) > e.zxid) node.lastCommittedTxn = e.txn;
             for (ProposalState& p : m_proposals)
                 if (p.zxid <= e.zxid) p.persistedBy.insert(node.id);
             break;
@@ -143,6 +128,10 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
     if (!p->isCommitted) --m_undecided[p->leader];
     p->isCommitted = true;
     p->committedAt = at;
+    if (m_proposals.size() > MaxCommittedProposals && m_proposals[MaxCommittedProposals].isCommitted) {
+        const auto oldest = std::ranges::find_if(m_proposals, &ProposalState::isCommitted);
+        m_proposals.erase(oldest);
+    }
 }
 
 // --- Applying records ----------------------------------------------------------------------------------------------
@@ -151,38 +140,22 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
     std::visit(overload{
                    [](const UnhandledEvent auto&) {},
                    [&](const trace::TxnLogged& e) {
-                       node.lastLoggedZxid = e.zxid;
-                       node.lastLoggedTxn = e.txn;
                        if (ProposalState* p = proposal(e.txn)) p->loggedBy.insert(r.node);
                    },
-                   [&](const trace::Persisted& e) { onPersisted(node, e, tables); },
+                   [&](const trace::Persisted& e) { onPersisted(node, e); },
                    [](const trace::SnapshotStarted&) {},
                    [&](const trace::Proposed& e) { onProposed(e, r, tables); },
-                   [&](const trace::Committed& e) {
-                       node.lastCommittedTxn = e.txn;
-                       onCommitted(e, r.at);
-                   },
-                   [&](const trace::Applied& e) {
-                       applyTxn(node, e.txn, tables, histories);
-                       node.lastAppliedAt = r.at;
-                       // A prospective leader also applies transactions that are not committed yet.
-                       if (node.isServing) node.lastCommittedTxn = e.txn;
-                   },
-                   [&](const trace::TreeReset& e) {
-                       resetTree(node, e.txn, tables, histories);
-                       node.lastLoggedZxid = e.zxid;
-                   },
-                   [&](const trace::ServingStarted& e) {
-                       node.isServing = true;
-                       node.lastCommittedTxn = e.txn;
-                   },
-                   [&](const trace::ServingStopped&) { node.isServing = false; },
+                   [&](const trace::Committed& e) { onCommitted(e, r.at); },
+                   [&](const trace::Applied& e) { applyTxn(node, e.txn, tables, histories); },
+                   [&](const trace::TreeReset& e) { node.tree = histories.treeAfter(e.txn, tables); },
+                   [](const trace::ServingStarted&) {},
+                   [](const trace::ServingStopped&) {},
                    [&](const trace::RoleChanged& e) { changeRole(node, e); },
                    [&](const trace::VoteChanged& e) {
                        node.zab.vote = {e.voteFor, e.zxid, e.peerEpoch, e.round};
                    },
                    [](const trace::EpochProposed&) {},
-                   [&](const trace::EpochEstablished& e) { node.lastCommittedTxn = e.txn; },
+                   [](const trace::EpochEstablished&) {},
                    [](const trace::SyncChosen&) {},
                    [&](const trace::ProposalAcked& e) {
                        if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);

@@ -50,7 +50,8 @@ struct ProposalState {
 
 class ZabState {
 public:
-    /// Applies the record if it is a log or ZAB event. `node` is the record's node.
+    /// Applies the record if it is a log or ZAB event. `node` is the record's node, whose log position
+    /// must not include the record yet.
     void apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& histories);
     /// Handles an ACK that the leader received. An ACK of NEWLEADER has counter 0 and covers the whole log.
     void onAck(NodeId leader, NodeId from, Zxid zxid);
@@ -69,7 +70,7 @@ public:
 private:
     void changeRole(NodeState& node, const trace::RoleChanged& e);
     void onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables);
-    void onPersisted(NodeState& node, const trace::Persisted& e, const trace::Tables& tables);
+    void onPersisted(const NodeState& node, const trace::Persisted& e);
     void onCommitted(const trace::Committed& e, VirtualTime at);
     ProposalState* proposal(trace::TxnRef txn);
     ProposalState* proposal(Zxid zxid, NodeId leader);

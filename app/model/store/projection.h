@@ -1,7 +1,10 @@
 // The interface for classes that build view state from trace records.
 #pragma once
 
-#include "engine/trace/record/record.h"
+#include <memory>
+#include <utility>
+
+#include "engine/trace/record/checkpoint.h"
 
 namespace qs::app {
 
@@ -14,8 +17,16 @@ public:
 
     /// Applies the next record. Requires: the trace tables contain the entries that the record refers to.
     virtual void apply(const trace::Record& record) = 0;
-    /// Allows the projection to discard its history of the records before `seq`. By default, all history is kept.
-    virtual void dropBefore(std::uint64_t /*seq*/) {}
+    /// Called after the retained records of a checkpoint have been applied, to restore the rest of its state.
+    virtual void restore(const trace::Checkpoint&) {}
 };
+
+/// Replaces `object` with a new one at the same address, so that references to it stay valid. This is how projections
+/// drop their state when the records in memory are replaced (see TraceIndex::restarted()).
+template <class T, class... Arguments>
+void reconstruct(T& object, Arguments&&... arguments) {
+    std::destroy_at(&object);
+    std::construct_at(&object, std::forward<Arguments>(arguments)...);
+}
 
 }  // namespace qs::app

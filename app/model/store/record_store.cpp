@@ -6,51 +6,52 @@
 
 namespace qs::app {
 
+RecordStore::RecordStore(const PaxosRules& roles, trace::Checkpoint checkpoint)
+    : m_checkpoint(std::move(checkpoint)), m_missing{0, m_checkpoint.time, 0, {}, trace::Notice{}} {
+    m_tables.setPaxosRoles(roles);
+}
+
 void RecordStore::append(const trace::Batch& batch) {
+    const bool isFirst = m_txns.size() == 1;
     m_tables.append(batch.texts, batch.txns);
-    m_proposed.resize(m_tables.txnCount());
+    for (const trace::TxnEntry& entry : batch.txns)
+        m_txns.push_back({0, positionOf(entry.previous) + static_cast<std::int64_t>(entry.omittedTxnCount) + 1});
+    if (isFirst) indexProposals(m_checkpoint.retained);
+    indexProposals(batch.records);
     for (const trace::Record& r : batch.records) {
-        QS_CHECK(r.seq == m_size + 1 && r.cause < r.seq);
-        if (m_size % ChunkSize == 0) {
-            m_chunks.push_back(std::make_unique<Chunk>());
-            m_chunks.back()->records.reserve(ChunkSize);
-        }
-        m_chunks.back()->records.push_back(r);
-        ++m_size;
-        if (r.cause != 0) {
-            std::uint32_t& last = chunkOf(r.cause).lastEffect[(r.cause - 1) % ChunkSize];
-            chunkOf(r.seq).previousEffect[(r.seq - 1) % ChunkSize] = last;
-            last = static_cast<std::uint32_t>(r.seq);
-        }
-        if (const auto* proposed = trace::as<trace::Proposed>(r)) {
-            std::uint32_t& first = m_proposed.at(proposed->txn.index);
-            if (first == 0) first = static_cast<std::uint32_t>(r.seq);
-        }
+        QS_CHECK(r.seq == lastSeq() + 1 && r.cause < r.seq);
+        m_records.push_back(r);
     }
 }
 
-std::uint64_t RecordStore::lastSeqAt(VirtualTime time) const {
-    const auto chunk = std::partition_point(m_chunks.begin(), m_chunks.end(),
-                                            [&](const auto& each) { return each->records.front().at <= time; });
-    if (chunk == m_chunks.begin()) return 0;
-    const std::vector<trace::Record>& records = (*std::prev(chunk))->records;
-    const auto after =
-        std::partition_point(records.begin(), records.end(), [&](const trace::Record& r) { return r.at <= time; });
-    return std::prev(after)->seq;
+void RecordStore::indexProposals(const std::vector<trace::Record>& records) {
+    for (const trace::Record& r : records) {
+        const auto* proposed = trace::as<trace::Proposed>(r);
+        if (proposed && proposalSeqOf(proposed->txn) == 0) m_txns.at(proposed->txn.index).proposalSeq = r.seq;
+    }
 }
 
-std::vector<std::uint64_t> RecordStore::effectsOf(std::uint64_t seq) const {
-    std::vector<std::uint64_t> out;
-    if (!contains(seq)) return out;
-    std::uint32_t at = chunkOf(seq).lastEffect[(seq - 1) % ChunkSize];
-    for (; at != 0; at = chunkOf(at).previousEffect[(at - 1) % ChunkSize])
-        out.push_back(at);
-    std::reverse(out.begin(), out.end());
-    return out;
+const trace::Record& RecordStore::retainedAt(std::uint64_t seq) const {
+    const auto found = std::ranges::lower_bound(m_checkpoint.retained, seq, {}, &trace::Record::seq);
+    return found != m_checkpoint.retained.end() && found->seq == seq ? *found : m_missing;
+}
+
+const trace::Record* RecordStore::after(std::uint64_t seq) const {
+    if (seq < m_checkpoint.lastSeq) {
+        const auto retained = std::ranges::upper_bound(m_checkpoint.retained, seq, {}, &trace::Record::seq);
+        if (retained != m_checkpoint.retained.end()) return &*retained;
+        seq = m_checkpoint.lastSeq;
+    }
+    return seq < lastSeq() ? &at(seq + 1) : nullptr;
+}
+
+std::uint64_t RecordStore::lastSeqAt(VirtualTime time) const {
+    const auto later = std::ranges::upper_bound(m_records, time, {}, &trace::Record::at);
+    return m_checkpoint.lastSeq + static_cast<std::uint64_t>(later - m_records.begin());
 }
 
 std::uint64_t RecordStore::proposalSeqOf(trace::TxnRef txn) const {
-    return txn.index < m_proposed.size() ? m_proposed[txn.index] : 0;
+    return txn.index < m_txns.size() ? m_txns[txn.index].proposalSeq : 0;
 }
 
 }  // namespace qs::app

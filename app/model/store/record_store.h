@@ -1,53 +1,60 @@
-// Stores one copy of every record in a run for all views, with lookup by sequence number, time and cause. It uses about
-// 110 bytes per record and lives on the GUI thread.
+// Stores the records of a run that are in memory, for all views. It lives on the GUI thread.
+//
+// In a long run, these records are a window of the history: a checkpoint, and the consecutive records after it. The
+// rest is in the run's recording (app/backend/recording/history_pager.h).
 #pragma once
 
-#include <array>
-#include <memory>
+#include <deque>
 #include <vector>
 
 #include "engine/trace/record/batch.h"
+#include "engine/trace/record/checkpoint.h"
 
 namespace qs::app {
 
 class RecordStore {
 public:
-    /// `roles` is used to name the nodes of a Paxos ensemble.
-    explicit RecordStore(const PaxosRules& roles = {}) { m_tables.setPaxosRoles(roles); }
+    /// `roles` is used to name the nodes of a Paxos ensemble. The first batch must contain the table entries that
+    /// `checkpoint` refers to.
+    explicit RecordStore(const PaxosRules& roles = {}, trace::Checkpoint checkpoint = {});
 
     /// Requires: the batch follows the previous one with no gap in sequence numbers.
     void append(const trace::Batch& batch);
 
     const trace::Tables& tables() const { return m_tables; }
-    /// Sequence numbers run from 1 to size().
-    std::uint64_t size() const { return m_size; }
-    bool contains(std::uint64_t seq) const { return seq >= 1 && seq <= m_size; }
-    /// Requires: contains(seq).
-    const trace::Record& at(std::uint64_t seq) const { return chunkOf(seq).records[(seq - 1) % ChunkSize]; }
-    /// Returns the sequence number of the last record at or before `time`, or 0.
+    const trace::Checkpoint& checkpoint() const { return m_checkpoint; }
+    /// The consecutive records run from firstSeq() to lastSeq().
+    std::uint64_t firstSeq() const { return m_checkpoint.lastSeq + 1; }
+    std::uint64_t lastSeq() const { return m_checkpoint.lastSeq + m_records.size(); }
+    /// Returns whether the record is one of the consecutive records or is retained by the checkpoint.
+    bool contains(std::uint64_t seq) const { return seq != 0 && at(seq).seq == seq; }
+    /// Returns the record. If contains(seq) is false, returns an empty Notice with sequence number 0.
+    const trace::Record& at(std::uint64_t seq) const {
+        return seq >= firstSeq() && seq <= lastSeq() ? m_records[seq - firstSeq()] : retainedAt(seq);
+    }
+    /// Returns the first record after `seq`, which may be a retained one, or null.
+    const trace::Record* after(std::uint64_t seq) const;
+    /// Returns the sequence number of the last record at or before `time`, but at least firstSeq() - 1.
     std::uint64_t lastSeqAt(VirtualTime time) const;
-    /// Returns the sequence numbers of the records caused by `seq`, in ascending order.
-    std::vector<std::uint64_t> effectsOf(std::uint64_t seq) const;
     /// Returns the sequence number of the first record that proposes `txn`, or 0.
     std::uint64_t proposalSeqOf(trace::TxnRef txn) const;
+    /// Returns the number of transactions in the history up to and including `txn`.
+    std::int64_t positionOf(trace::TxnRef txn) const { return m_txns.at(txn.index).position; }
 
 private:
-    static constexpr std::size_t ChunkSize = 4096;
-    /// Storage for ChunkSize records. Chunks are never reallocated, which avoids pauses in long runs.
-    struct Chunk {
-        std::vector<trace::Record> records;  ///< The full capacity is reserved up front.
-        /// For each record, the sequence number of the latest record that it caused, or 0 if there is none.
-        std::array<std::uint32_t, ChunkSize> lastEffect{};
-        /// For each record, the previous record with the same cause, or 0.
-        std::array<std::uint32_t, ChunkSize> previousEffect{};
+    struct TxnInfo {
+        std::uint64_t proposalSeq = 0;
+        std::int64_t position = 0;
     };
-    Chunk& chunkOf(std::uint64_t seq) const { return *m_chunks[(seq - 1) / ChunkSize]; }
+
+    const trace::Record& retainedAt(std::uint64_t seq) const;
+    void indexProposals(const std::vector<trace::Record>& records);
 
     trace::Tables m_tables;
-    std::vector<std::unique_ptr<Chunk>> m_chunks;
-    std::uint64_t m_size = 0;
-    /// The first record that proposes each transaction, or 0, indexed by TxnRef::index.
-    std::vector<std::uint32_t> m_proposed;
+    trace::Checkpoint m_checkpoint;
+    trace::Record m_missing;
+    std::deque<trace::Record> m_records;
+    std::vector<TxnInfo> m_txns{1};  ///< Indexed by TxnRef::index.
 };
 
 }  // namespace qs::app

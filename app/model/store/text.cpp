@@ -1,6 +1,7 @@
 #include "app/model/store/text.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QLocale>
 #include <QStringList>
 #include <numeric>
@@ -68,6 +69,11 @@ QString nodeListPhrase(NodeSet nodes) {
     nodes.erase(last);
     return QCoreApplication::translate("Text", "%1 and %2", "the last two numbers of nodes")
         .arg(nodeListText(nodes), toQString(last));
+}
+
+QString timeText(VirtualTime time, std::int64_t startUnixMs) {
+    if (startUnixMs == 0) return toQString(time);
+    return QDateTime::fromMSecsSinceEpoch(startUnixMs + time.ms()).toString(u"HH:mm:ss.zzz");
 }
 
 QString asSentence(const QString& text) {

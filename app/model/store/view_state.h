@@ -7,20 +7,13 @@
 #include <optional>
 #include <string>
 
+#include "app/common/history_extent.h"
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/virtual_time.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
-
-/// A position in history, either just after a record or at a time between two records.
-struct Cursor {
-    VirtualTime time;
-    /// Sequence number of the record just before the cursor, or 0 if only `time` defines the position.
-    quint64 recordSeq = 0;
-    bool operator==(const Cursor&) const = default;
-};
 
 class ViewState : public QObject {
     Q_OBJECT

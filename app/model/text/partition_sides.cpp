@@ -175,6 +175,9 @@ std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membe
         PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
         side.status = stateOf(side, state, membership);
         side.isLeaderless = state.isLeaderless();
+        side.hasElectedLeader = std::ranges::any_of(side.runningVoters.nodes(), [&state](NodeId id) {
+            return state.node(id).zab.role == trace::Role::Leading && !state.node(id).isServing;
+        });
         sides.push_back(side);
     }
     return sides;
@@ -202,7 +205,7 @@ QString sideStatusText(const PartitionSide& side) {
         case SideStatus::HasQuorum:
             return side.isLeaderless ? PartitionText::tr("writable") : PartitionText::tr("has quorum");
         case SideStatus::Electing:
-            return PartitionText::tr("electing");
+            return side.hasElectedLeader ? PartitionText::tr("synchronizing") : PartitionText::tr("electing");
         case SideStatus::LostLeader:
             return PartitionText::tr("lost its leader");
         case SideStatus::CannotCommit:

@@ -24,7 +24,8 @@ struct PartitionSide {
     NodeSet nodes;
     NodeSet runningVoters;  ///< The voters in `nodes` that are neither crashed nor frozen.
     SideStatus status = SideStatus::NoQuorum;
-    bool isLeaderless = false;  ///< Whether the nodes run the AP store, which can accept writes without a majority.
+    bool isLeaderless = false;      ///< Whether the nodes run the AP store, which can accept writes without a majority.
+    bool hasElectedLeader = false;  ///< Whether one of the voters has won an election but does not serve clients yet.
     bool operator==(const PartitionSide&) const = default;
 };
 

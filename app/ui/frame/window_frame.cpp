@@ -145,7 +145,8 @@ void WindowFrame::setNotice(const QString& message) {
 /// Sets the heights of the bars below the main view. The heights depend only on the font size.
 void WindowFrame::setBarHeights() {
     m_captionBar->setFixedHeight(scaled(CaptionBar::Height));
-    m_timeBar->setFixedHeight(scaled(TimeBarHeight));
+    // The bar grows when it also shows the overview of a long history.
+    m_timeBar->focusProxy()->setFixedHeight(scaled(TimeBarHeight));
 }
 
 /// Reapplies the bar heights on every layout request, because the widgets in a bar react to a font change one at a

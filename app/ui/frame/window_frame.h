@@ -21,7 +21,7 @@ class WindowFrame : public QWidget {
 public:
     static constexpr int TimeBarHeight = 56;  ///< Height of the time bar in unscaled pixels.
 
-    /// Takes ownership of the three widgets.
+    /// Takes ownership of the three widgets. The focus proxy of `timeBar` is the timeline, which gets TimeBarHeight.
     WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent = nullptr);
 
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }

@@ -151,12 +151,12 @@ void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
 
 void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
     addCuts(index, faults);
-    for (const ActiveHold& h : index.messageHolds()) {
+    for (const ActiveHold& h : index.shownState().messageHolds()) {
         if (h.isForPresentation || (manual && holdsAllMessages(h))) continue;
         faults.append(
             {holdText(h, index), ActiveFaultList::tr("Release"), command::Release{selectorOf(h, index.tables())}});
     }
-    for (const auto& [link, d] : index.linkDelays()) {
+    for (const auto& [link, d] : index.shownState().linkDelays()) {
         faults.append({delayText(d).arg(nodeDisplayName(d.from, index.tables()), nodeDisplayName(d.to, index.tables()),
                                         durationText(d.by)),
                        ActiveFaultList::tr("Clear"),
@@ -166,7 +166,7 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
                                       {},
                                       command::LatencyDistribution::None}});
     }
-    for (const auto& [link, until] : index.linkStalls()) {
+    for (const auto& [link, until] : index.shownState().linkStalls()) {
         if (until <= index.now()) continue;
         faults.append({ActiveFaultList::tr("Link from %1 to %2 is stalled: %3 left")
                            .arg(nodeDisplayName(link.first, index.tables()),

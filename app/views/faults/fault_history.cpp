@@ -100,8 +100,10 @@ bool FaultHistory::wouldKillNode(const std::deque<Entry>& entries) const {
 }
 
 void FaultHistory::readNewRecords() {
-    while (m_recordsRead < m_records.size())
-        apply(m_records.at(++m_recordsRead));
+    while (const trace::Record* record = m_records.after(m_recordsRead)) {
+        m_recordsRead = record->seq;
+        apply(*record);
+    }
 }
 
 void FaultHistory::apply(const trace::Record& record) {

@@ -80,7 +80,7 @@ private:
 
     void apply(const trace::Record& record) override;
     /// Forgets the commands whose trace records precede `seq`, so that no further fault changes are attributed to them.
-    void dropBefore(std::uint64_t seq) override;
+    void dropBefore(std::uint64_t seq);
     void submitEntry(const std::vector<command::Command>& commands, Kind kind, const QString& name);
     void beginCommand(const trace::Record& record, const std::string& text);
     void recordChanges(const trace::Record& record);

@@ -32,7 +32,7 @@ bool holdMatches(const trace::HoldChanged& hold, const InboxItem& item, const Tr
 }
 
 const trace::HoldChanged* holdOf(const InboxItem& item, const TraceIndex& index) {
-    const auto& holds = index.messageHolds();
+    const auto& holds = index.shownState().messageHolds();
     const auto it = std::find_if(holds.begin(), holds.end(),
                                  [&](const trace::HoldChanged& h) { return holdMatches(h, item, index); });
     return it == holds.end() ? nullptr : &*it;
@@ -109,6 +109,7 @@ using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
     if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
     if (timer.dueAt < index.now()) return true;
+    if (index.settings().protocol != Protocol::Paxos) return false;
     const PaxosState& paxos = index.shownState().paxos();
     const PaxosNodeState& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
@@ -314,7 +315,7 @@ bool holdsAllMessages(const trace::HoldChanged& hold) {
 
 bool isManualDelivery(const TraceIndex& index) {
     std::set<std::pair<NodeId, NodeId>> held;
-    for (const trace::HoldChanged& h : index.messageHolds()) {
+    for (const trace::HoldChanged& h : index.shownState().messageHolds()) {
         if (holdsAllMessages(h)) held.insert({h.from, h.to});
     }
     const std::size_t nodes = index.nodes().size();

@@ -154,7 +154,9 @@ CaptionController::CaptionParts CaptionController::currentText() const {
 CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const {
     if (const auto* command = displayedCommand()) return describeCommand(*command);
     const Caption* caption = shownCaption(seq);
-    if (!caption) return {{}, tr("Nothing has happened yet."), {}};
+    if (!caption)
+        return {
+            {}, m_index.records().firstSeq() > 1 ? ensembleStatusText(m_index) : tr("Nothing has happened yet."), {}};
     const CaptionText text = app::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
     // Omit the explanation if the Paxos view already shows the same text as its headline.

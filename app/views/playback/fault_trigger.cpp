@@ -100,7 +100,7 @@ void FaultTrigger::arm(const StopCondition& goal, std::vector<command::Command> 
     m_goal.runAtFullSpeed = false;
     m_commands = std::move(commands);
     m_cleanup = std::move(cleanup);
-    m_lastCheckedSeq = m_index.records().size();
+    m_lastCheckedSeq = m_index.records().lastSeq();
     m_resumeAfterGoal = false;
     m_live.setArmedTriggerText(description);
     if (!m_playback.speedSetting().paused) m_playback.runUntil(m_goal);
@@ -118,7 +118,8 @@ void FaultTrigger::disarm() {
 void FaultTrigger::checkGoal() {
     if (!isArmed()) return;
     const RecordStore& records = m_index.records();
-    while (m_lastCheckedSeq < records.size()) {
+    m_lastCheckedSeq = std::max(m_lastCheckedSeq, records.firstSeq() - 1);
+    while (m_lastCheckedSeq < records.lastSeq()) {
         if (!m_goal.isMetBy(records.at(++m_lastCheckedSeq))) continue;
         m_resumeAfterGoal = std::exchange(m_isRunningToGoal, false);
         m_live.setArmedTriggerText({});

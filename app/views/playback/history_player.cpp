@@ -83,6 +83,8 @@ void HistoryPlayer::advance(qint64 wallUs) {
         return stop();
     }
     if (until >= m_index.liveState().now()) {
+        // Moving to the last record in memory loads the history after it.
+        if (m_index.hasLaterHistory()) return m_state.setCursor(Cursor{until, m_index.records().lastSeq()});
         stop();
         return m_state.setCursor({});
     }

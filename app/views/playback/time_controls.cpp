@@ -64,10 +64,13 @@ void TimeControls::refreshSpeed() {
     // Automatic slow motion varies the speed, so show the factor that currently applies.
     const bool isVarying =
         m_live.speedSetting().autoSlowMotion && !m_live.speedSetting().manualDelivery && speed.currentSpeed > 0;
-    m_speedButton->setText(!m_live.capabilities().hasTimeControl ? tr("real time")
-                           : waits                               ? tr("use real time")
-                           : isVarying                           ? speedText(speed.currentSpeed)
-                                                                 : speedLabel(m_live.speedSetting()));
+    m_showsCatchingUp = m_index.extent().isCatchingUp;
+    m_speedButton->setText(m_showsCatchingUp                       ? tr("catching up")
+                           : m_live.capabilities().isReadOnly      ? tr("recording")
+                           : !m_live.capabilities().hasTimeControl ? tr("real time")
+                           : waits                                 ? tr("use real time")
+                           : isVarying                             ? speedText(speed.currentSpeed)
+                                                                   : speedLabel(m_live.speedSetting()));
     offerRealTime(waits);
     m_speedButton->setEnabled(m_live.capabilities().hasTimeControl);
     QStringList tip;
@@ -92,6 +95,7 @@ void TimeControls::offerRealTime(bool offered) {
 }
 
 void TimeControls::refreshTimeSoon() {
+    if (m_showsCatchingUp != m_index.extent().isCatchingUp) refreshSpeed();
     m_isClockStale = true;
     if (m_live.speedSetting().paused) return refreshTime();
     if (m_throttleTimer.isActive()) return;
@@ -104,6 +108,7 @@ void TimeControls::refreshTime() {
     m_isClockStale = false;
     showTime(m_index.now().us);
     clockLabel().setToolTip(m_live.capabilities().hasTimeControl ? tr("Virtual time of the ensemble")
+                            : m_live.capabilities().isReadOnly   ? tr("Time since the run started")
                                                                  : tr("Time since the servers started"));
 }
 

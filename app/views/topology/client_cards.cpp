@@ -160,7 +160,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
     if (out.status == CardResponseStatus::Success && !client.isExternal)
         out.latencyText =
-            CardText::tr("%1 ms").arg((client.lastRequest->respondedAt - client.lastRequest->requestedAt).ms());
+            CardText::tr("%1 ms").arg((client.lastRequest->respondedAt - client.lastRequest->receivedAt).ms());
     return out;
 }
 

@@ -98,6 +98,7 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
         m_isSceneStale = true;
         repaintChanges(true);
     });
+    connect(&index, &TraceIndex::restarted, this, &TopologyCanvas::invalidateScene);
     connect(&index, &TraceIndex::cursorChanged, this, [this] {
         m_time = m_index.now();
         invalidateScene();
@@ -152,7 +153,7 @@ void TopologyCanvas::setTime(VirtualTime time) {
     if (time == m_time) return;
     m_time = time;
     // The label of a stalled link shows a countdown, so the scene changes with time.
-    if (!m_index.linkStalls().empty()) m_isSceneStale = true;
+    if (!m_index.shownState().linkStalls().empty()) m_isSceneStale = true;
     repaintChanges(false);
 }
 

@@ -140,7 +140,8 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     messages.from = command::selectNode(a);
     messages.to = command::selectNode(b);
     const auto ofLink = [&](const trace::HoldChanged& h) { return h.from == a && h.to == b && h.anyKind; };
-    const bool held = std::any_of(m_index.messageHolds().begin(), m_index.messageHolds().end(), ofLink);
+    const bool held =
+        std::any_of(m_index.shownState().messageHolds().begin(), m_index.shownState().messageHolds().end(), ofLink);
     const auto first = std::ranges::find_if(m_index.inFlightMessages(), [&](const auto& f) {
         return f.second.isBlocked && f.second.from == a && f.second.message.to == b;
     });
@@ -152,7 +153,7 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     addCommand(menu, tr("Release messages"), command::Release{messages}, held);
     addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
-    const bool delayed = m_index.linkDelays().contains(link);
+    const bool delayed = m_index.shownState().linkDelays().contains(link);
     addCommand(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
                command::Delay{command::selectNode(a), command::selectNode(b), false,
                               VirtualTime::ofMs(delayed ? 0 : 200), command::LatencyDistribution::None},

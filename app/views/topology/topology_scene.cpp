@@ -46,19 +46,20 @@ NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& in
 
 std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
     std::vector<LinkFault> out;
-    for (const ActiveHold& h : index.messageHolds())
+    for (const ActiveHold& h : index.shownState().messageHolds())
         if (DirectedLink{h.from, h.to} == link && !h.isForPresentation)
             out.push_back({LinkFaultKind::Hold, TopologyText::holdLabel(h, index.tables())});
-    if (const auto it = index.linkDelays().find(link); it != index.linkDelays().end())
+    if (const auto it = index.shownState().linkDelays().find(link); it != index.shownState().linkDelays().end())
         out.push_back({LinkFaultKind::Delay, TopologyText::delayLabel(it->second)});
-    if (const auto it = index.linkStalls().find(link); it != index.linkStalls().end() && it->second > index.now())
+    if (const auto it = index.shownState().linkStalls().find(link);
+        it != index.shownState().linkStalls().end() && it->second > index.now())
         out.push_back({LinkFaultKind::Clog, TopologyText::stallLabel(link, it->second - index.now())});
     return out;
 }
 
 /// Returns true if a scenario holds messages between the two nodes to present them one at a time.
 bool isScenarioHold(NodeId a, NodeId b, const TraceIndex& index) {
-    return std::ranges::any_of(index.messageHolds(), [&](const ActiveHold& h) {
+    return std::ranges::any_of(index.shownState().messageHolds(), [&](const ActiveHold& h) {
         return h.isForPresentation && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
     });
 }

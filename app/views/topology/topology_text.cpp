@@ -287,7 +287,9 @@ QString TopologyText::toolTip(SideStatus state) {
         case SideStatus::HasQuorum:
             return tr("This side has a quorum and an active leader, so writes are committed.");
         case SideStatus::Electing:
-            return tr("This side has a quorum but no active leader yet. Clients wait until a leader is elected.");
+            return tr(
+                "This side has a quorum but no active leader yet. Clients wait until a leader is elected and has "
+                "synchronized its followers.");
         case SideStatus::LostLeader:
             return tr(
                 "This side has a quorum but cannot reach the leader. The nodes will time out and elect a new leader.");
@@ -313,10 +315,12 @@ QString TopologyText::partitionToolTip(const QString& age) {
 
 QStringList TopologyText::linkFaultLabels(DirectedLink link, const TraceIndex& index) {
     QStringList out;
-    for (const trace::HoldChanged& h : index.messageHolds())
+    for (const trace::HoldChanged& h : index.shownState().messageHolds())
         if (DirectedLink{h.from, h.to} == link) out << holdLabel(h, index.tables());
-    if (const auto it = index.linkDelays().find(link); it != index.linkDelays().end()) out << delayLabel(it->second);
-    if (const auto it = index.linkStalls().find(link); it != index.linkStalls().end() && it->second > index.now())
+    if (const auto it = index.shownState().linkDelays().find(link); it != index.shownState().linkDelays().end())
+        out << delayLabel(it->second);
+    if (const auto it = index.shownState().linkStalls().find(link);
+        it != index.shownState().linkStalls().end() && it->second > index.now())
         out << stallLabel(link, it->second - index.now());
     return out;
 }

@@ -11,6 +11,10 @@ RequestModel::RequestModel(const Run& run, QObject* parent)
     : QAbstractTableModel(parent), m_run(run), m_formatter(run) {
     m_filterTimer.setSingleShot(true);
     connect(&m_filterTimer, &QTimer::timeout, this, &RequestModel::refresh);
+    connect(&run.index, &TraceIndex::restarted, this, [this] {
+        reconstruct(m_formatter, m_run);
+        rebuild();
+    });
     refresh();
 }
 
@@ -55,8 +59,12 @@ void RequestModel::setRows(int rows) {
 
 void RequestModel::setFilter(const QString& text) {
     if (text == m_filter) return;
-    beginResetModel();
     m_filter = text;
+    rebuild();
+}
+
+void RequestModel::rebuild() {
+    beginResetModel();
     m_matches.clear();
     m_pendingCalls.clear();
     m_scannedCount = 0;
@@ -143,7 +151,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     if (role == VerbRole) return cells.verb;
     switch (index.column()) {
         case Time:
-            return toQString(toString(cells.time));
+            return timeText(cells.time, m_run.index.extent().startUnixMs);
         case Client:
             return cells.clientName;
         case Request:

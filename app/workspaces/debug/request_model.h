@@ -42,6 +42,7 @@ private:
     const ClientCallEntry& callAt(int row) const;
     const CallText& textAt(int row) const;
     bool matchesFilter(const ClientCallEntry& call);
+    void rebuild();
     void setRows(int rows);
     void continueFiltering();
     void refilterCompleted();

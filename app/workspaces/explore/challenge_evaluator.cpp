@@ -7,8 +7,10 @@ ChallengeEvaluator::ChallengeEvaluator(const TraceIndex& index, Challenge::Kind 
 
 bool ChallengeEvaluator::update() {
     const std::uint64_t before = m_processedRecords;
-    while (m_processedRecords < m_index.records().size())
-        apply(m_index.records().at(++m_processedRecords));
+    while (const trace::Record* record = m_index.records().after(m_processedRecords)) {
+        m_processedRecords = record->seq;
+        apply(*record);
+    }
     if (m_processedRecords == before) return false;
     m_verdict = evaluate();
     return true;

@@ -46,6 +46,7 @@ void EnsembleButtonRow::finishSetup() {
 }
 
 QString EnsembleButtonRow::historyStatusText() const {
+    if (m_context.live.capabilities().isReadOnly) return tr("This is a recording. It cannot be changed.");
     if (!m_context.live.capabilities().hasTimeControl) return tr("Viewing history. The servers are still running.");
     return m_context.live.speedSetting().paused ? tr("Viewing history. The simulation is paused.")
                                                 : tr("Viewing history. The simulation is still running.");
@@ -53,7 +54,8 @@ QString EnsembleButtonRow::historyStatusText() const {
 
 void EnsembleButtonRow::refresh() {
     const TraceIndex& index = m_context.run.index;
-    const QString historyReason = index.isLive() ? QString() : m_context.sink.disabledReason(command::HealAll{});
+    const bool canAct = index.isLive() && !m_context.live.capabilities().isReadOnly;
+    const QString historyReason = canAct ? QString() : m_context.sink.disabledReason(command::HealAll{});
     refreshButtons(historyReason);
     const QList<ActiveFault> faults = activeFaults(index);
     const bool any = !faults.isEmpty() || !m_context.live.armedTriggerText().isEmpty();

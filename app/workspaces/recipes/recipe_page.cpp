@@ -86,6 +86,7 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &RecipePage::refresh);
     const TraceIndex& index = context.run.index;
+    connect(&index, &TraceIndex::restarted, this, [this] { m_paths.rewind(); });
     connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);
     connect(&index, &TraceIndex::cursorChanged, this, &RecipePage::refresh);
     connect(&context.live, &LiveStatus::refreshRequested, this, &RecipePage::refresh);

@@ -4,7 +4,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/little_endian.h"
-#include "engine/trace/stream/stream_writer.h"
+#include "engine/trace/stream/encoding.h"
 #include "engine/zookeeper/codec/txn_record.h"
 
 namespace qs::eventual {

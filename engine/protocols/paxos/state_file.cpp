@@ -1,7 +1,7 @@
 #include "engine/protocols/paxos/state_file.h"
 
 #include "engine/base/little_endian.h"
-#include "engine/trace/stream/stream_writer.h"
+#include "engine/trace/stream/encoding.h"
 
 namespace qs::paxos {
 

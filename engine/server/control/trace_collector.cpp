@@ -66,7 +66,7 @@ std::optional<Error> TraceCollector::readInto(Run& run) {
             return read.error();
         }
         for (const Text& text : read->texts)
-            run.texts.push_back(m_journal.internText(text));
+            run.texts.emplace_back(text, m_journal.internText(text));
         run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
         while (!run.entries.empty() && !isIncomplete(run.entries.front()))
             internNext(run);
@@ -96,8 +96,8 @@ std::uint64_t TraceCollector::addEvent(VirtualTime at, const trace::Event& event
 }
 
 trace::TextRef TraceCollector::internExternalText(const Text& text) {
-    std::vector<trace::TextRef>& texts = m_runs.at(ExternalRun).texts;
-    texts.push_back(m_journal.internText(text));
+    auto& texts = m_runs.at(ExternalRun).texts;
+    texts.emplace_back(text, m_journal.internText(text));
     return {static_cast<std::uint32_t>(texts.size() - 1)};
 }
 
@@ -151,10 +151,13 @@ trace::Batch TraceCollector::takeRecords(VirtualTime upTo) {
         if (!hasBegun()) return m_journal.takeBatch();
         upTo = std::min(upTo, watermark());
     }
+    m_journal.evictOldEntries(m_committed);
     while (Run* run = next(upTo))
         writeNextRecord(*run);
+    if (Run& external = m_runs.at(ExternalRun); external.waiting.empty()) external.texts.resize(1);
     std::erase_if(m_runs, [](const auto& run) { return run.second.ended && run.second.waiting.empty(); });
     if (!upTo.isNever()) m_journal.setTime(std::max(m_journal.now(), upTo - m_origin));
+    m_committed = std::max(m_committed, trace::lastCommitIn(m_journal.pendingRecords()));
     return m_journal.takeBatch();
 }
 
@@ -210,7 +213,7 @@ void TraceCollector::writeNextRecord(Run& run) {
     m_journal.setCause(seqOf(run, record.cause));
     const auto rename = [&](const char*, auto& field) {
         using Field = std::remove_reference_t<decltype(field)>;
-        if constexpr (std::is_same_v<Field, trace::TextRef>) field = run.texts.at(field.index);
+        if constexpr (std::is_same_v<Field, trace::TextRef>) field = mergedText(run, field);
         if constexpr (std::is_same_v<Field, trace::TxnRef>) field = mergedTxn(run, field);
         if constexpr (std::is_same_v<Field, ConnectionId>) {
             const auto client = m_clients.find({run.node, field});
@@ -276,6 +279,12 @@ std::uint64_t TraceCollector::causeOfRequest(NodeId server, ConnectionId connect
 
 std::uint64_t TraceCollector::seqOf(const Run& run, std::uint64_t own) {
     return own < run.seqs.size() ? run.seqs[own] : 0;
+}
+
+trace::TextRef TraceCollector::mergedText(Run& run, trace::TextRef text) {
+    auto& [content, merged] = run.texts.at(text.index);
+    if (m_journal.tables().translatableText(merged).empty()) merged = m_journal.internText(content);
+    return merged;
 }
 
 trace::TxnRef TraceCollector::mergedTxn(Run& run, trace::TxnRef txn) {

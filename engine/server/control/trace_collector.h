@@ -63,8 +63,10 @@ public:
 
     /// Removes and returns the records up to monotonic time `upTo`. Stops early at the receipt of a message that the
     /// sender has not reported yet. An unresponsive process can delay records for at most a few hundred calls. Pass
-    /// never() to end the input and get all remaining records, after calling onProcessExited() for every process.
+    /// never() to end the input and get all remaining records, after calling onProcessExited() for every process. Each
+    /// call evicts old texts and long committed transactions from tables().
     trace::Batch takeRecords(VirtualTime upTo);
+    VirtualTime origin() const { return m_origin; }
     const trace::Tables& tables() const { return m_journal.tables(); }
     /// Returns the number of records from `server` that feed() has received and takeRecords() has not returned yet. If
     /// the count is 0, other servers' records may be waiting for more output from `server`.
@@ -76,9 +78,11 @@ private:
         NodeId node;
         std::string pieces;  ///< trace sections that are currently being parsed
         std::optional<trace::StreamReader> reader;
-        std::vector<trace::TextRef> texts{{}};  ///< maps the process's text indexes to the merged trace
-        std::vector<trace::TxnRef> txns{{}};    ///< maps the process's transaction indexes to the merged trace
-        std::deque<trace::TxnEntry> entries;    ///< transactions that have not been added to `txns` yet
+        /// The process's texts with their references in the merged trace. A text is added again if it was evicted
+        /// there.
+        std::vector<std::pair<Text, trace::TextRef>> texts{{}};
+        std::vector<trace::TxnRef> txns{{}};  ///< maps the process's transaction indexes to the merged trace
+        std::deque<trace::TxnEntry> entries;  ///< transactions that have not been added to `txns` yet
         std::deque<trace::Record> waiting;
         /// Maps the process's sequence numbers to those of the merged trace. An omitted record maps to 0.
         std::vector<std::uint64_t> seqs{0};
@@ -138,6 +142,7 @@ private:
     std::uint64_t newestOf(std::deque<std::uint64_t>& commands) const;
     std::uint64_t causeOfStep(InternalClient& client) const;
     std::uint64_t causeOfEvent(std::uint64_t eventId);
+    trace::TextRef mergedText(Run& run, trace::TextRef text);
     trace::TxnRef mergedTxn(Run& run, trace::TxnRef txn);
     std::uint64_t write(Run& run, trace::Record record);
     std::uint64_t onStarted(NodeId node);
@@ -159,6 +164,7 @@ private:
 
     const VirtualTime m_origin;
     trace::Journal m_journal;
+    trace::TxnRef m_committed;  ///< The newest committed transaction that takeRecords() has returned.
     std::map<RunId, Run> m_runs;
     RunId m_lastRun = 0;
     std::map<NodeId, RunId> m_current;

@@ -30,7 +30,7 @@ public:
     Batch takeBatch();
     /// Evicts old table entries to bound memory use. Call this before each takeBatch(). The caller must have finished
     /// reading the previous batch through tables() and must hold no references to texts.
-    void evictOldEntries() { m_tables.evictOldEntries(); }
+    void evictOldEntries(TxnRef limit = {UINT32_MAX}) { m_tables.evictOldEntries(limit); }
 
 private:
     VirtualTime m_now;

@@ -621,15 +621,14 @@ using PaxosEvents = EventFamily<ValueSubmitted, BallotStarted, ValueProposed, Ba
 using RecipeEvents =
     EventFamily<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
 using StoreEvents = EventFamily<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
-/// Events for client network faults. This family comes last in the Event variant, so that the event indices in older
-/// trace files remain valid.
+/// Events for client network faults.
 using ClientFaultEvents = EventFamily<ClientLinkChanged>;
 
 template <class... A, class... B>
 EventFamily<A..., B...> operator+(EventFamily<A...>, EventFamily<B...>);
 template <class... E>
 std::variant<E...> variantOf(EventFamily<E...>);
-/// Any event. To add a protocol, append its family.
+/// Any event. To add one, also give it a number in engine/trace/stream/event_numbers.def.
 using Event = decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
                                  RecipeEvents() + StoreEvents() + ClientFaultEvents()));
 

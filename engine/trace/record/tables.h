@@ -30,6 +30,8 @@ struct TxnEntry {
     /// The tree after `txn`. Set only if tracing started while the ensemble was already running. In that case, earlier
     /// transactions are unknown and `previous` is 0.
     TreePtr treeAfterTxn = nullptr;
+    std::uint64_t omittedTxnCount =
+        0;  ///< If `previous` is 0, the number of earlier transactions that are known to exist.
 };
 
 /// Provides read-only access to the texts and transactions that trace records refer to.
@@ -59,6 +61,9 @@ public:
     std::size_t textCount() const { return 1 + m_evictedTextCount + m_texts.size(); }
     std::size_t txnCount() const { return m_evicted.size() + m_txns.size(); }
     void append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns);
+    /// Bounds the memory of a consumer that only runs the checkers. Evicts the transactions long before `committed`
+    /// (see lastCommitIn()), and texts that are much older than any that an Interner refers to.
+    void evictOlderThan(TxnRef committed);
 
 protected:
     PersistentVector<Text> m_texts;  ///< Element i has index m_evictedTextCount + 1 + i.
@@ -84,6 +89,10 @@ private:
     Zxid evictedZxid(TxnRef ref) const { return ref ? m_evicted.zxid(ref) : Zxid{}; }
 };
 
+/// Returns the transaction of the last Committed record, or 0. The checkers need the content of a transaction only
+/// until it is committed.
+TxnRef lastCommitIn(const std::vector<Record>& records);
+
 /// Adds texts and transactions to the trace tables, reusing an existing entry where there is one.
 class Interner : public Tables {
 public:
@@ -106,8 +115,9 @@ public:
     TxnRef find(Zxid zxid) const;
 
     /// Frees texts that are no longer indexed and old transactions that are not referenced elsewhere. Entries used by
-    /// records written since the previous call are retained until the next call.
-    void evictOldEntries();
+    /// records written since the previous call are retained until the next call. Only transactions well before
+    /// `limit` are evicted.
+    void evictOldEntries(TxnRef limit = {UINT32_MAX});
 
 private:
     void retireTexts();

@@ -93,7 +93,7 @@ private slots:
             const auto choiceButton = [&session] {
                 return session.window().findChild<QAbstractButton*>(u"lessonChoice1"_s);
             };
-            QTRY_VERIFY2(choiceButton() && session.run().index.records().size() > 0, qPrintable(each.file));
+            QTRY_VERIFY2(choiceButton() && session.run().index.records().lastSeq() > 0, qPrintable(each.file));
             QVERIFY(!session.window().grab().isNull());
         }
     }
@@ -111,7 +111,7 @@ private slots:
         options.speed = app::SpeedSettings{false, false, 1};
         LiveSession session(options, m_host, m_theme, language, {}, LiveSession::StartMode::OnDemand);
         QTest::qWait(3 * SettleMs);
-        QCOMPARE(session.run().index.records().size(), std::size_t{0});
+        QCOMPARE(session.run().index.records().lastSeq(), std::size_t{0});
         session.window().frame().open(workspace);
         QTRY_VERIFY(session.run().index.liveState().leader());
     }

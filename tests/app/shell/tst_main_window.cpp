@@ -868,11 +868,11 @@ private slots:
     /// A window that is rebuilt for another language still has the whole run.
     void rebuildsWindowInAnotherLanguage() {
         const QString english = m_window->menuBar()->actions().first()->text();
-        const auto records = m_run->index.records().size();
+        const auto records = m_run->index.records().lastSeq();
         QVERIFY(records > 100);
         m_language->setLanguage(u"zh_CN"_s);
         build();
-        QCOMPARE(m_run->index.records().size(), records);
+        QCOMPARE(m_run->index.records().lastSeq(), records);
         QVERIFY(m_window->menuBar()->actions().first()->text() != english);
         QStringList untranslated;
         for (const QAction* entry : entriesOf(m_window->menuBar()->actions())) {

@@ -393,7 +393,7 @@ private slots:
         }
         qInfo("seed %llu: the longest event took %.0f ms of CPU; %llu records at the end",
               static_cast<unsigned long long>(seed), longest,
-              static_cast<unsigned long long>(run.index.records().size()));
+              static_cast<unsigned long long>(run.index.records().lastSeq()));
     }
 };
 

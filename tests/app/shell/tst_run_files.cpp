@@ -221,7 +221,7 @@ private slots:
         const auto connect = [this](std::uint32_t connection) {
             trace::Batch batch;
             const auto add = [&](const trace::Event& event) {
-                const std::uint64_t seq = m_run->index.records().size() + batch.records.size() + 1;
+                const std::uint64_t seq = m_run->index.records().lastSeq() + batch.records.size() + 1;
                 batch.records.push_back({seq, {}, 0, NodeId{1}, event});
             };
             add(trace::ClientConnected{ConnectionId{connection}, true});

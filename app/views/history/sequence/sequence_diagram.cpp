@@ -20,6 +20,7 @@ SequenceDiagram::SequenceDiagram(const TraceIndex& index, const ClientInfo& clie
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
     m_catchUpTimer.setSingleShot(true);
     connect(&m_catchUpTimer, &QTimer::timeout, this, &SequenceDiagram::readNewRecords);
+    connect(&index, &TraceIndex::restarted, this, &SequenceDiagram::rebuild);
     connect(&index, &TraceIndex::updated, this, &SequenceDiagram::readNewRecords);
     connect(&index, &TraceIndex::cursorChanged, this, &SequenceDiagram::revealCursor);
     connect(&state, &ViewState::messageFilterChanged, this, &SequenceDiagram::rebuild);

@@ -25,13 +25,20 @@ bool isInEventFamily(const trace::Record& record) {
 }  // namespace
 
 SequenceIndex::SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings)
-    : m_records(records), m_protocol(settings.protocol), m_foldsPings(foldsPings) {}
+    : m_records(records), m_protocol(settings.protocol), m_foldsPings(foldsPings) {
+    // The retained records provide the initial roles, but get no rows.
+    for (const trace::Record& r : records.checkpoint().retained)
+        if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r) || trace::as<trace::RoleChanged>(r))
+            apply(r);
+    m_rows.clear();
+    m_read = records.firstSeq() - 1;
+}
 
 bool SequenceIndex::readNewRecords() {
     const TimeSlice slice;
-    while (m_read < m_records.size() && !slice.hasExpired())
+    while (m_read < m_records.lastSeq() && !slice.hasExpired())
         apply(m_records.at(++m_read));
-    return m_read == m_records.size();
+    return m_read == m_records.lastSeq();
 }
 
 std::size_t SequenceIndex::rowCountAt(std::uint64_t seq) const {

@@ -27,6 +27,10 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setCursor(Qt::PointingHandCursor);
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
+    connect(&index, &TraceIndex::restarted, this, [this] {
+        reconstruct(m_band, m_index.records(), m_index.intervals(), m_index.membership());
+        m_scrollOffset = 0;
+    });
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
     connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
     // Repaint when the selection changes, because a different lock may now be selected.
@@ -132,7 +136,7 @@ void TimeBand::seek(double x) {
     const VirtualTime time = m_band.timeAt(geometry.toPosition(x), end());
     if (const TimeBandEvent* mark = geometry.markAt(x)) {
         seekToEvent(*mark);
-    } else if (time >= end()) {
+    } else if (time >= end() && !m_index.hasLaterHistory()) {
         m_state.setCursor({});
     } else {
         m_state.setCursor(Cursor{time, 0});
@@ -164,10 +168,13 @@ void TimeBand::seekByMarks(int marks) {
     };
     if (marks > 0) {
         const auto next = std::find_if(events.begin(), events.end(), isNext);
+        if (next == events.end() && !m_index.isLive() && m_index.hasLaterHistory())
+            return m_state.setCursor(Cursor{end(), m_index.records().lastSeq()});
         return m_index.isLive() || next == events.end() ? m_state.setCursor({}) : seekToEvent(*next);
     }
     const auto next = std::find_if(events.rbegin(), events.rend(), isNext);
-    if (next != events.rend()) seekToEvent(*next);
+    if (next != events.rend()) return seekToEvent(*next);
+    if (m_index.hasEarlierHistory()) seekToEvent(events.front());
 }
 
 void TimeBand::keyPressEvent(QKeyEvent* event) {
@@ -178,7 +185,7 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
         case Qt::Key_Right:
             return seekByMarks(1);
         case Qt::Key_Home:
-            return m_state.setCursor(Cursor{VirtualTime{}, 0});
+            return m_state.setCursor(Cursor{m_index.extent().startTime, 0});
         case Qt::Key_End:
             return m_state.setCursor({});
         case Qt::Key_Return:
@@ -198,9 +205,11 @@ QString TimeBand::toolTipAt(QPointF point) const {
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
     const LeaderSpan* span = geometry.leaderSpanAt(point);
     if (!span) return {};
-    return tr("%1, since %2")
-               .arg(text().spanLabel(*span), toQString(m_band.events()[span->startEventIndex].startTime)) +
-           u'\n' + tr("Click to go to this time. Double-click to open the sequence diagram.");
+    const QString label = text().spanLabel(*span);
+    const bool isStartKnown = span->startEventIndex > 0 || m_index.records().firstSeq() == 1;
+    const QString start = toQString(m_band.events()[span->startEventIndex].startTime);
+    return (isStartKnown ? tr("%1, since %2").arg(label, start) : label) + u'\n' +
+           tr("Click to go to this time. Double-click to open the sequence diagram.");
 }
 
 }  // namespace qs::app

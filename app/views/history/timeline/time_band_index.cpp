@@ -47,11 +47,18 @@ bool changesZnodes(const tree::TxnBody& body) {
 }  // namespace
 
 TimeBandIndex::TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
-    : m_records(records), m_intervals(intervals), m_membership(membership), m_events(1), m_leaderSpans(1) {}
+    : m_records(records), m_intervals(intervals), m_membership(membership), m_events(1) {
+    const trace::Checkpoint& checkpoint = records.checkpoint();
+    m_read = m_events.front().firstSeq = m_events.front().lastSeq = checkpoint.lastSeq;
+    m_events.front().startTime = m_events.front().endTime = checkpoint.time;
+    m_leaderSpans.push_back(leaderAt(m_read));
+    for (const trace::Record& record : checkpoint.retained)
+        trackLockHolder(record);
+}
 
 bool TimeBandIndex::readNewRecords() {
     m_changed = false;
-    while (m_read < m_records.size())
+    while (m_read < m_records.lastSeq())
         apply(m_records.at(++m_read));
     return m_changed;
 }
@@ -157,14 +164,19 @@ void TimeBandIndex::unpinPositions() {
 
 // --- Leaders -------------------------------------------------------------------------------------------------------
 
-/// Tracks the current leader. If there are several, uses the one with the highest epoch. Frozen leaders are ignored.
-void TimeBandIndex::trackLeader(const trace::Record& r) {
+/// If there are several leaders, returns the one with the highest epoch. Frozen leaders are ignored.
+LeaderSpan TimeBandIndex::leaderAt(std::uint64_t seq) const {
     LeaderSpan now{0, {}, {}};
     for (const NodeId id : m_membership.allMembers().nodes()) {
-        const NodeSpan& node = m_intervals.spanAt(id, r.seq);
+        const NodeSpan& node = m_intervals.spanAt(id, seq);
         const bool leads = node.isServing && !node.isFrozen && node.role == trace::Role::Leading;
         if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
     }
+    return now;
+}
+
+void TimeBandIndex::trackLeader(const trace::Record& r) {
+    LeaderSpan now = leaderAt(r.seq);
     const LeaderSpan& last = m_leaderSpans.back();
     if (last.ballot) return;  // A Paxos ensemble has no leader.
     if (last.leader == now.leader && last.epoch == now.epoch) return;
@@ -343,7 +355,7 @@ double TimeBandIndex::positionOf(VirtualTime time, VirtualTime end, std::uint64_
 VirtualTime TimeBandIndex::timeAt(double x, VirtualTime end) const {
     const auto next = std::partition_point(m_events.begin(), m_events.end(),
                                            [x](const TimeBandEvent& event) { return event.x <= x; });
-    if (next == m_events.begin()) return {};
+    if (next == m_events.begin()) return m_events.front().startTime;
     const TimeBandEvent& last = *std::prev(next);
     const VirtualTime to = next == m_events.end() ? std::max(end, last.startTime) : next->startTime;
     const double gap = next == m_events.end() ? tail() : next->x - last.x;

@@ -96,7 +96,7 @@ public:
     void pinPositions(VirtualTime now);
     void unpinPositions();
 
-    /// Returns all events in order. The first one is the start of the run.
+    /// Returns all events in order. The first one is the start of the records in memory.
     const std::vector<TimeBandEvent>& events() const { return m_events; }
     const std::vector<LeaderSpan>& leaderSpans() const { return m_leaderSpans; }
     /// Returns the periods in which clients believed that they held a lock, sorted by start time.
@@ -114,6 +114,7 @@ public:
 
 private:
     void apply(const trace::Record& r) override;
+    LeaderSpan leaderAt(std::uint64_t seq) const;
     void trackLeader(const trace::Record& r);
     void trackFaults(const trace::Record& r);
     void trackClientFault(const trace::Record& r);

@@ -30,6 +30,7 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     column->setContentsMargins(16, 0, 16, 16);
     column->addWidget(m_description);
     column->addWidget(m_view, 1);
+    connect(&index, &TraceIndex::restarted, this, [this] { m_table.refresh(); });
     connect(&index, &TraceIndex::updated, this, [this] {
         if (isVisible()) refresh();
     });

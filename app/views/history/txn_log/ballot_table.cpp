@@ -43,7 +43,7 @@ std::uint64_t BallotTable::recordSeqOf(const QModelIndex& cell) const {
     const RecordStore& records = m_index.records();
     const Ballot ballot = at(cell.column()).ballot;
     std::uint64_t promised = 0;
-    for (std::uint64_t seq = m_index.shownState().seq(); seq > 0; --seq) {
+    for (std::uint64_t seq = m_index.shownState().seq(); seq >= records.firstSeq(); --seq) {
         const trace::Record& record = records.at(seq);
         const auto* begun = trace::as<trace::BallotStarted>(record);
         if (begun && begun->ballot == ballot) break;

@@ -44,6 +44,13 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
     m_catchUpTimer.setSingleShot(true);
     connect(&m_catchUpTimer, &QTimer::timeout, this, &LogGrid::onUpdated);
+    connect(&index, &TraceIndex::restarted, this, [this] {
+        reconstruct(m_logIndex, m_index.records(), m_index.intervals(), m_index.settings());
+        m_logIndex.readNewRecords();
+        m_txn = {};
+        m_follow = true;
+        updateScrollBars();
+    });
     connect(&index, &TraceIndex::updated, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
     connect(&state, &ViewState::selectionChanged, this, &LogGrid::syncSelection);

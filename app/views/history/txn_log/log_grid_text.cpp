@@ -17,6 +17,7 @@ QString LogGridText::title(trace::TxnRef txn) const {
 /// has no earlier proposal.
 QString LogGridText::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const {
     const VirtualTime at = m_records.at(seq).at;
+    if (seq == m_records.checkpoint().lastSeq) return tr("before %1").arg(toQString(m_records.checkpoint().time));
     const std::uint64_t proposed = m_records.proposalSeqOf(txn);
     if (proposed == 0 || proposed > seq) return tr("at %1").arg(toQString(at));
     const double ms = static_cast<double>((at - m_records.at(proposed).at).us) / 1000.0;

@@ -12,7 +12,7 @@ using trace::TxnRef;
 
 namespace {
 
-std::uint32_t ifReached(std::uint32_t eventSeq, std::uint64_t seq) {
+std::uint64_t ifReached(std::uint64_t eventSeq, std::uint64_t seq) {
     return eventSeq <= seq ? eventSeq : 0;
 }
 
@@ -35,10 +35,34 @@ bool TxnLogIndex::readNewRecords() {
     m_committed.resize(txns);
     for (Replica& row : m_rows)
         row.lifetimes.resize(txns);
+    if (m_read < m_records.checkpoint().lastSeq) restore(m_records.checkpoint());
     const TimeSlice slice;
-    while (m_read < m_records.size() && !slice.hasExpired())
+    while (m_read < m_records.lastSeq() && !slice.hasExpired())
         apply(m_records.at(++m_read));
-    return m_read == m_records.size();
+    return m_read == m_records.lastSeq();
+}
+
+/// Changes whose records were not retained are attributed to the last record that the checkpoint replaces.
+void TxnLogIndex::restore(const trace::Checkpoint& checkpoint) {
+    const std::uint64_t seq = m_read = checkpoint.lastSeq;
+    const trace::Tables& tables = m_records.tables();
+    for (const trace::Record& record : checkpoint.retained)
+        if (transactionOf(record)) apply(record);
+    for (const auto& [node, log] : checkpoint.logs) {
+        Replica& row = *replica(node);
+        addHistory({}, log.lastLoggedTxn, seq);
+        for (TxnRef txn = log.lastLoggedTxn; txn; txn = tables.previous(txn)) {
+            if (m_branches.contains(log.lastDurableTxn, txn)) {
+                persist(row, txn, seq);
+            } else {
+                write(row, txn, seq);
+            }
+        }
+        setLastApplied(row, log.lastAppliedTxn, seq, true);
+        for (TxnRef txn = log.lastCommittedTxn; txn; txn = tables.previous(txn))
+            commitHistory(txn, seq);
+    }
+    m_lastActivity = seq;
 }
 
 TxnLogIndex::Replica* TxnLogIndex::replica(NodeId id) {
@@ -54,7 +78,7 @@ bool TxnLogIndex::isBefore(TxnRef a, TxnRef b) const {
     return left == right ? a < b : left < right;
 }
 
-void TxnLogIndex::addColumn(TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::addColumn(TxnRef txn, std::uint64_t seq) {
     if (!txn || m_seen[txn.index] != 0) return;
     m_seen[txn.index] = seq;
     const auto before = [this](TxnRef a, TxnRef b) { return isBefore(a, b); };
@@ -64,7 +88,7 @@ void TxnLogIndex::addColumn(TxnRef txn, std::uint32_t seq) {
 
 /// Adds columns for the transactions in (after, upTo]. Uses a single merge, because each individual insertion would
 /// shift all later columns.
-void TxnLogIndex::addHistory(TxnRef after, TxnRef upTo, std::uint32_t seq) {
+void TxnLogIndex::addHistory(TxnRef after, TxnRef upTo, std::uint64_t seq) {
     std::vector<TxnRef> fresh;
     for (TxnRef at = upTo; at != after; at = m_records.tables().previous(at)) {
         if (m_seen[at.index] != 0) continue;
@@ -132,14 +156,14 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
 void TxnLogIndex::apply(const trace::Record& r) {
     if (slow_motion::isHeartbeatOrTimerRecord(r)) return;
     m_lastActivity = r.seq;
-    const auto seq = static_cast<std::uint32_t>(r.seq);
+    const auto seq = r.seq;
     if (const auto* e = trace::as<trace::Proposed>(r)) {
         addColumn(e->txn, seq);
     } else if (const auto* acked = trace::as<trace::ProposalAcked>(r)) {
         acknowledge(r, *acked);
     } else if (const auto* committed = trace::as<trace::Committed>(r)) {
         addColumn(committed->txn, seq);
-        std::uint32_t& first = m_committed.at(committed->txn.index);
+        std::uint64_t& first = m_committed.at(committed->txn.index);
         if (first == 0) first = seq;
     } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
         commitHistory(established->txn, seq);
@@ -150,7 +174,7 @@ void TxnLogIndex::apply(const trace::Record& r) {
 }
 
 void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
-    const auto seq = static_cast<std::uint32_t>(r.seq);
+    const auto seq = r.seq;
     if (const auto* e = trace::as<trace::TxnLogged>(r)) {
         write(row, e->txn, seq);
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
@@ -170,7 +194,7 @@ void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
 }
 
 void TxnLogIndex::applyToTree(Replica& row, const trace::Record& r) {
-    const auto seq = static_cast<std::uint32_t>(r.seq);
+    const auto seq = r.seq;
     if (const auto* e = trace::as<trace::Applied>(r)) {
         setLastApplied(row, e->txn, seq, false);
     } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
@@ -181,7 +205,7 @@ void TxnLogIndex::applyToTree(Replica& row, const trace::Record& r) {
 }
 
 /// Returns the transaction's current lifetime in the replica's log, starting a new one if the last has ended.
-TxnLogIndex::Lifetime& TxnLogIndex::currentLifetime(Replica& row, TxnRef txn, std::uint32_t seq) {
+TxnLogIndex::Lifetime& TxnLogIndex::currentLifetime(Replica& row, TxnRef txn, std::uint64_t seq) {
     addColumn(txn, seq);
     Lifetime& lifetime = row.lifetimes.at(txn.index);
     if (lifetime.removed != 0) {
@@ -191,28 +215,28 @@ TxnLogIndex::Lifetime& TxnLogIndex::currentLifetime(Replica& row, TxnRef txn, st
     return lifetime;
 }
 
-void TxnLogIndex::write(Replica& row, TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::write(Replica& row, TxnRef txn, std::uint64_t seq) {
     Lifetime& lifetime = currentLifetime(row, txn, seq);
     if (lifetime.isInLog()) return;
     lifetime.logged = seq;
     row.unsynced.push_back(txn);
 }
 
-void TxnLogIndex::persist(Replica& row, TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::persist(Replica& row, TxnRef txn, std::uint64_t seq) {
     Lifetime& lifetime = currentLifetime(row, txn, seq);
     if (lifetime.durable == 0) lifetime.durable = seq;
     const auto it = std::find(row.unsynced.begin(), row.unsynced.end(), txn);
     if (it != row.unsynced.end()) row.unsynced.erase(it);
 }
 
-void TxnLogIndex::truncate(Replica& row, Zxid to, std::uint32_t seq) {
+void TxnLogIndex::truncate(Replica& row, Zxid to, std::uint64_t seq) {
     for (auto it = m_columns.rbegin(); it != m_columns.rend() && m_records.tables().zxid(*it) > to; ++it) {
         Lifetime& lifetime = row.lifetimes[it->index];
         if (lifetime.isInLog() && lifetime.durable != 0) lifetime.removed = seq;
     }
 }
 
-void TxnLogIndex::installSnapshot(Replica& row, TxnRef snapshot, std::uint32_t seq) {
+void TxnLogIndex::installSnapshot(Replica& row, TxnRef snapshot, std::uint64_t seq) {
     addHistory({}, snapshot, seq);
     for (const TxnRef txn : m_columns) {
         if (m_branches.contains(snapshot, txn)) {
@@ -223,19 +247,19 @@ void TxnLogIndex::installSnapshot(Replica& row, TxnRef snapshot, std::uint32_t s
     }
 }
 
-void TxnLogIndex::loseUnsynced(Replica& row, std::uint32_t seq) {
+void TxnLogIndex::loseUnsynced(Replica& row, std::uint64_t seq) {
     for (const TxnRef txn : row.unsynced)
         row.lifetimes[txn.index].removed = seq;
     row.unsynced.clear();
 }
 
-void TxnLogIndex::loseAll(Replica& row, std::uint32_t seq) {
+void TxnLogIndex::loseAll(Replica& row, std::uint64_t seq) {
     for (Lifetime& lifetime : row.lifetimes)
         if (lifetime.isInLog()) lifetime.removed = seq;
     row.unsynced.clear();
 }
 
-void TxnLogIndex::setLastApplied(Replica& row, TxnRef txn, std::uint32_t seq, bool jump) {
+void TxnLogIndex::setLastApplied(Replica& row, TxnRef txn, std::uint64_t seq, bool jump) {
     const TxnRef last = row.tree.empty() ? TxnRef{} : row.tree.back().txn;
     if (jump || m_records.tables().previous(txn) != last) row.jumps.push_back(row.tree.size());
     row.tree.push_back({seq, txn});
@@ -246,11 +270,11 @@ void TxnLogIndex::acknowledge(const trace::Record& r, const trace::ProposalAcked
     const TxnRef txn = proposalOf(r.node, e.zxid);
     if (!row || !txn) return;
     Lifetime& lifetime = row->lifetimes[txn.index];
-    if (lifetime.begin() != 0 && lifetime.acked == 0) lifetime.acked = static_cast<std::uint32_t>(r.seq);
+    if (lifetime.begin() != 0 && lifetime.acked == 0) lifetime.acked = r.seq;
 }
 
 /// Marks a history as committed. Establishing an epoch commits the leader's entire history.
-void TxnLogIndex::commitHistory(TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::commitHistory(TxnRef txn, std::uint64_t seq) {
     TxnRef at = txn;
     for (; at && m_committed.at(at.index) == 0; at = m_records.tables().previous(at))
         m_committed[at.index] = seq;

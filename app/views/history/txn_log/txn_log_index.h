@@ -1,5 +1,5 @@
-// Tracks the state of every transaction on every replica throughout a run. The index stores the sequence number of each
-// change, so past states need no replay.
+// Tracks the state of every transaction on every replica, for the records in memory. The index stores the sequence
+// number of each change, so past states need no replay.
 //
 // Truncations and snapshots remove only durable transactions. A disk executes operations in order, so a transaction
 // that is logged after a truncation is issued cannot become durable before the truncation completes.
@@ -85,15 +85,15 @@ private:
     /// starts a new lifetime. The fields are record sequence numbers, or 0 if the event has not happened. `logged`
     /// remains 0 if the transaction arrived in a snapshot or was first seen on disk at startup.
     struct Lifetime {
-        std::uint32_t logged = 0;
-        std::uint32_t durable = 0;
-        std::uint32_t acked = 0;
-        std::uint32_t removed = 0;
-        std::uint32_t begin() const { return logged ? logged : durable; }
+        std::uint64_t logged = 0;
+        std::uint64_t durable = 0;
+        std::uint64_t acked = 0;
+        std::uint64_t removed = 0;
+        std::uint64_t begin() const { return logged ? logged : durable; }
         bool isInLog() const { return begin() != 0 && removed == 0; }
     };
     struct Position {
-        std::uint32_t seq;
+        std::uint64_t seq;
         trace::TxnRef txn;
     };
     struct Replica {
@@ -109,20 +109,21 @@ private:
     };
 
     void apply(const trace::Record& r) override;
+    void restore(const trace::Checkpoint& checkpoint) override;
     void applyToDisk(Replica& replica, const trace::Record& r);
     void applyToTree(Replica& replica, const trace::Record& r);
-    void write(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
-    void persist(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
-    void truncate(Replica& replica, Zxid to, std::uint32_t seq);
-    void installSnapshot(Replica& replica, trace::TxnRef snapshot, std::uint32_t seq);
-    void loseUnsynced(Replica& replica, std::uint32_t seq);
-    void loseAll(Replica& replica, std::uint32_t seq);
-    void setLastApplied(Replica& replica, trace::TxnRef txn, std::uint32_t seq, bool jump);
+    void write(Replica& replica, trace::TxnRef txn, std::uint64_t seq);
+    void persist(Replica& replica, trace::TxnRef txn, std::uint64_t seq);
+    void truncate(Replica& replica, Zxid to, std::uint64_t seq);
+    void installSnapshot(Replica& replica, trace::TxnRef snapshot, std::uint64_t seq);
+    void loseUnsynced(Replica& replica, std::uint64_t seq);
+    void loseAll(Replica& replica, std::uint64_t seq);
+    void setLastApplied(Replica& replica, trace::TxnRef txn, std::uint64_t seq, bool jump);
     void acknowledge(const trace::Record& r, const trace::ProposalAcked& e);
-    void commitHistory(trace::TxnRef upTo, std::uint32_t seq);
-    void addColumn(trace::TxnRef txn, std::uint32_t seq);
-    void addHistory(trace::TxnRef after, trace::TxnRef upTo, std::uint32_t seq);
-    Lifetime& currentLifetime(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
+    void commitHistory(trace::TxnRef upTo, std::uint64_t seq);
+    void addColumn(trace::TxnRef txn, std::uint64_t seq);
+    void addHistory(trace::TxnRef after, trace::TxnRef upTo, std::uint64_t seq);
+    Lifetime& currentLifetime(Replica& replica, trace::TxnRef txn, std::uint64_t seq);
     bool isBefore(trace::TxnRef a, trace::TxnRef b) const;
     trace::TxnRef proposalOf(NodeId leader, Zxid zxid) const;
     Replica* replica(NodeId id);
@@ -137,9 +138,9 @@ private:
     std::vector<Replica> m_rows;
     std::vector<trace::TxnRef> m_columns;
     /// The sequence number of the record that added each column, or 0. Indexed by TxnRef::index.
-    std::vector<std::uint32_t> m_seen;
+    std::vector<std::uint64_t> m_seen;
     /// The sequence number of the record that committed each transaction, or 0. Indexed by TxnRef::index.
-    std::vector<std::uint32_t> m_committed;
+    std::vector<std::uint64_t> m_committed;
     std::uint64_t m_read = 0;
     std::uint64_t m_lastActivity = 0;
 };

@@ -23,6 +23,10 @@ constexpr int VersionRowHeaderWidth = 46;
 
 VersionGrid::VersionGrid(const TraceIndex& index, QWidget* parent) : QWidget(parent), m_index(index) {
     setAccessibleName(tr("Stored writes"));
+    connect(&index, &TraceIndex::restarted, this, [this] {
+        m_storeSeqs.clear();
+        m_lastReadSeq = 0;
+    });
     connect(&index, &TraceIndex::updated, this, &VersionGrid::readNewRecords);
     connect(&index, &TraceIndex::cursorChanged, this, qOverload<>(&QWidget::update));
     readNewRecords();
@@ -36,10 +40,10 @@ QString VersionGrid::stateName(CellState state) {
 
 void VersionGrid::readNewRecords() {
     bool hasChanged = false;
-    while (m_lastReadSeq < m_index.records().size()) {
-        const trace::Record& record = m_index.records().at(++m_lastReadSeq);
-        if (trace::as<trace::VersionStored>(record)) m_storeSeqs.push_back(record.seq);
-        hasChanged = hasChanged || !slow_motion::isHeartbeatOrTimerRecord(record);
+    while (const trace::Record* record = m_index.records().after(m_lastReadSeq)) {
+        m_lastReadSeq = record->seq;
+        if (trace::as<trace::VersionStored>(*record)) m_storeSeqs.push_back(record->seq);
+        hasChanged = hasChanged || !slow_motion::isHeartbeatOrTimerRecord(*record);
     }
     if (hasChanged) update();
 }

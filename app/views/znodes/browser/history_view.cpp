@@ -53,6 +53,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
     auto* head = hbox({{m_summary, 1}, m_children});
     auto* bar = hbox({Spacer{1}, m_compare, m_editButton, m_goToButton});
     vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
+    connect(&index, &TraceIndex::restarted, this, [this] { m_model->setPathAndHead({}, {}); });
     connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setIncludeChildren);
     connect(m_model, &HistoryModel::scanProgressed, this, &HistoryView::updateControls);
     connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);
@@ -90,6 +91,8 @@ void HistoryView::updateControls() {
         m_summary->setText(tr("Select a znode to see its history."));
     } else if (m_model->isScanning()) {
         m_summary->setText(tr("%n change(s) so far…", nullptr, rows));
+    } else if (m_records.firstSeq() > 1) {
+        m_summary->setText(tr("%n recent change(s). Go back on the timeline to see older ones.", nullptr, rows));
     } else {
         m_summary->setText(rows == 0 ? tr("No changes in this run.") : tr("%n change(s)", nullptr, rows));
     }

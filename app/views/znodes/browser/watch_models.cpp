@@ -51,7 +51,14 @@ QVariant ActiveWatchModel::data(const QModelIndex& index, int role) const {
 }
 
 FiredWatchModel::FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
-    : TableModel({tr("Time"), tr("Event"), tr("Znode"), tr("Client")}, parent), m_index(index), m_clients(clients) {}
+    : TableModel({tr("Time"), tr("Event"), tr("Znode"), tr("Client")}, parent), m_index(index), m_clients(clients) {
+    connect(&index, &TraceIndex::restarted, this, [this] {
+        beginResetModel();
+        m_rows.clear();
+        m_seen = 0;
+        endResetModel();
+    });
+}
 
 bool FiredWatchModel::isShown(const WatchEvent& event) const {
     return event.at <= m_upTo && (m_onlyPath.empty() || m_index.tables().text(event.path) == m_onlyPath);

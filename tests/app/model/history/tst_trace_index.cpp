@@ -179,7 +179,7 @@ private slots:
             index.append(batch);
             summaries.emplace(index.shownState().seq(), test::summaryOf(index.shownState()));
         }
-        QVERIFY(index.records().size() > 3 * 4096);
+        QVERIFY(index.records().lastSeq() > 3 * 4096);
         QVERIFY(index.isLive());
         QSignalSpy moved(&index, &TraceIndex::cursorChanged);
         std::uint64_t jump = 1;
@@ -187,7 +187,7 @@ private slots:
             jump = jump * 6364136223846793005u + 1442695040888963407u;
             const auto it = std::next(summaries.begin(), static_cast<std::ptrdiff_t>((jump >> 33) % summaries.size()));
             const VirtualTime time = index.records().at(it->first).at;
-            if (it->first == index.records().size()) continue;
+            if (it->first == index.records().lastSeq()) continue;
             if (i % 2 == 0) {
                 index.seekToRecord(it->first);
             } else {
@@ -209,8 +209,6 @@ private slots:
                          {3, VirtualTime::ofMs(3), 2, NodeId{1}, trace::NodeThawed{}},
                          {4, VirtualTime::ofMs(5), 1, NodeId{1}, trace::NodeThawed{}}};
         records.append(batch);
-        QCOMPARE(records.effectsOf(1), (std::vector<std::uint64_t>{2, 4}));
-        QCOMPARE(records.effectsOf(4), std::vector<std::uint64_t>{});
         QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(3)), std::uint64_t{3});
         QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(4)), std::uint64_t{3});
         QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(-1)), std::uint64_t{0});

@@ -300,7 +300,7 @@ private slots:
         b.notifyExpired();  // b's second attempt
         const LockState lock = b.lockState();
         QVERIFY(lock.recentLosses.at(0).expiryNotice.kind == ExpiryNotice::Kind::Notified);
-        QVERIFY(b.clients.expiryTracker.rejectedSession(b.ensemble.index.records().size()) == next);
+        QVERIFY(b.clients.expiryTracker.rejectedSession(b.ensemble.index.records().lastSeq()) == next);
         QVERIFY(describeLostLock(lock.recentLosses.at(1)).contains(u"probably exited"_s));
     }
 

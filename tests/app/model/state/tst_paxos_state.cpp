@@ -30,7 +30,7 @@ struct PlayedScenario {
     /// Returns the run's headlines without consecutive duplicates.
     QStringList headlines() {
         QStringList out;
-        for (std::uint64_t seq = 1; seq <= index.records().size(); ++seq) {
+        for (std::uint64_t seq = 1; seq <= index.records().lastSeq(); ++seq) {
             index.seekToRecord(seq);
             if (out.isEmpty() || out.last() != headline()) out << headline();
         }

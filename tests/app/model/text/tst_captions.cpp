@@ -532,7 +532,7 @@ private slots:
         Fixture f;
         const auto reason = f.addText("no space");
         trace::Batch batch = f.b.take();
-        const auto seq = f.index.records().size() + 1;
+        const auto seq = f.index.records().lastSeq() + 1;
         batch.records = {{seq, f.at, 0, n(1), trace::DiskFailed{reason}},
                          {seq + 1, f.at, seq, n(1), trace::NodeKilled{1}}};
         batch.endTime = f.at;

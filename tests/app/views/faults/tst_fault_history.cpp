@@ -75,12 +75,12 @@ public:
         };
         for (const auto& [from, to] : index.cutLinks())
             link("cut", from, to, 0);
-        for (const auto& [pair, delay] : index.linkDelays())
+        for (const auto& [pair, delay] : index.shownState().linkDelays())
             link(delay.distribution == trace::LatencyDistribution::None ? "delay" : "random delay", pair.first,
                  pair.second, delay.by.us);
-        for (const auto& [pair, until] : index.linkStalls())
+        for (const auto& [pair, until] : index.shownState().linkStalls())
             if (until > index.now()) link("clog", pair.first, pair.second, until.us);
-        for (const trace::HoldChanged& hold : index.messageHolds())
+        for (const trace::HoldChanged& hold : index.shownState().messageHolds())
             link(hold.anyKind ? "hold" : "hold a kind", hold.from, hold.to, static_cast<std::int64_t>(hold.path.index));
         for (const auto& [name, fault] : index.liveState().clientFaults())
             out << u"client %1: cut off from %2, %3 later"_s.arg(QString::fromStdString(name))
@@ -193,15 +193,15 @@ private slots:
         b.submitAsUser("delay 2->3 70ms exp");
         b.submitAsUser("hold timers 3");
         b.submitAsUser("heal all");
-        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && b.index.messageHolds().empty());
+        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && b.index.shownState().messageHolds().empty());
         b.undo();
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}})
             QVERIFY(
                 b.simulator.isLinkCut(NodeId{static_cast<std::uint8_t>(from)}, NodeId{static_cast<std::uint8_t>(to)}));
         QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{3}));
-        QCOMPARE(b.index.messageHolds().size(), std::size_t{1});
-        QCOMPARE(b.index.linkDelays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
-        QVERIFY(b.index.linkDelays().at({NodeId{2}, NodeId{3}}).distribution ==
+        QCOMPARE(b.index.shownState().messageHolds().size(), std::size_t{1});
+        QCOMPARE(b.index.shownState().linkDelays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
+        QVERIFY(b.index.shownState().linkDelays().at({NodeId{2}, NodeId{3}}).distribution ==
                 trace::LatencyDistribution::Exponential);
         QVERIFY(b.index.node(NodeId{3}).hasManualTimers);
     }
@@ -411,7 +411,7 @@ private slots:
         b.submitAsUser("heal all");
         b.runFor(4000);
         b.undo();
-        QCOMPARE((b.index.linkStalls().at({NodeId{1}, NodeId{3}}) - b.simulator.now()).ms() / 100, 30);
+        QCOMPARE((b.index.shownState().linkStalls().at({NodeId{1}, NodeId{3}}) - b.simulator.now()).ms() / 100, 30);
         b.runFor(4000);
         b.undo();
         QVERIFY(!b.simulator.isFrozen(NodeId{2}));

@@ -314,7 +314,7 @@ private slots:
             bench.pass(1);
         bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
-        std::uint64_t command = bench.index.records().size();
+        std::uint64_t command = bench.index.records().lastSeq();
         while (!trace::as<trace::CommandIssued>(bench.index.records().at(command)))
             --command;
         bench.index.seekToRecord(command);

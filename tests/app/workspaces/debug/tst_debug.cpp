@@ -313,7 +313,7 @@ private slots:
         b.advance(1000);
         const ConnectionId connection{901};
         const SessionId session{0x77};
-        std::uint64_t seq = b.run.index.records().size();
+        std::uint64_t seq = b.run.index.records().lastSeq();
         trace::Batch batch;
         batch.endTime = b.run.index.now();
         for (const trace::Event& event : {trace::Event{trace::ClientConnected{connection, true}},
@@ -385,7 +385,7 @@ private slots:
         b.executeCommand("client billing: create /a");
         b.advance(1000);
         const auto session = b.run.index.liveState().clients().begin()->second;
-        std::uint64_t seq = b.run.index.records().size();
+        std::uint64_t seq = b.run.index.records().lastSeq();
         trace::Batch batch;
         batch.endTime = b.run.index.now();
         constexpr int RequestCount = 100'000;

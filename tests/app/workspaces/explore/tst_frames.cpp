@@ -229,7 +229,7 @@ private:
         }
         Canvas canvas(run, size);
         bool hasGuarantees = index.settings().protocol == Protocol::Zab;
-        for (std::uint64_t seq = 1; seq < std::min(MaxRecords, index.records().size()); ++seq) {
+        for (std::uint64_t seq = 1; seq < std::min(MaxRecords, index.records().lastSeq()); ++seq) {
             const trace::Record& record = index.records().at(seq);
             // Logs can disagree once a disk has lost durable data, or a deliberately broken protocol has lost a write.
             if (trace::as<trace::DiskLost>(record) || trace::as<trace::DiskDamaged>(record) ||

@@ -4,6 +4,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
+#include "engine/trace/stream/encoding.h"
 #include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/stream/stream_writer.h"
 

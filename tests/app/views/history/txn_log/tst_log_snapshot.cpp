@@ -30,7 +30,7 @@ private slots:
         const auto play = [&](std::size_t row, std::initializer_list<const char*> commands, int millis) {
             for (const char* command : commands)
                 bench.executeCommand(command);
-            const std::uint64_t first = bench.index.records().size();
+            const std::uint64_t first = bench.index.records().lastSeq();
             bench.pass(millis);
             catchUp(logIndex);
             trace::TxnRef txn;
@@ -38,7 +38,7 @@ private slots:
                 if (bench.index.tables().zxid(each).epoch() == Epoch{1}) txn = each;
             QStringList states;
             QStringList texts;
-            for (std::uint64_t seq = first; seq <= bench.index.records().size(); ++seq) {
+            for (std::uint64_t seq = first; seq <= bench.index.records().lastSeq(); ++seq) {
                 bench.index.seekToRecord(seq);
                 const LogSnapshot snapshot(bench.index, logIndex);
                 const QString state = LogSnapshot::stateName(snapshot.cellState(row, txn));

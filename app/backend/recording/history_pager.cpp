@@ -1,0 +1,226 @@
+#include "app/backend/recording/history_pager.h"
+
+#include <QDateTime>
+
+#include "app/backend/net/client_socket.h"
+#include "app/backend/recording/file_backend.h"
+#include "app/backend/recording/recording_files.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int MaxUnackedUpdates = 2;
+constexpr std::size_t RecordsPerUpdate = 4096;
+/// The live view replays at most this many missed records, which takes a few seconds. Otherwise it skips them.
+constexpr std::uint64_t MaxBacklogRecords = 1'000'000;
+/// A saved recording with at most this many records is loaded from its start.
+constexpr std::uint64_t SmallRecordingRecords = 400'000;
+constexpr VirtualTime NoticeableLag = VirtualTime::ofMs(1500);
+/// The part of the memory budget that is available for the window is the budget divided by this. The rest is for the
+/// user interface, the backend and the checkers.
+constexpr std::size_t WindowShareDivisor = 2;
+
+std::uint64_t bytesOf(int mebibytes) {
+    return static_cast<std::uint64_t>(mebibytes) << 20U;
+}
+
+}  // namespace
+
+HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
+    : m_backend(backend),
+      m_throttlesBackend(options.throttlesBackend),
+      m_limits(options.limits),
+      m_recording(std::make_shared<trace::Recording>(
+          options.header, [directory = options.directory] { return createTemporaryRecordingFile(directory); },
+          bytesOf(options.limits.diskMiB))),
+      m_recorder(std::in_place, *m_recording, options.segmentRecords),
+      m_window(std::in_place, *m_recording, 0) {
+    (void)m_window->read(0);  // The GUI starts with an empty window.
+    moveToThread(backend.thread());
+    connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) { append(*batch); });
+    const auto* file = qobject_cast<FileBackend*>(&backend);
+    if (!file) return;
+    connect(file, &FileBackend::recordingOpened, this, &HistoryPager::open);
+    connect(file, &FileBackend::traceDamaged, this,
+            [this](const Text& reason) { reportProblem(makeText<Phrase::RecordingIncomplete>(reason)); });
+}
+
+// --- Input -----------------------------------------------------------------------------------------------------------
+
+void HistoryPager::append(const trace::Batch& batch) {
+    const bool wasRecording = !m_recording->problem();
+    m_recorder->append(batch);
+    if (wasRecording && m_recording->problem())
+        reportProblem(makeText<Phrase::RecordingStopped>(m_recording->problem()->message()));
+    if (!m_unsent) m_unsent.emplace();
+    for (const trace::Violation& violation : batch.violations)
+        if (m_unsent->violations.size() < trace::Recording::MaxViolations) m_unsent->violations.push_back(violation);
+    if (!batch.checkerStatuses.empty()) m_unsent->checkerStatuses = batch.checkerStatuses;
+    ++m_unackedBatches;
+    sendUpdates();
+}
+
+void HistoryPager::open(const std::shared_ptr<trace::Recording>& recording) {
+    m_recorder.reset();
+    m_window.reset();
+    m_recording = recording;
+    if (const auto& problem = recording->problem())
+        reportProblem(makeText<Phrase::RecordingIncomplete>(problem->message()));
+    m_unsent.emplace().violations = recording->violations();
+    if (const auto last = recording->segment(recording->lastSegment()))
+        m_unsent->checkerStatuses = (*last)->checkerStatuses;
+    sendUpdates();
+}
+
+void HistoryPager::reportProblem(const Text& text) {
+    m_isIncomplete = true;
+    handoff::releaseFence();
+    emit problemFound(text);
+}
+
+void HistoryPager::acknowledge() {
+    --m_unackedUpdates;
+    sendUpdates();
+}
+
+void HistoryPager::setCursor(const std::optional<Cursor>& cursor) {
+    m_cursor = cursor;
+    sendUpdates();
+}
+
+void HistoryPager::setLimits(const HistoryLimits& limits) {
+    m_limits = limits;
+    if (m_recorder) m_recording->setMaxDiskBytes(bytesOf(limits.diskMiB));
+    sendUpdates();
+}
+
+// --- Choosing the window ---------------------------------------------------------------------------------------------
+
+/// A window always has room for the segment before the cursor, the one with the cursor, and the next one.
+bool HistoryPager::isWindowFull() const {
+    return m_window->estimatedBytes() >= bytesOf(m_limits.memoryMiB) / WindowShareDivisor &&
+           m_window->currentSegment() > m_window->firstSegment() + 2;
+}
+
+bool HistoryPager::canRead() const {
+    return !m_window->isAtEnd() && !isWindowFull() && !m_window->error() && !m_window->isOvertaken();
+}
+
+std::optional<std::size_t> HistoryPager::wantedSegment() const {
+    const trace::Recording& recording = *m_recording;
+    const std::size_t first = recording.firstSegment();
+    const std::size_t last = recording.lastSegment();
+    const std::uint64_t endSeq = recording.summary(last).lastSeq;
+    if (!m_window) {
+        const bool isSmall = endSeq - recording.summary(first).firstSeq < SmallRecordingRecords;
+        return isSmall && !m_damagedSegments.contains(first) ? first : last;
+    }
+    const bool isStuck = isWindowFull() || m_window->error() || m_window->isOvertaken();
+    if (m_cursor) {
+        const std::size_t target =
+            m_cursor->recordSeq != 0 ? recording.segmentOf(m_cursor->recordSeq) : recording.segmentAt(m_cursor->time);
+        if (m_damagedSegments.contains(target)) return std::nullopt;
+        // The segment before the cursor provides its context.
+        const bool hasContext =
+            m_window->firstSegment() < target || target == first || m_damagedSegments.contains(target - 1);
+        const bool isLoaded = m_window->firstSegment() <= target && target <= m_window->currentSegment();
+        const bool reachesEdge = target == m_window->currentSegment() && isWindowFull() && !m_window->isAtEnd();
+        // The window may still have history that the recording has dropped.
+        const bool isOnlyInWindow = m_window->firstSegment() < first && m_cursor->time <= m_window->endTime() &&
+                                    m_cursor->time < recording.summary(first).startTime;
+        return (isLoaded && hasContext && !reachesEdge) || isOnlyInWindow ? std::nullopt : std::optional(target);
+    }
+    if (m_window->isAtEnd() && !isWindowFull()) return std::nullopt;
+    // Continue from the newest record that the GUI has seen if possible, so that its charts have no gap.
+    const std::size_t newest = recording.segmentOf(m_newestSentSeq + 1);
+    const bool canReplay = m_recorder && endSeq - m_newestSentSeq <= MaxBacklogRecords;
+    if (!isStuck && (endSeq - m_window->lastSeq() <= (m_recorder ? MaxBacklogRecords : SmallRecordingRecords)) &&
+        (!canReplay || m_window->currentSegment() + 1 >= newest))
+        return std::nullopt;
+    const std::size_t target = canReplay && !m_window->error() ? newest : last;
+    return m_damagedSegments.contains(target) ? std::nullopt : std::optional(target);
+}
+
+trace::WindowPart HistoryPager::restartAt(std::size_t segment) {
+    const bool hasContext = segment > m_recording->firstSegment() && !m_damagedSegments.contains(segment - 1);
+    trace::TraceWindow window(*m_recording, hasContext ? segment - 1 : segment);
+    trace::WindowPart out = window.read(SIZE_MAX, segment);
+    if (out.checkpoint) {
+        m_window.emplace(std::move(window));
+    } else {
+        m_damagedSegments.insert(window.firstSegment());
+        reportProblem(makeText<Phrase::RecordingUnreadable>(window.error()->message()));
+    }
+    return out;
+}
+
+// --- Output ----------------------------------------------------------------------------------------------------------
+
+void HistoryPager::sendUpdates() {
+    // A throttled backend's records are sent at once, so that they arrive before the signals that refer to them.
+    while (m_unackedUpdates < MaxUnackedUpdates || (m_throttlesBackend && m_unsent)) {
+        const std::optional<std::size_t> wanted = wantedSegment();
+        if (!wanted && !m_unsent && !canRead()) break;
+        auto update = std::make_shared<HistoryUpdate>();
+        trace::WindowPart& part = *update;
+        if (wanted) {
+            part = restartAt(*wanted);
+            if (!part.checkpoint && !m_window && m_damagedSegments.contains(m_recording->lastSegment())) break;
+            if (!part.checkpoint) continue;
+        } else if (canRead()) {
+            part = m_window->read(m_throttlesBackend && m_unsent ? trace::Recorder::DefaultSegmentRecords
+                                                                 : RecordsPerUpdate);
+        }
+        if (m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second)
+            reportProblem(makeText<Phrase::RecordingUnreadable>(m_window->error()->message()));
+        if (m_unsent) {
+            part.batch.violations = std::move(m_unsent->violations);
+            part.batch.checkerStatuses = std::move(m_unsent->checkerStatuses);
+            m_unsent.reset();
+        }
+        m_newestSentSeq = std::max(m_newestSentSeq, m_window->lastSeq());
+        update->extent = currentExtent();
+        ++m_unackedUpdates;
+        handoff::releaseFence();
+        emit updateReady(update);
+    }
+    if (m_throttlesBackend && m_unackedUpdates > MaxUnackedUpdates) return;
+    for (; m_unackedBatches > 0; --m_unackedBatches)
+        m_backend.acknowledge();
+}
+
+HistoryExtent HistoryPager::currentExtent() {
+    trace::Recording& recording = *m_recording;
+    const trace::SegmentSummary& first = recording.summary(recording.firstSegment());
+    const trace::SegmentSummary& last = recording.summary(recording.lastSegment());
+    const std::size_t earlierCount = recording.lastSegment() - recording.firstSegment();
+    if (earlierCount > 0 &&
+        (!m_summaries || m_summaries->size() != earlierCount || m_summaries->front().firstSeq != first.firstSeq)) {
+        auto summaries = std::make_shared<std::vector<trace::SegmentSummary>>();
+        for (std::size_t number = recording.firstSegment(); number < recording.lastSegment(); ++number)
+            summaries->push_back(recording.summary(number));
+        m_summaries = std::move(summaries);
+    }
+    bool isBehind = last.lastSeq - m_window->lastSeq() > 4 * trace::Recorder::DefaultSegmentRecords;
+    if (const auto origin = m_backend.clockOrigin()) {
+        const VirtualTime now = monotonicNow() - *origin;
+        std::int64_t& startUnixMs = recording.header().startUnixMs;
+        if (startUnixMs == 0) startUnixMs = QDateTime::currentMSecsSinceEpoch() - now.ms();
+        isBehind = now - m_window->endTime() > NoticeableLag;
+    }
+    return {first.firstSeq,
+            last.lastSeq,
+            first.startTime,
+            last.endTime,
+            m_summaries,
+            last,
+            recording.header().startUnixMs,
+            m_backend.isLoading() || (isBehind && !m_cursor),
+            m_isIncomplete};
+}
+
+}  // namespace qs::app
+
+#include "moc_history_pager.cpp"

@@ -1,0 +1,81 @@
+// Records a backend's trace, and sends the GUI the window of it that the cursor needs. The window is limited by the
+// memory budget, and the recording by the disk quota. The pager lives on the backend's thread. The GUI calls it through
+// Backend::post().
+//
+// The pager acknowledges the batches of a real-time backend at once, so that a busy GUI never delays the servers. If
+// the GUI falls far behind, the pager skips to the present. The skipped records stay in the recording.
+#pragma once
+
+#include <set>
+
+#include "app/backend/api/backend.h"
+#include "app/common/history_extent.h"
+#include "engine/trace/recording/recorder.h"
+
+namespace qs::app {
+
+struct HistoryPagerOptions {
+    trace::RecordingHeader header;
+    /// Whether the backend waits for the GUI. This is for virtual time, which the user watches advance.
+    bool throttlesBackend = false;
+    QString directory;  ///< The directory for the temporary files.
+    HistoryLimits limits = {};
+    std::size_t segmentRecords = trace::Recorder::DefaultSegmentRecords;
+};
+
+class HistoryPager : public QObject {
+    Q_OBJECT
+public:
+    /// Becomes the consumer of the backend's batches, and moves to the backend's thread. Requires: the backend has not
+    /// started, and stops before the pager is destroyed.
+    HistoryPager(Backend& backend, const HistoryPagerOptions& options);
+
+    /// Reports that the GUI has applied an update.
+    void acknowledge();
+    /// Reports the position that the user views, or nullopt for the live view.
+    void setCursor(const std::optional<Cursor>& cursor);
+    void setLimits(const HistoryLimits& limits);
+    /// Returns the bytes of a recording of the run so far. See saveRecording().
+    Result<std::vector<trace::FileRange>> contents() const { return m_recording->contents(); }
+
+signals:
+    /// Each update must be acknowledged.
+    void updateReady(const qs::app::HistoryUpdatePtr& update);
+    /// Reports that the recording has stopped or is damaged.
+    void problemFound(const qs::Text& text);
+
+private:
+    void append(const trace::Batch& batch);
+    void open(const std::shared_ptr<trace::Recording>& recording);
+    void reportProblem(const Text& text);
+    /// Sends updates until the GUI has enough to do.
+    void sendUpdates();
+    /// Returns the segment to show in a new window, or nullopt if the current window will do.
+    std::optional<std::size_t> wantedSegment() const;
+    /// Starts a new window, and returns its records up to the end of `segment`.
+    trace::WindowPart restartAt(std::size_t segment);
+    bool isWindowFull() const;
+    bool canRead() const;
+    HistoryExtent currentExtent();
+
+    Backend& m_backend;
+    const bool m_throttlesBackend;
+    HistoryLimits m_limits;
+    std::shared_ptr<trace::Recording> m_recording;
+    std::optional<trace::Recorder> m_recorder;  ///< Unset for a saved recording.
+    std::optional<trace::TraceWindow> m_window;
+    std::optional<Cursor> m_cursor;
+    std::uint64_t m_newestSentSeq = 0;
+    int m_unackedUpdates = 0;
+    int m_unackedBatches = 0;
+    /// The violations and checker statuses that have not been sent. Unset if nothing at all has changed.
+    std::optional<trace::Batch> m_unsent;
+    std::shared_ptr<const std::vector<trace::SegmentSummary>> m_summaries;
+    bool m_isIncomplete = false;
+    /// The segments that could not be read. No window starts with one of them.
+    std::set<std::size_t> m_damagedSegments;
+};
+
+}  // namespace qs::app
+
+Q_DECLARE_METATYPE(qs::app::HistoryUpdatePtr)

@@ -1,0 +1,377 @@
+#include "engine/trace/recording/compaction.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "engine/trace/command/command.h"
+
+namespace qs::trace {
+
+namespace {
+
+using Records = std::vector<const Record*>;
+
+/// Events that set the state of a node, so that only the latest one of each type and node matters.
+using NodeStateEvents =
+    EventFamily<NodeStarted, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, TimersHeld, DiskLost, DiskDamaged,
+                VoteChanged, ReadOnlyChanged, ServingStarted, ServingStopped, BallotStarted, ValueProposed,
+                BallotAbandoned, BallotPromised, ValueAccepted, ValueLearned, VotesRead>;
+/// Events that set the state of a recipe client, so that only the latest one of each type and client matters.
+using ClientStateEvents = EventFamily<ClientLearned, ClientChanged, ClientLinkChanged>;
+/// Events that a checkpoint does not need, or whose effect is in its log positions.
+using TransientEvents = EventFamily<MessageDuplicated, ConnectionOpened, ConnectionClosed, DiskRead, DiskFailed, Notice,
+                                    SnapshotStarted, Applied, TreeReset, UnsupportedOpcode, Authenticated,
+                                    WatchRestored, ResponseReceived, RequestAbandoned, EpochProposed, EpochEstablished,
+                                    SyncChosen, PacketRejected, VersionsRead, HandoffChanged, RequestDeclined>;
+
+/// The number of committed proposals whose records are retained.
+constexpr std::size_t RetainedCommits = 4;
+
+/// The records that set a connection's watches on one path. A server has one table for data watches and one for child
+/// watches.
+struct WatchRecords {
+    const Record* data = nullptr;
+    const Record* child = nullptr;
+    const Record* removal = nullptr;  ///< Removes a persistent watch from one table only.
+};
+
+struct ConnectionRecords {
+    NodeId node;
+    SessionId session;
+    bool isOpen = true;
+    Records lifetime;              ///< The connect, the handshake and the end.
+    const Record* name = nullptr;  ///< The latest command that named the client.
+    std::map<std::int32_t, const Record*> calls;
+    std::map<std::string, WatchRecords> watches;
+};
+
+struct ProposalRecords {
+    NodeId leader;
+    Records records;
+};
+
+struct MessageRecords {
+    const Record* sent = nullptr;
+    const Record* held = nullptr;
+    const Record* released = nullptr;
+};
+
+class Compactor {
+public:
+    explicit Compactor(const Segment& segment) : m_segment(segment), m_clients(segment.checkpoint.clients) {}
+
+    void add(const Record& r) {
+        m_record = &r;
+        std::visit([this](const auto& event) { on(event); }, r.event);
+    }
+    /// Returns the retained records in order. `committed` tells which sessions still exist.
+    std::vector<Record> retained(const tree::Tree& committed) const;
+    const std::map<std::string, ClientProgress>& clients() const { return m_clients; }
+
+private:
+    /// An event type, a node, and two numbers and a text that identify what the event describes.
+    using Key = std::tuple<std::size_t, NodeId, std::uint64_t, std::uint64_t, std::string>;
+
+    Key keyOf(std::uint64_t a = 0, std::uint64_t b = 0, const std::string& text = {}) const {
+        return {m_record->event.index(), m_record->node, a, b, text};
+    }
+    Records& retainAs(const Key& key) { return m_latest[key] = {m_record}; }
+    const std::string& textOf(TextRef ref) const { return m_segment.tables.text(ref); }
+    ConnectionRecords* openConnection(ConnectionId id) {
+        const auto found = m_open.find(id);
+        return found == m_open.end() ? nullptr : &m_connections[found->second];
+    }
+    void close(ConnectionRecords& connection);
+    void addToProposal(Zxid zxid) {
+        if (const auto found = m_proposals.find(zxid); found != m_proposals.end())
+            found->second.records.push_back(m_record);
+    }
+    void endLeadership();
+
+    /// Applies the rule for the event's type. A type without a rule is a compile error.
+    template <class E>
+    void on(const E& event);
+    void onCommand(const CommandIssued& e);
+    void onHold(const HoldChanged& e);
+    void onReceived(const MessageReceived& e);
+    void onKilled();
+    void onCommitted(const Committed& e);
+    template <class E>
+    void onConnectionEvent(ConnectionRecords& connection, const E& e);
+
+    const Segment& m_segment;
+    const Record* m_record = nullptr;  ///< The record that is being added.
+    std::map<Key, Records> m_latest;
+    std::map<std::uint64_t, MessageRecords> m_messages;  ///< The messages in flight, by MessageSent record.
+    std::map<Zxid, ProposalRecords> m_proposals;
+    std::vector<Zxid> m_committed;  ///< The committed proposals in m_proposals, oldest first.
+    std::map<std::pair<NodeId, Zxid>, const Record*> m_versions;  ///< The versions on each disk of an AP store.
+    std::vector<ConnectionRecords> m_connections;                 ///< In the order of opening.
+    std::map<ConnectionId, std::size_t> m_open;                   ///< Indices into m_connections.
+    std::map<SessionId, const Record*> m_expiries;
+    std::map<std::string, SessionId> m_recipeSessions;  ///< The latest session of each recipe client.
+    std::map<std::string, ClientProgress> m_clients;
+    std::map<std::string, const Record*> m_clientStarts;
+    std::map<std::uint64_t, std::string> m_requesters;  ///< The client of each request command, by its record.
+};
+
+template <class E, class... Others>
+constexpr bool IsOneOf = (std::is_same_v<E, Others> || ...);
+
+template <class E>
+void Compactor::on([[maybe_unused]] const E& e) {
+    if constexpr (NodeStateEvents::Contains<E>) {
+        retainAs(keyOf());
+    } else if constexpr (ClientStateEvents::Contains<E>) {
+        retainAs(keyOf(0, 0, textOf(e.client)));
+    } else if constexpr (IsOneOf<E, LinkChanged, LinkDelayed, LinkClogged>) {
+        retainAs(keyOf(e.from.toByte(), e.to.toByte()));
+    } else if constexpr (IsOneOf<E, TimerSet, TimerFired>) {
+        retainAs(keyOf(static_cast<std::uint64_t>(e.timer)));
+    } else if constexpr (IsOneOf<E, DiskChanged>) {
+        retainAs(keyOf(static_cast<std::uint64_t>(e.state)));
+    } else if constexpr (IsOneOf<E, ValueSubmitted, ValueChosen>) {
+        retainAs(keyOf(e.value.index));
+    } else if constexpr (IsOneOf<E, RecipeChanged>) {
+        retainAs(keyOf(static_cast<std::uint64_t>(e.recipe)));
+    } else if constexpr (IsOneOf<E, SessionNamed>) {
+        retainAs(keyOf(0, 0, textOf(e.client)));
+        m_recipeSessions[textOf(e.client)] = e.session;
+    } else if constexpr (IsOneOf<E, ClientLockChanged>) {
+        retainAs(keyOf(e.token == Zxid{}, 0, textOf(e.client)));
+    } else if constexpr (IsOneOf<E, ResourceWritten>) {
+        retainAs(keyOf(e.token < e.highest, 0, textOf(e.client)));
+    } else if constexpr (IsOneOf<E, RoleChanged>) {
+        retainAs(keyOf());
+        if (e.role != Role::Leading) endLeadership();
+    } else if constexpr (IsOneOf<E, NodeKilled>) {
+        onKilled();
+    } else if constexpr (IsOneOf<E, CommandIssued>) {
+        onCommand(e);
+    } else if constexpr (IsOneOf<E, HoldChanged>) {
+        onHold(e);
+    } else if constexpr (IsOneOf<E, MessageSent>) {
+        m_messages[m_record->seq].sent = m_record;
+    } else if constexpr (IsOneOf<E, MessageHeld, MessageReleased>) {
+        if (const auto found = m_messages.find(e.sent); found != m_messages.end())
+            (IsOneOf<E, MessageHeld> ? found->second.held : found->second.released) = m_record;
+    } else if constexpr (IsOneOf<E, MessageReceived>) {
+        onReceived(e);
+    } else if constexpr (IsOneOf<E, MessageDropped>) {
+        m_messages.erase(e.sent);
+    } else if constexpr (IsOneOf<E, Proposed>) {
+        m_proposals[e.zxid] = {m_record->node, {m_record}};
+    } else if constexpr (IsOneOf<E, TxnLogged, ProposalAcked>) {
+        addToProposal(e.zxid);
+    } else if constexpr (IsOneOf<E, Persisted>) {
+        if (e.what == PersistedKind::Txn) addToProposal(e.zxid);
+    } else if constexpr (IsOneOf<E, Committed>) {
+        onCommitted(e);
+    } else if constexpr (IsOneOf<E, VersionStored>) {
+        m_versions.erase({m_record->node, e.replaced});
+        m_versions[{m_record->node, m_segment.tables.zxid(e.txn)}] = m_record;
+    } else if constexpr (IsOneOf<E, TombstonePurged>) {
+        m_versions.erase({m_record->node, m_segment.tables.zxid(e.txn)});
+    } else if constexpr (IsOneOf<E, SessionExpired>) {
+        m_expiries[e.session] = m_record;
+    } else if constexpr (IsOneOf<E, ClientConnected>) {
+        m_open[e.connection] = m_connections.size();
+        m_connections.push_back({m_record->node, {}, true, {m_record}, nullptr, {}, {}});
+    } else if constexpr (IsOneOf<E, SessionOpened, ClientDisconnected, ClientCall, ClientReturn, WatchSet, WatchFired,
+                                 WatchRemoved>) {
+        if (ConnectionRecords* connection = openConnection(e.connection)) onConnectionEvent(*connection, e);
+    } else {
+        static_assert(TransientEvents::Contains<E>);
+    }
+}
+
+// --- Nodes and messages ----------------------------------------------------------------------------------------------
+
+void Compactor::onKilled() {
+    retainAs(keyOf());
+    endLeadership();
+    std::erase_if(m_open, [this](const auto& open) {
+        ConnectionRecords& connection = m_connections[open.second];
+        if (connection.node == m_record->node) close(connection);
+        return !connection.isOpen;
+    });
+}
+
+void Compactor::onHold(const HoldChanged& e) {
+    const std::uint64_t link = std::uint64_t{e.from.toByte()} << 24U | std::uint64_t{e.to.toByte()} << 16U;
+    const std::uint64_t kind = static_cast<std::uint64_t>(e.kind) << 1U | (e.anyKind ? 1U : 0U);
+    const Key key = keyOf(link | kind, static_cast<std::uint64_t>(e.zxid.value), textOf(e.path));
+    if (!e.on) {
+        m_latest.erase(key);
+        return;
+    }
+    // The source of the command tells whether the hold is a fault or part of a presentation.
+    m_latest[key].push_back(m_record);
+    const Record* cause = m_segment.findRecord(m_record->cause);
+    if (cause && as<CommandIssued>(*cause)) m_latest[key].push_back(cause);
+}
+
+/// A node remembers the latest vote, acknowledgment and Paxos message from each peer.
+void Compactor::onReceived(const MessageReceived& e) {
+    const auto message = m_messages.extract(e.sent);
+    if (!message) return;
+    const auto& sent = std::get<MessageSent>(message.mapped().sent->event);
+    if (sent.vote() || sent.ballot() || sent.kind == MessageKind::Ack)
+        retainAs(keyOf(e.from.toByte(), static_cast<std::uint64_t>(e.kind))).push_back(message.mapped().sent);
+}
+
+// --- Proposals -------------------------------------------------------------------------------------------------------
+
+void Compactor::onCommitted(const Committed& e) {
+    if (!m_proposals.contains(e.zxid)) return;
+    addToProposal(e.zxid);
+    m_committed.push_back(e.zxid);
+    if (m_committed.size() <= RetainedCommits) return;
+    m_proposals.erase(m_committed.front());
+    m_committed.erase(m_committed.begin());
+}
+
+void Compactor::endLeadership() {
+    std::erase_if(m_proposals, [this](const auto& each) { return each.second.leader == m_record->node; });
+}
+
+// --- Clients ---------------------------------------------------------------------------------------------------------
+
+void Compactor::onCommand(const CommandIssued& e) {
+    const std::string& text = textOf(e.text);
+    if (!text.starts_with("client ") && !text.starts_with("name ")) return;
+    const auto parsed = command::parse(text);
+    if (!parsed) return;
+    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) {
+        if (ConnectionRecords* connection = openConnection(named->connection)) connection->name = m_record;
+    } else if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
+        m_clientStarts.try_emplace(start->name, m_record);
+    } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
+        ++m_clients[request->client].requestCount;
+        m_requesters[m_record->seq] = request->client;
+        if (request->verb != command::ClientVerb::Close) return;
+        m_clients.erase(request->client);
+        m_clientStarts.erase(request->client);
+    }
+}
+
+void Compactor::close(ConnectionRecords& connection) {
+    connection.isOpen = false;
+    connection.lifetime.push_back(m_record);
+    connection.calls.clear();
+    connection.watches.clear();
+}
+
+bool isOneTimeWatch(const Record* set) {
+    const tree::WatchKind kind = std::get<WatchSet>(set->event).kind;
+    return kind != tree::WatchKind::Persistent && kind != tree::WatchKind::PersistentRecursive;
+}
+
+template <class E>
+void Compactor::onConnectionEvent(ConnectionRecords& connection, const E& e) {
+    if constexpr (IsOneOf<E, SessionOpened>) {
+        connection.session = e.session;
+        connection.lifetime.push_back(m_record);
+    } else if constexpr (IsOneOf<E, ClientDisconnected>) {
+        close(connection);
+        m_open.erase(e.connection);
+    } else if constexpr (IsOneOf<E, ClientCall>) {
+        connection.calls[e.xid] = m_record;
+        const auto requester = m_requesters.find(m_record->cause);
+        const auto client = requester == m_requesters.end() ? m_clients.end() : m_clients.find(requester->second);
+        if (client != m_clients.end()) client->second.session = e.session;
+    } else if constexpr (IsOneOf<E, ClientReturn>) {
+        connection.calls.erase(e.xid);
+    } else {
+        WatchRecords& watch = connection.watches[textOf(e.path)];
+        if constexpr (IsOneOf<E, WatchSet>) {
+            if (e.kind != tree::WatchKind::ChildWatch) watch.data = m_record;
+            if (e.kind == tree::WatchKind::ChildWatch || !isOneTimeWatch(m_record)) watch.child = m_record;
+        } else if constexpr (IsOneOf<E, WatchRemoved>) {
+            if (e.type != tree::WatcherType::ChildWatches) watch.data = nullptr;
+            if (e.type != tree::WatcherType::DataWatches) watch.child = nullptr;
+            watch.removal = m_record;
+        } else {
+            const bool isAboutChildren = e.type == tree::WatchEventType::NodeChildrenChanged;
+            const bool firesChild = isAboutChildren || e.type == tree::WatchEventType::NodeDeleted;
+            if (!isAboutChildren && watch.data && isOneTimeWatch(watch.data)) watch.data = nullptr;
+            if (firesChild && watch.child && isOneTimeWatch(watch.child)) watch.child = nullptr;
+        }
+        if (!watch.data && !watch.child) connection.watches.erase(textOf(e.path));
+    }
+}
+
+// --- The result ------------------------------------------------------------------------------------------------------
+
+std::vector<Record> Compactor::retained(const tree::Tree& committed) const {
+    Records all;
+    const auto addAll = [&all](const Records& records) { all.insert(all.end(), records.begin(), records.end()); };
+    const auto exists = [&committed](SessionId session) { return committed.sessions().find(session) != nullptr; };
+    std::map<NodeId, std::uint64_t> lostDisks;
+    for (const auto& [key, records] : m_latest) {
+        addAll(records);
+        if (as<DiskLost>(*records.front())) lostDisks[records.front()->node] = records.front()->seq;
+    }
+    for (const auto& [seq, message] : m_messages)
+        addAll({message.sent, message.held, message.released});
+    for (const auto& [zxid, proposal] : m_proposals)
+        addAll(proposal.records);
+    for (const auto& [key, stored] : m_versions)
+        if (stored->seq > lostDisks[stored->node]) all.push_back(stored);
+    for (const auto& [name, start] : m_clientStarts)
+        all.push_back(start);
+    std::set<SessionId> ofRecipes;
+    for (const auto& [name, session] : m_recipeSessions)
+        ofRecipes.insert(session);
+    for (const auto& [session, expiry] : m_expiries)
+        if (exists(session) || ofRecipes.contains(session)) all.push_back(expiry);
+    // A session needs its newest connection even if that is closed, and the connection on which it got its name.
+    std::set<SessionId> connected;
+    std::set<SessionId> named;
+    for (auto each = m_connections.rbegin(); each != m_connections.rend(); ++each) {
+        const bool isNewest = connected.insert(each->session).second;
+        const bool givesName = each->name && named.insert(each->session).second;
+        if (!each->isOpen && !(exists(each->session) && (isNewest || givesName))) continue;
+        addAll(each->lifetime);
+        all.push_back(each->name);
+        for (const auto& [xid, call] : each->calls)
+            all.push_back(call);
+        for (const auto& [path, watch] : each->watches)
+            addAll({watch.data, watch.child, watch.removal});
+    }
+    std::erase(all, nullptr);
+    std::ranges::sort(all, {}, &Record::seq);
+    all.erase(std::unique(all.begin(), all.end()), all.end());
+    std::vector<Record> out;
+    out.reserve(all.size());
+    for (const Record* record : all)
+        out.push_back(*record);
+    return out;
+}
+
+}  // namespace
+
+Checkpoint checkpointAfter(const Segment& segment, const tree::Tree& initial) {
+    Checkpoint out{segment.summary.lastSeq, segment.summary.endTime, {}, segment.checkpoint.logs, {}};
+    Compactor compactor(segment);
+    for (const Record& record : segment.checkpoint.retained)
+        compactor.add(record);
+    for (const Record& record : segment.records) {
+        compactor.add(record);
+        if (record.node) out.logs[record.node].update(record, segment.tables);
+    }
+    TxnRef committed;
+    for (const auto& [node, log] : out.logs)
+        if (segment.tables.zxid(log.lastCommittedTxn) > segment.tables.zxid(committed))
+            committed = log.lastCommittedTxn;
+    out.retained = compactor.retained(segment.tables.treeAfter(committed, initial));
+    out.clients = compactor.clients();
+    // The transaction at which a node started serving may be very old, and would need a tree of its own.
+    for (Record& record : out.retained)
+        if (auto* serving = std::get_if<ServingStarted>(&record.event))
+            serving->txn = out.logs[record.node].lastAppliedTxn;
+    return out;
+}
+
+}  // namespace qs::trace

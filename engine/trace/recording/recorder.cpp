@@ -1,0 +1,198 @@
+#include "engine/trace/recording/recorder.h"
+
+#include <algorithm>
+
+#include "engine/trace/record/fields.h"
+#include "engine/trace/recording/compaction.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
+
+namespace qs::trace {
+
+namespace {
+
+constexpr std::size_t EncodedRecordBytes = 48;
+constexpr std::size_t EncodedZnodeBytes = 80;  ///< The size of a znode in a snapshot, without its path and data.
+/// A segment ends once its transactions and texts are this many times as large as a full set of records.
+constexpr std::size_t MaxContentFactor = 4;
+/// A checkpoint is at most this many times as large as the rest of its segment.
+constexpr std::size_t MaxCheckpointFactor = 4;
+/// An imported transaction brings its predecessors with it, up to one that the segment has, if there are at most this
+/// many. Otherwise it needs a tree.
+constexpr std::size_t MaxLinkedTxns = 4096;
+/// A tree is taken up to this many transactions and bytes before the imported transaction, so that the transaction log
+/// of an idle ensemble still shows its latest entries.
+constexpr std::size_t MaxContextTxns = 64;
+constexpr std::size_t MaxContextBytes = std::size_t{256} << 10U;
+
+void addToSummary(const Record& record, SegmentSummary& summary) {
+    summary.lastSeq = record.seq;
+    summary.endTime = record.at;
+    if (as<Committed>(record) || as<ValueChosen>(record) || as<VersionStored>(record)) ++summary.commitCount;
+    if (as<EpochEstablished>(record)) ++summary.electionCount;
+    const auto* link = as<LinkChanged>(record);
+    if (as<NodeKilled>(record) || as<NodeFrozen>(record) || (link && link->state == LinkState::Cut))
+        ++summary.faultCount;
+}
+
+/// Calls `onText` and `onTxn` for each reference in the event.
+template <class OnText, class OnTxn>
+void forEachReference(Event event, OnText onText, OnTxn onTxn) {
+    visitFields(event, [&]<class Field>(const char*, const Field& field) {
+        if constexpr (std::is_same_v<Field, TextRef>) onText(field);
+        if constexpr (std::is_same_v<Field, TxnRef>) onTxn(field);
+    });
+}
+
+}  // namespace
+
+Recorder::Recorder(Recording& recording, std::size_t segmentRecords)
+    : m_recording(recording),
+      m_segmentRecords(segmentRecords),
+      m_initialTree(recording.header().settings.firstSequenceNumber) {}
+
+void Recorder::append(const Batch& batch) {
+    m_beforeBatch = m_defined;
+    auto narration = batch.narrations.begin();
+    const auto addNarrationsBefore = [&](std::uint64_t seq) {
+        for (; narration != batch.narrations.end() && narration->precedingSeq < seq; ++narration)
+            m_recording.currentSegment().narrations.push_back(*narration);
+    };
+    // New entries are defined when they are first used, because a large batch spans several segments.
+    const auto useText = [&](TextRef ref) {
+        while (m_defined.texts < ref.index)
+            defineNextText(batch);
+        import(ref, m_recording.currentSegment());
+    };
+    const auto useTxn = [&](TxnRef ref) {
+        while (m_defined.txns < ref.index)
+            defineNextTxn(batch);
+        import(ref, m_recording.currentSegment());
+    };
+    for (const Record& record : batch.records) {
+        addNarrationsBefore(record.seq);
+        const std::size_t count = m_recording.currentSegment().records.size();
+        const std::size_t ownBytes = m_bytes - m_checkpointBytes;
+        const bool isLong =
+            count >= m_segmentRecords || ownBytes >= m_segmentRecords * EncodedRecordBytes * MaxContentFactor;
+        if ((isLong && ownBytes * MaxCheckpointFactor >= m_checkpointBytes) || count == MaxSegmentEntries / 2)
+            startSegment();
+        forEachReference(record.event, useText, useTxn);
+        appendRecord(record);
+    }
+    addNarrationsBefore(UINT64_MAX);
+    while (m_defined.texts - m_beforeBatch.texts < batch.texts.size())
+        defineNextText(batch);
+    while (m_defined.txns - m_beforeBatch.txns < batch.txns.size())
+        defineNextTxn(batch);
+    Segment& current = m_recording.currentSegment();
+    current.summary.endTime = std::max(current.summary.endTime, batch.endTime);
+    for (const Violation& violation : batch.violations)
+        if (current.violations.size() < Recording::MaxViolations) current.violations.push_back(violation);
+    if (!batch.checkerStatuses.empty()) current.checkerStatuses = batch.checkerStatuses;
+}
+
+void Recorder::appendRecord(const Record& record) {
+    Segment& current = m_recording.currentSegment();
+    QS_CHECK(record.seq == current.summary.lastSeq + 1);
+    current.records.push_back(record);
+    // The previous batch may have ended later than this record, and the format requires ascending times.
+    current.records.back().at = std::max(record.at, current.summary.startTime);
+    addToSummary(current.records.back(), current.summary);
+    m_bytes += EncodedRecordBytes;
+}
+
+void Recorder::startSegment() {
+    m_previous = *m_recording.segment(m_recording.lastSegment());
+    auto next = std::make_shared<Segment>();
+    next->checkpoint = checkpointAfter(*m_previous, m_initialTree);
+    const Checkpoint& checkpoint = next->checkpoint;
+    next->summary = {checkpoint.lastSeq + 1, checkpoint.lastSeq, checkpoint.time, checkpoint.time};
+    next->checkerStatuses = m_previous->checkerStatuses;
+    next->records.reserve(m_segmentRecords);
+    m_bytes = checkpoint.retained.size() * EncodedRecordBytes;
+    // Import the oldest transactions first, so that newer ones can link to them.
+    std::vector<TxnRef> txns;
+    for (const Record& record : checkpoint.retained)
+        forEachReference(
+            record.event, [&](TextRef ref) { import(ref, *next); }, [&](TxnRef ref) { txns.push_back(ref); });
+    for (const auto& [node, log] : checkpoint.logs)
+        txns.insert(txns.end(), {log.lastLoggedTxn, log.lastDurableTxn, log.lastAppliedTxn, log.lastCommittedTxn});
+    std::ranges::sort(txns);
+    for (const TxnRef txn : txns)
+        import(txn, *next);
+    m_checkpointBytes = m_bytes;
+    m_sizes.push_back(m_defined);
+    m_recording.startSegment(std::move(next));
+    while (m_sizes.size() > m_recording.lastSegment() - m_recording.firstSegment())
+        m_sizes.pop_front();
+}
+
+// --- Table entries ---------------------------------------------------------------------------------------------------
+
+void Recorder::defineNextText(const Batch& batch) {
+    const Text& text = batch.texts.at(m_defined.texts - m_beforeBatch.texts);
+    m_recording.currentSegment().tables.add(TextDefinition{{++m_defined.texts}, text});
+    m_bytes += text.english.size();
+}
+
+void Recorder::defineNextTxn(const Batch& batch) {
+    const TxnEntry& entry = batch.txns.at(m_defined.txns - m_beforeBatch.txns);
+    Segment& current = m_recording.currentSegment();
+    import(entry.previous, current);
+    const std::uint64_t before = entry.previous ? current.tables.find(entry.previous)->position : 0;
+    addTxn({{++m_defined.txns}, entry, before + 1}, current);
+}
+
+void Recorder::addTxn(TxnDefinition txn, Segment& to) {
+    m_bytes += contentSize(*txn.entry.txn);
+    if (const TreePtr& tree = txn.entry.treeAfterTxn)
+        m_bytes += tree->size() * EncodedZnodeBytes + static_cast<std::size_t>(tree->approximateDataSize());
+    to.tables.add(std::move(txn));
+}
+
+template <class Ref>
+SegmentPtr Recorder::findSource(Ref ref, std::uint32_t TableSizes::*size) {
+    if (m_previous && m_previous->tables.find(ref)) return m_previous;
+    const auto defining = std::ranges::lower_bound(m_sizes, ref.index, {}, size);
+    const auto source =
+        m_recording.segment(m_recording.firstSegment() + static_cast<std::size_t>(defining - m_sizes.begin()));
+    return source && (*source)->tables.find(ref) ? *source : nullptr;
+}
+
+void Recorder::import(TextRef ref, Segment& to) {
+    if (ref.index == 0 || to.tables.find(ref)) return;
+    const SegmentPtr source = findSource(ref, &TableSizes::texts);
+    to.tables.add(source ? *source->tables.find(ref) : TextDefinition{ref, "?"});
+    m_bytes += to.tables.text(ref).size();
+}
+
+void Recorder::import(TxnRef ref, Segment& to) {
+    if (!ref || to.tables.find(ref)) return;
+    const SegmentPtr source = findSource(ref, &TableSizes::txns);
+    if (!source) return addTxn({ref, {tree::placeholderTxn({}), {}}, 1}, to);
+    std::vector<const TxnDefinition*> chain;  // newest first
+    bool isLinked = false;
+    for (const TxnDefinition* txn = source->tables.find(ref); txn && !isLinked && chain.size() < MaxLinkedTxns;
+         txn = source->tables.find(txn->entry.previous)) {
+        chain.push_back(txn);
+        isLinked = to.tables.find(txn->entry.previous) != nullptr;
+    }
+    if (!isLinked) {
+        std::size_t length = 1;
+        for (std::size_t bytes = 0; length < std::min(chain.size(), MaxContextTxns); ++length)
+            if ((bytes += contentSize(*chain[length]->entry.txn)) > MaxContextBytes) break;
+        chain.resize(length);
+    }
+    for (auto each = chain.rbegin(); each != chain.rend(); ++each) {
+        TxnDefinition txn = **each;
+        if (to.tables.find(txn.entry.previous)) {
+            txn.entry.treeAfterTxn = nullptr;
+        } else if (txn.entry.previous && !txn.entry.treeAfterTxn) {
+            txn.entry.treeAfterTxn =
+                std::make_shared<const tree::Tree>(source->tables.treeAfter(txn.ref, m_initialTree));
+        }
+        addTxn(std::move(txn), to);
+    }
+}
+
+}  // namespace qs::trace

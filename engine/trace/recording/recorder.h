@@ -1,0 +1,54 @@
+// Splits the batches of a trace into the segments of a Recording.
+#pragma once
+
+#include <deque>
+
+#include "engine/trace/recording/recording.h"
+
+namespace qs::trace {
+
+class Recorder {
+public:
+    static constexpr std::size_t DefaultSegmentRecords = 16'384;
+
+    /// A segment ends after about `segmentRecords` records. It ends earlier if its transactions are large, and later if
+    /// its checkpoint is large, so that the cost of checkpoints stays proportional to the length of the trace.
+    /// Requires: `recording` is new and outlives the recorder.
+    explicit Recorder(Recording& recording, std::size_t segmentRecords = DefaultSegmentRecords);
+
+    /// Requires: the caller appends every batch of the trace, in order.
+    void append(const Batch& batch);
+
+private:
+    /// The number of texts and transactions that the trace had defined at the end of a segment.
+    struct TableSizes {
+        std::uint32_t texts = 0;
+        std::uint32_t txns = 0;
+    };
+
+    void appendRecord(const Record& record);
+    void startSegment();
+    /// Adds the next new entry of the batch to the current segment.
+    void defineNextText(const Batch& batch);
+    void defineNextTxn(const Batch& batch);
+    /// Copies an entry from an earlier segment to `to`, unless it is there already.
+    void import(TextRef ref, Segment& to);
+    void import(TxnRef ref, Segment& to);
+    /// Returns an earlier segment that defines the entry, or null if all such segments have been dropped.
+    template <class Ref>
+    SegmentPtr findSource(Ref ref, std::uint32_t TableSizes::*size);
+    void addTxn(TxnDefinition txn, Segment& to);
+
+    Recording& m_recording;
+    const std::size_t m_segmentRecords;
+    const tree::Tree m_initialTree;
+    TableSizes m_defined;
+    TableSizes m_beforeBatch;  ///< The value of m_defined when append() was called.
+    SegmentPtr m_previous;     ///< The segment before the current one, or null.
+    /// m_defined at the end of each finished segment that the recording still has, oldest first.
+    std::deque<TableSizes> m_sizes;
+    std::size_t m_bytes = 0;            ///< The approximate size of the current segment.
+    std::size_t m_checkpointBytes = 0;  ///< The part of m_bytes that the checkpoint and its table entries account for.
+};
+
+}  // namespace qs::trace

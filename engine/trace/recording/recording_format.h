@@ -1,0 +1,55 @@
+// Encodes and decodes the parts of a recording file. engine/trace/README.md specifies the format.
+//
+// A recording is untrusted input. The decoders check every length before allocating, and a decoded segment defines
+// every text and transaction that it refers to. Errors have the location "byte N", where N is an offset in the file.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "engine/base/result.h"
+#include "engine/trace/record/ensemble_settings.h"
+#include "engine/trace/recording/segment.h"
+
+namespace qs::trace {
+
+inline constexpr std::string_view RecordingMagic = "QSRECORD";
+inline constexpr std::uint32_t RecordingVersion = 1;
+/// The last bytes of a complete recording.
+inline constexpr std::string_view RecordingEndMarker = "QEND";
+/// No header is longer than this.
+inline constexpr std::size_t MaxRecordingHeaderBytes = 65'536;
+/// The size of the fixed part at the start of a block.
+inline constexpr std::size_t BlockPrefixBytes = 20;
+/// The limit for each list in a segment, such as its records.
+inline constexpr std::size_t MaxSegmentEntries = std::size_t{1} << 21U;
+
+struct RecordingHeader {
+    EnsembleSettings settings;
+    /// The wall-clock time at time 0 of the trace, in milliseconds since 1970. It is 0 if the time is virtual.
+    std::int64_t startUnixMs = 0;
+    bool tracesAllReads = false;  ///< Whether the trace contains the reads that set no watch.
+};
+
+std::string encodeRecordingHeader(const RecordingHeader& header);
+/// Decodes the header at the start of `bytes`, and stores its length in `size`.
+Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size);
+
+/// Returns the block that holds the segment. Fails if the segment exceeds the limits of the format.
+Result<std::string> encodeBlock(const Segment& segment);
+
+/// The lengths of a block, from its first BlockPrefixBytes bytes.
+struct BlockLengths {
+    std::size_t indexBytes = 0;  ///< The length of the part that decodeBlockIndex() needs.
+    std::uint64_t totalBytes = 0;
+};
+/// In the following functions, `bytes` starts with the block, and `offset` is the block's position in the file.
+Result<BlockLengths> decodeBlockLengths(std::string_view bytes, std::uint64_t offset);
+/// Returns a segment that has only its summary and violations.
+Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset);
+/// Returns the whole segment. `checkers` provides the names of the invariants. The statuses of other invariants are
+/// omitted.
+Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, NodeSet members,
+                            const std::vector<CheckerStatus>& checkers);
+
+}  // namespace qs::trace

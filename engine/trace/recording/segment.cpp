@@ -1,0 +1,74 @@
+#include "engine/trace/recording/segment.h"
+
+#include <algorithm>
+
+namespace qs::trace {
+
+void SegmentTables::add(TextDefinition text) {
+    m_textPositions.emplace(text.ref.index, m_texts.size());
+    m_texts.push_back(std::move(text));
+}
+
+void SegmentTables::add(TxnDefinition txn) {
+    m_txnPositions.emplace(txn.ref.index, m_txns.size());
+    m_txns.push_back(std::move(txn));
+}
+
+const TextDefinition* SegmentTables::find(TextRef ref) const {
+    const auto found = m_textPositions.find(ref.index);
+    return found == m_textPositions.end() ? nullptr : &m_texts[found->second];
+}
+
+const TxnDefinition* SegmentTables::find(TxnRef ref) const {
+    const auto found = m_txnPositions.find(ref.index);
+    return found == m_txnPositions.end() ? nullptr : &m_txns[found->second];
+}
+
+const std::string& SegmentTables::text(TextRef ref) const {
+    static const std::string none;
+    const TextDefinition* found = find(ref);
+    return found ? found->text.english : none;
+}
+
+Zxid SegmentTables::zxid(TxnRef ref) const {
+    const TxnDefinition* found = find(ref);
+    return found ? found->entry.txn->zxid : Zxid{};
+}
+
+TxnRef SegmentTables::previous(TxnRef ref) const {
+    const TxnDefinition* found = find(ref);
+    return found ? found->entry.previous : TxnRef{};
+}
+
+tree::Tree SegmentTables::treeAfter(TxnRef ref, const tree::Tree& initial) const {
+    std::vector<const tree::Txn*> later;  // newest first
+    const TxnDefinition* base = find(ref);
+    for (; base && !base->entry.treeAfterTxn; base = find(base->entry.previous))
+        later.push_back(base->entry.txn.get());
+    tree::Tree out = base ? *base->entry.treeAfterTxn : initial;
+    std::for_each(later.rbegin(), later.rend(), [&out](const tree::Txn* txn) { out.apply(*txn); });
+    return out;
+}
+
+const Record* Segment::findRecord(std::uint64_t seq) const {
+    if (seq >= summary.firstSeq) return seq <= summary.lastSeq ? &records[seq - summary.firstSeq] : nullptr;
+    const auto found = std::ranges::lower_bound(checkpoint.retained, seq, {}, &Record::seq);
+    return found != checkpoint.retained.end() && found->seq == seq ? &*found : nullptr;
+}
+
+std::size_t contentSize(const tree::Txn& txn) {
+    const auto sizeOf = [](const auto& change) {
+        std::size_t out = sizeof(change);
+        if constexpr (requires { change.path; }) out += change.path.size();
+        if constexpr (requires { change.data; }) out += change.data.size();
+        return out;
+    };
+    std::size_t out = std::visit(sizeOf, txn.body);
+    if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body)) {
+        for (const tree::TxnPart& part : multi->parts)
+            out += std::visit(sizeOf, part);
+    }
+    return out;
+}
+
+}  // namespace qs::trace

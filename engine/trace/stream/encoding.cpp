@@ -1,0 +1,330 @@
+#include "engine/trace/stream/encoding.h"
+
+#include <libdeflate.h>
+
+#include "engine/base/format.h"
+#include "engine/base/overload.h"
+#include "engine/trace/record/fields.h"
+#include "engine/zookeeper/codec/snapshot.h"
+#include "engine/zookeeper/codec/txn_record.h"
+
+namespace qs::trace {
+
+namespace {
+
+constexpr VirtualTime MaxDuration = VirtualTime::ofMs(24LL * 3600 * 1000);  ///< limit for durations in the header
+constexpr std::uint32_t MaxTicks = 1'000'000;
+/// The limit for timestamps, about 1,100 years. The sum of several such times cannot overflow.
+constexpr std::int64_t MaxTimeUs = std::int64_t{1} << 55U;
+
+#define EVENT(number, Type)                        \
+    constexpr std::uint8_t numberOf(const Type&) { \
+        return number;                             \
+    }
+#include "engine/trace/stream/event_numbers.def"
+#undef EVENT
+
+/// Sets `event` to an empty event of the type with this number. Returns false if there is no such type.
+bool emplaceByNumber(std::uint8_t number, Event& event) {
+    switch (number) {
+#define EVENT(number, Type)    \
+    case number:               \
+        event.emplace<Type>(); \
+        return true;
+#include "engine/trace/stream/event_numbers.def"
+#undef EVENT
+        default:
+            return false;
+    }
+}
+
+template <class E>
+bool isKnown(E value) {
+    if constexpr (std::is_same_v<E, tree::ErrorCode>) {
+        return true;  // Accept any error code, because other server versions define additional codes.
+    } else if constexpr (std::is_same_v<E, tree::WatcherType>) {
+        return value >= tree::WatcherType::ChildWatches && value <= tree::WatcherType::AnyWatches;
+    } else {
+        return toString(value) != "?";
+    }
+}
+
+/// Reads the fields of one event.
+class FieldReader {
+public:
+    FieldReader(Decoder& in, const FieldLimits& limits) : m_in(in), m_limits(limits) {}
+
+    void operator()(std::string_view, bool& v) { v = m_in.boolean(); }
+    void operator()(std::string_view, TextRef& v) { v.index = index(m_limits.textCount, "text"); }
+    void operator()(std::string_view, TxnRef& v) { v.index = index(m_limits.txnCount, "transaction"); }
+    void operator()(std::string_view, VirtualTime& v) {
+        v.us = m_in.integer<std::int64_t>();
+        if (v.us < -VirtualTime::never().us) m_in.fail("invalid time");
+    }
+    /// Reads a node ID, which must belong to the ensemble. Only the fields `voteFor`, `leader` and `reporter` may be
+    /// None.
+    void operator()(std::string_view name, NodeId& v) {
+        v = NodeId::fromByte(m_in.integer<std::uint8_t>());
+        if (!v && (name == "voteFor" || name == "leader" || name == "reporter")) return;
+        if (!isMember(v)) m_in.fail("node is not a member of the ensemble");
+    }
+    template <class T>
+    void operator()(std::string_view, T& v) {
+        if constexpr (std::is_enum_v<T>) {
+            v = static_cast<T>(m_in.integer<std::underlying_type_t<T>>());
+            if (!isKnown(v)) m_in.fail("invalid enum value");
+        } else if constexpr (std::is_integral_v<T>) {
+            v = m_in.integer<T>();
+        } else {
+            v.value = m_in.integer<decltype(v.value)>();
+        }
+    }
+
+    bool isMember(NodeId n) const { return n.canBeTraced() && m_limits.members.contains(n); }
+
+private:
+    std::uint32_t index(std::uint32_t count, const char* what) {
+        const auto v = m_in.integer<std::uint32_t>();
+        if (v >= count) m_in.fail(fmt::format("reference to an undefined {}", what));
+        return m_in.ok() ? v : 0;
+    }
+
+    Decoder& m_in;
+    const FieldLimits& m_limits;
+};
+
+/// Whether the record may have no node. This is true for commands, link and client faults, recipe events and
+/// ResponseReceived.
+bool mayOmitNode(const Record& r) {
+    return as<CommandIssued>(r) || as<LinkChanged>(r) || as<HoldChanged>(r) || as<LinkDelayed>(r) ||
+           as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) ||
+           std::visit([]<class E>(const E&) { return RecipeEvents::Contains<E>; }, r.event);
+}
+
+/// Whether the event requires a transaction but has none.
+bool lacksTxn(const Event& event) {
+    return std::visit(overload{
+                          [](const TxnLogged& e) { return !e.txn; },
+                          [](const Proposed& e) { return !e.txn; },
+                          [](const Committed& e) { return !e.txn; },
+                          [](const Applied& e) { return !e.txn; },
+                          [](const Persisted& e) { return e.what == PersistedKind::Txn && !e.txn; },
+                          [](const TreeReset&) { return false; },
+                          [](const SnapshotStarted&) { return false; },
+                          [](const ServingStarted&) { return false; },
+                          [](const ServingStopped&) { return false; },
+                          [](const InFamily<DriverEvents> auto&) { return false; },
+                          [](const InFamily<ClientEvents> auto&) { return false; },
+                          [](const InFamily<ZabEvents> auto&) { return false; },
+                          [](const InFamily<PaxosEvents> auto&) { return false; },
+                          [](const InFamily<RecipeEvents> auto&) { return false; },
+                          [](const VersionStored& e) { return !e.txn; },
+                          [](const TombstonePurged& e) { return !e.txn; },
+                          [](const InFamily<StoreEvents> auto&) { return false; },
+                          [](const ClientLinkChanged&) { return false; },
+                      },
+                      event);
+}
+
+void readMembership(Decoder& c, Membership& members) {
+    const auto set = [&] {
+        // The mask bit for node ID 0, which is not valid in a trace (see NodeId).
+        constexpr std::uint64_t NoNode = 1;
+        const auto bits = c.integer<std::uint64_t>();
+        if ((bits & NoNode) != 0) c.fail("node 0 cannot be a member");
+        return NodeSet{bits};
+    };
+    members.voters = set();
+    members.observers = set();
+    if (c.ok() && members.voters.empty()) c.fail("the ensemble has no voters");
+    if (c.ok() && !members.voters.intersect(members.observers).empty())
+        c.fail("a node is both a voter and an observer");
+    const auto weights = c.integer<std::uint32_t>();
+    for (std::uint32_t i = 0; i < weights && c.ok(); ++i) {
+        const NodeId node = NodeId::fromByte(c.integer<std::uint8_t>());
+        const auto weight = c.integer<std::uint32_t>();
+        if (!node.canBeTraced() || !members.voters.contains(node))
+            c.fail("weight assigned to a node that is not a voter");
+        members.weights[node] = weight;
+    }
+    const auto groups = c.integer<std::uint32_t>();
+    for (std::uint32_t i = 0; i < groups && c.ok(); ++i)
+        members.groups.push_back(set());
+    if (c.ok() && !members.validate().empty()) c.fail(members.validate().english);
+}
+
+void readLimits(Decoder& c, TimeLimits& limits) {
+    const auto duration = [&] {
+        const VirtualTime out{c.integer<std::int64_t>()};
+        if (out.us < 0 || out.us > MaxDuration.us) c.fail("duration out of range");
+        return out;
+    };
+    const auto ticks = [&] {
+        const auto out = c.integer<std::uint32_t>();
+        if (out > MaxTicks) c.fail("tick limit out of range");
+        return static_cast<int>(out);
+    };
+    limits.tick = duration();
+    limits.initLimit = ticks();
+    limits.syncLimit = ticks();
+    limits.finalizeWait = duration();
+    limits.maxNotificationInterval = duration();
+    limits.connectTimeout = duration();
+}
+
+void readRoles(Decoder& c, EnsembleSettings& settings) {
+    settings.paxosRules.proposers = NodeSet{c.integer<std::uint64_t>()};
+    settings.paxosRules.learners = NodeSet{c.integer<std::uint64_t>()};
+    const bool isPaxos = settings.protocol == Protocol::Paxos;
+    const NodeSet members = isPaxos ? settings.membership.allMembers() : NodeSet();
+    if (!settings.paxosRules.allNodes().without(members).empty())
+        c.fail("role assigned to a node that is not a member");
+    if (!isPaxos) return;
+    settings.paxosRules.acceptors = settings.membership.voters;
+    settings.paxosRules.variant = settings.variant;
+}
+
+void readStoreRules(Decoder& c, EnsembleSettings& settings) {
+    for (int* servers : {&settings.storeRules.readQuorum, &settings.storeRules.writeQuorum}) {
+        *servers = c.integer<std::uint8_t>();
+        if (*servers < 1 || *servers > settings.membership.voters.size())
+            c.fail("read or write quorum size out of range");
+    }
+    const auto siblings = c.integer<std::uint8_t>();
+    if (siblings > 1) c.fail("invalid siblings flag");
+    settings.storeRules.keepsSiblings = siblings == 1;
+}
+
+}  // namespace
+
+std::uint32_t sectionChecksum(std::string_view bytes) {
+    return libdeflate_crc32(0, bytes.data(), bytes.size());
+}
+
+bool hasChecksum([[maybe_unused]] std::string_view bytes, [[maybe_unused]] std::uint32_t checksum) {
+#ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
+    return true;
+#else
+    return sectionChecksum(bytes) == checksum;
+#endif
+}
+
+// --- Encoder ---------------------------------------------------------------------------------------------------------
+
+void Encoder::settings(const EnsembleSettings& settings) {
+    integer(settings.membership.voters.bits());
+    integer(settings.membership.observers.bits());
+    integer(static_cast<std::uint32_t>(settings.membership.weights.size()));
+    for (const auto& [node, weight] : settings.membership.weights) {
+        field(node);
+        integer(weight);
+    }
+    integer(static_cast<std::uint32_t>(settings.membership.groups.size()));
+    for (const NodeSet group : settings.membership.groups)
+        integer(group.bits());
+    const TimeLimits& limits = settings.timeLimits;
+    field(limits.tick);
+    integer(static_cast<std::uint32_t>(limits.initLimit));
+    integer(static_cast<std::uint32_t>(limits.syncLimit));
+    for (const VirtualTime t : {limits.finalizeWait, limits.maxNotificationInterval, limits.connectTimeout})
+        field(t);
+    integer(settings.initialZxidCounter);
+    integer(settings.firstSequenceNumber);
+    field(settings.protocol);
+    field(settings.variant);
+    integer(settings.paxosRules.proposers.bits());
+    integer(settings.paxosRules.learners.bits());
+    for (const int servers : {settings.storeRules.readQuorum, settings.storeRules.writeQuorum})
+        integer(static_cast<std::uint8_t>(servers));
+    field(settings.storeRules.keepsSiblings);
+}
+
+void Encoder::event(const Record& record) {
+    field(record.node);
+    integer(std::visit([](const auto& event) { return numberOf(event); }, record.event));
+    Event event = record.event;
+    visitFields(event, [this](const char*, const auto& value) { field(value); });
+}
+
+void Encoder::txn(const tree::Txn& txn) {
+    integer(txn.treeDigest);
+    bytes(codec::encodeTxn(txn));
+}
+
+// --- Decoder ---------------------------------------------------------------------------------------------------------
+
+void Decoder::fail(std::string problem, std::size_t at) {
+    if (ok()) m_error = Error{fmt::format("byte {}", m_baseOffset + at), std::move(problem)};
+}
+
+std::string_view Decoder::bytes() {
+    const auto length = integer<std::uint32_t>();
+    if (ok() && length > m_bytes.size() - m_at) fail("length extends past the end of the stream");
+    return ok() ? take(length) : std::string_view();
+}
+
+bool Decoder::boolean() {
+    const auto bits = integer<std::uint8_t>();
+    if (bits > 1) fail("invalid boolean");
+    return bits == 1;
+}
+
+VirtualTime Decoder::timestamp() {
+    const auto us = integer<std::int64_t>();
+    if (us < 0 || us > MaxTimeUs) fail("invalid timestamp");
+    return VirtualTime{ok() ? us : 0};
+}
+
+void Decoder::verifyChecksum(std::size_t begin) {
+    const std::string_view checked = m_bytes.substr(begin, m_at - begin);
+    if (!hasChecksum(checked, integer<std::uint32_t>())) fail("checksum mismatch", begin);
+}
+
+EnsembleSettings Decoder::settings() {
+    EnsembleSettings settings;
+    readMembership(*this, settings.membership);
+    readLimits(*this, settings.timeLimits);
+    settings.initialZxidCounter = integer<std::uint32_t>();
+    settings.firstSequenceNumber = integer<std::int32_t>();
+    if (settings.firstSequenceNumber < 0) fail("negative initial sequence number");
+    settings.protocol = static_cast<Protocol>(integer<std::uint8_t>());
+    if (!isKnown(settings.protocol)) fail("unknown protocol");
+    settings.variant = static_cast<ProtocolVariant>(integer<std::uint8_t>());
+    if (!isKnown(settings.variant)) fail("unknown protocol variant");
+    readRoles(*this, settings);
+    readStoreRules(*this, settings);
+    return settings;
+}
+
+void Decoder::event(Record& record, const FieldLimits& limits) {
+    FieldReader reader(*this, limits);
+    const std::size_t nodeAt = m_at;
+    record.node = NodeId::fromByte(integer<std::uint8_t>());
+    if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble");
+    if (!emplaceByNumber(integer<std::uint8_t>(), record.event)) fail("unknown event type");
+    if (!ok()) return;
+    visitFields(record.event, reader);
+    if (!record.node && !mayOmitNode(record)) fail("this event type requires a node", nodeAt);
+    if (lacksTxn(record.event)) fail("this event type requires a transaction", nodeAt + 1);
+}
+
+tree::TxnPtr Decoder::txn() {
+    const auto digest = integer<std::uint64_t>();
+    auto decoded = codec::decodeTxn(bytes());
+    if (!decoded) fail("invalid transaction: " + decoded.error().message());
+    if (!ok()) return nullptr;
+    tree::Txn txn = std::move(decoded).value();
+    txn.treeDigest = digest;
+    return std::make_shared<const tree::Txn>(std::move(txn));
+}
+
+std::shared_ptr<const tree::Tree> Decoder::snapshot(Zxid zxid) {
+    const std::string_view encoded = bytes();
+    if (!ok()) return nullptr;
+    auto tree = codec::decodeSnapshot(encoded, zxid);
+    if (tree) return std::make_shared<const tree::Tree>(std::move(tree).value());
+    fail("invalid snapshot: " + tree.error().message());
+    return nullptr;
+}
+
+}  // namespace qs::trace

@@ -1,0 +1,200 @@
+// Measures memory and responsiveness while a local cluster takes many writes, with and without the GUI, and then the
+// time to open the saved recording and to seek in it. QS_WRITES sets the number of writes. The default only checks that
+// the benchmark works; use 1000000 for figures.
+#include <QDirIterator>
+#include <QProcess>
+#include <QTest>
+#include <thread>
+
+#include "app/backend/net/port_block.h"
+#include "app/shell/host_window.h"
+#include "app/shell/language_manager.h"
+#include "app/shell/live_session.h"
+#include "app/shell/main_window.h"
+#include "app/shell/run_files.h"
+#include "app/shell/theme_manager.h"
+#include "engine/base/rng.h"
+#include "tests/bench/servers/client.h"
+#include "tests/support/temporary_settings.h"
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int Znodes = 1000;
+constexpr int RequestsInFlight = 100;
+constexpr int Samples = 10;
+
+int writeCount() {
+    return qEnvironmentVariableIsSet("QS_WRITES") ? qEnvironmentVariableIntValue("QS_WRITES") : 20'000;
+}
+
+/// Returns a line of /proc/PID/status, such as "VmRSS", in MiB.
+double memoryMiB(qint64 pid, const QByteArray& name) {
+    QFile file(u"/proc/%1/status"_s.arg(pid));
+    const QByteArray status = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    return std::atof(status.mid(status.indexOf(name + ':') + name.size() + 1).constData()) / 1024;
+}
+
+/// Writes 100 bytes to each of 1,000 znodes in turn, on its own thread.
+class Writer {
+public:
+    explicit Writer(quint16 port) : m_thread([this, port] { write(port); }) {}
+    ~Writer() {
+        m_isDone = true;
+        m_thread.join();
+    }
+
+    /// Processes events until the next tenth of the writes is acknowledged. Returns the longest time in which the event
+    /// loop did not run, in ms.
+    qint64 waitForSample(int sample) {
+        qint64 longest = 0;
+        QElapsedTimer clock;
+        QEventLoop loop;
+        QTimer timer;
+        QObject::connect(&timer, &QTimer::timeout, [&] {
+            longest = std::max(longest, clock.restart());
+            if (m_isDone || m_acknowledged >= writeCount() / Samples * sample) loop.quit();
+        });
+        clock.start();
+        timer.start(5);
+        loop.exec();
+        return longest;
+    }
+    int acknowledged() const { return m_acknowledged; }
+
+private:
+    void write(quint16 port) {
+        bench::Client client;
+        while (!m_isDone && !client.connect(port, std::chrono::seconds(20)))
+            std::this_thread::sleep_for(std::chrono::milliseconds(50));
+        for (int sent = 0; !m_isDone && m_acknowledged < writeCount(); ++m_acknowledged) {
+            for (; sent < std::min(writeCount(), m_acknowledged + RequestsInFlight); ++sent) {
+                const std::string path = "/z" + std::to_string(sent % Znodes);
+                client.send(sent < Znodes ? bench::createRequest(path, 100) : bench::setRequest(path, 100));
+            }
+            if (client.receiveReply() != tree::ErrorCode::Ok) break;
+        }
+        m_isDone = true;
+    }
+
+    std::atomic<int> m_acknowledged = 0;
+    std::atomic<bool> m_isDone = false;
+    std::thread m_thread;
+};
+
+}  // namespace
+
+class BenchRecording : public QObject {
+    Q_OBJECT
+private slots:
+    void writesWithTheGui() {
+        ManagedClusterOptions cluster;
+        cluster.directory = m_directory.filePath(u"gui"_s);
+        cluster.clientPort = findFreePortBlock(23'000, 9);
+        LocalBackendOptions options;
+        options.servers = cluster;
+        options.programPath = QStringLiteral(QS_BIN_DIR "/quorumscope-replica");
+        LiveSession session(options, m_host, m_theme, m_language, {});
+        const TraceIndex& index = session.run().index;
+        QTRY_VERIFY(index.leader());
+        QElapsedTimer clock;
+        clock.start();
+        Writer writer(cluster.clientPort);
+        const qint64 pid = QCoreApplication::applicationPid();
+        for (int sample = 1; sample <= Samples; ++sample) {
+            const qint64 longest = writer.waitForSample(sample);
+            qInfo("%8d writes, %5.1f s: %4.0f MiB, peak %4.0f MiB, longest pause %3lld ms, %7llu records behind",
+                  writer.acknowledged(), static_cast<double>(clock.elapsed()) / 1000, memoryMiB(pid, "VmRSS"),
+                  memoryMiB(pid, "VmHWM"), longest, qulonglong{index.extent().lastSeq - index.records().lastSeq()});
+        }
+        QCOMPARE(writer.acknowledged(), writeCount());
+        QTRY_VERIFY_WITH_TIMEOUT(index.node(NodeId{1}).lastAppliedZxid.counter() > static_cast<unsigned>(writeCount()),
+                                 60'000);
+        QVERIFY2(index.violations().empty(),
+                 index.violations().empty() ? "" : index.violations()[0].text.english.c_str());
+        emit session.window().runFiles().recordingSaveRequested(recordingPath());
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(recordingPath()), 60'000);
+    }
+
+    void openAndSeek() {
+        QElapsedTimer clock;
+        clock.start();
+        LiveSession session(readFileBackendOptions(recordingPath()).value(), m_host, m_theme, m_language, {});
+        Run& run = const_cast<Run&>(session.run());
+        const auto waitUntil = [&](auto isShown) {
+            while (!isShown())
+                QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+            session.window().repaint();
+        };
+        waitUntil([&] { return run.index.records().lastSeq() > 0 && !run.index.hasLaterHistory(); });
+        qInfo("opened %llu records (%lld MiB) in %lld ms", qulonglong{run.index.extent().lastSeq},
+              QFileInfo(recordingPath()).size() >> 20, clock.elapsed());
+        std::vector<qint64> times;
+        Rng rng(1);
+        for (int i = 0; i < 40; ++i) {
+            QTest::qWait(100);
+            const std::uint64_t seq = 1 + rng.uniformBelow(run.index.extent().lastSeq);
+            clock.start();
+            run.viewState.setCursor(Cursor{{}, seq});
+            waitUntil([&] { return run.index.shownState().seq() == seq; });
+            times.push_back(clock.elapsed());
+        }
+        std::ranges::sort(times);
+        qInfo("seeking: median %lld ms, maximum %lld ms", times[times.size() / 2], times.back());
+    }
+
+    /// Also reports the servers, which purge their old files.
+    void writesWithoutTheGui() {
+        const quint16 port = findFreePortBlock(24'000, 9);
+        const QString directory = m_directory.filePath(u"headless"_s);
+        QProcess headless;
+        headless.start(QStringLiteral(QS_BIN_DIR "/quorumscope"),
+                       {u"--headless"_s, u"--backend"_s, u"local"_s, u"--data-dir"_s, directory, u"--client-port"_s,
+                        QString::number(port)});
+        QVERIFY(headless.waitForStarted());
+        Writer writer(port);
+        for (int sample = 1; sample <= Samples; ++sample) {
+            writer.waitForSample(sample);
+            double serverMiB = 0;
+            qsizetype descriptors = 0;
+            for (const QString& pid : childrenOf(headless.processId())) {
+                serverMiB += memoryMiB(pid.toLongLong(), "VmRSS");
+                descriptors += QDir(u"/proc/%1/fd"_s.arg(pid)).entryList(QDir::AllEntries | QDir::System).size();
+            }
+            qint64 diskBytes = 0;
+            for (QDirIterator file(directory, QDir::Files, QDirIterator::Subdirectories); file.hasNext();)
+                diskBytes += file.nextFileInfo().size();
+            qInfo("%8d writes: %4.0f MiB; three servers: %4.0f MiB, %3lld descriptors, %5lld MiB on disk",
+                  writer.acknowledged(), memoryMiB(headless.processId(), "VmRSS"), serverMiB, qint64{descriptors},
+                  diskBytes >> 20);
+        }
+        QCOMPARE(writer.acknowledged(), writeCount());
+        headless.terminate();
+        QVERIFY(headless.waitForFinished());
+    }
+
+private:
+    QString recordingPath() const { return m_directory.filePath(u"run.qsrec"_s); }
+    static QStringList childrenOf(qint64 parent) {
+        QStringList out = QDir(u"/proc"_s).entryList({u"[0-9]*"_s});
+        out.removeIf([parent](const QString& pid) {
+            QFile file(u"/proc/%1/status"_s.arg(pid));
+            return !file.open(QIODevice::ReadOnly) ||
+                   !file.readAll().contains("PPid:\t" + QByteArray::number(parent) + '\n');
+        });
+        return out;
+    }
+
+    test::TemporarySettings m_settings;
+    QTemporaryDir m_directory;
+    LanguageManager m_language{u"en"_s};
+    ThemeManager m_theme;
+    HostWindow m_host;
+};
+
+QTEST_MAIN(BenchRecording)
+
+#include "bench_recording.moc"

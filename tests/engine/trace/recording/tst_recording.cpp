@@ -1,0 +1,263 @@
+// Tests recordings: round trips, damaged files, the disk quota, write errors, and the golden file of each format
+// version.
+#include <QFile>
+#include <QTest>
+
+#include "engine/base/format.h"
+#include "engine/invariants/checker.h"
+#include "engine/simulation/simulator/simulator.h"
+#include "engine/trace/record/fields.h"
+#include "engine/trace/recording/trace_window.h"
+#include "engine/trace/stream/encoding.h"
+#include "engine/trace/stream/stream_reader.h"
+#include "engine/trace/stream/stream_writer.h"
+#include "tests/support/recordings.h"
+
+namespace tst_recording {
+
+using namespace qs;
+using namespace qs::trace;
+
+namespace {
+
+struct Trace {
+    EnsembleSettings settings;
+    std::vector<Batch> batches;
+};
+
+/// Returns a run in which node 1 is down during `writes` writes, and then catches up.
+Trace traceOf(int writes) {
+    sim::Simulator simulator(sim::SimulatorConfig{});
+    Trace out{simulator.ensembleSettings(), {}};
+    check::CheckerSuite suite(out.settings);
+    Tables tables;
+    const auto run = [&](const std::string& text, int ms) {
+        QS_CHECK(simulator.execute(command::parse(text).value(), CommandSource::User).ok());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms));
+        Batch& batch = out.batches.emplace_back(simulator.takeBatch());
+        tables.append(batch.texts, batch.txns);
+        suite.observe(batch, tables);
+    };
+    run("heal all", 500);
+    run("client c at 3", 100);
+    run("client c: create /a 0", 50);
+    run("client c: get -w /a", 50);
+    run("kill 1", 50);
+    for (int i = 0; i < writes; ++i)
+        run(fmt::format("client c: set /a {}", i), 30);
+    run("restart 1", 500);
+    return out;
+}
+
+/// Describes each record in one line, with its texts and transactions resolved.
+std::string dump(const std::vector<Batch>& batches) {
+    std::string out;
+    Tables tables;
+    for (const Batch& batch : batches) {
+        tables.append(batch.texts, batch.txns);
+        for (Record record : batch.records) {
+            out += fmt::format("{} {} {} {} {}", record.seq, record.at.us, record.cause, record.node.toByte(),
+                               eventName(record.event));
+            visitFields(record.event, [&]<class Field>(const char* name, const Field& field) {
+                std::string bytes;
+                Encoder(bytes).field(field);
+                std::string value = std::to_string(readLittleEndian(bytes));
+                if constexpr (std::is_same_v<Field, TextRef>) value = tables.text(field);
+                if constexpr (std::is_same_v<Field, TxnRef>)
+                    value = field ? fmt::format("{}/{}", tables.zxid(field), tables.txn(field)->treeDigest) : "none";
+                out += fmt::format(" {}={}", name, value);
+            });
+            out += '\n';
+        }
+    }
+    return out;
+}
+
+std::string recordingOf(const Trace& trace, std::size_t segmentRecords) {
+    test::MemoryRecorder memory(trace.settings, segmentRecords);
+    for (const Batch& batch : trace.batches)
+        memory.recorder.append(batch);
+    return memory.bytes();
+}
+
+Result<Recording> openBytes(std::string bytes) {
+    return Recording::open(makeMemoryFile(std::move(bytes)), check::initialStatuses(Protocol::Zab));
+}
+
+std::string dump(Recording recording) {
+    return dump({TraceWindow(recording, recording.firstSegment()).read(SIZE_MAX).batch});
+}
+
+/// Lists every event number with its fields, their sizes and their enumerators.
+std::string describeFormat() {
+    std::string out;
+    const auto describe = [&out]<class Field>(const char* name, const Field& field) {
+        std::string bytes;
+        Encoder(bytes).field(field);
+        out += fmt::format(" {}:{}", name, bytes.size());
+        if constexpr (std::is_enum_v<Field> && sizeof(Field) == 1 && requires { toString(field); }) {
+            for (int value = 0; value < 64; ++value)
+                if (const auto text = toString(static_cast<Field>(value)); text != "?")
+                    out += fmt::format(",{}={}", value, text);
+        }
+    };
+    std::map<int, Event> events;
+    [&]<std::size_t... I>(std::index_sequence<I...>) {
+        for (const Event& event : {Event(std::in_place_index<I>)...}) {
+            std::string bytes;
+            Encoder(bytes).event({1, {}, 0, {}, event});
+            events[bytes.at(1)] = event;
+        }
+    }
+    (std::make_index_sequence<std::variant_size_v<Event>>());
+    for (auto& [number, event] : events) {
+        out += fmt::format("{} {}", number, eventName(event));
+        visitFields(event, describe);
+        out += '\n';
+    }
+    return out;
+}
+
+/// Returns a golden file. If QS_UPDATE_GOLDEN is set, a missing file is created. An existing one never changes, because
+/// users have files of that version.
+std::string golden(const char* name, const std::string& content) {
+    QFile file(QStringLiteral(QS_SOURCE_DIR "/tests/engine/trace/recording/golden/") + QLatin1String(name));
+    if (!file.exists() && qEnvironmentVariableIsSet("QS_UPDATE_GOLDEN") && file.open(QIODevice::WriteOnly)) {
+        file.write(QByteArray::fromStdString(content));
+        file.close();
+    }
+    return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : "missing";
+}
+
+}  // namespace
+
+class TestRecording : public QObject {
+    Q_OBJECT
+private slots:
+    /// Node 1 receives transactions that were defined many segments earlier.
+    void roundTrip() {
+        const Trace trace = traceOf(150);
+        for (const std::size_t segmentRecords : {1U, 40U, 100'000U}) {
+            auto opened = openBytes(recordingOf(trace, segmentRecords));
+            QVERIFY2(opened.ok(), opened.ok() ? "" : opened.error().message().c_str());
+            Recording recording = std::move(opened).value();
+            QVERIFY(!recording.problem());
+            QCOMPARE(recording.lastSegment() > 10, segmentRecords < 100);
+            const auto& statuses = (*recording.segment(recording.lastSegment()))->checkerStatuses;
+            QCOMPARE(statuses.size(), trace.batches.back().checkerStatuses.size());
+            QCOMPARE(statuses.front().evaluationCount, trace.batches.back().checkerStatuses.front().evaluationCount);
+            QVERIFY(dump(recording) == dump(trace.batches));
+        }
+    }
+
+    void truncatedFileOpensUpToItsLastBlock() {
+        const Trace trace = traceOf(5);
+        const std::string bytes = recordingOf(trace, 60);
+        const std::string whole = dump(trace.batches);
+        std::size_t longest = 0;
+        for (std::size_t size = 0; size < bytes.size(); size += size + 8 < bytes.size() ? 7 : 1) {
+            const auto opened = openBytes(bytes.substr(0, size));
+            QVERIFY((opened ? opened->problem().value() : opened.error()).message().starts_with("byte "));
+            const std::string shown = opened ? dump(*opened) : std::string();
+            QVERIFY(whole.starts_with(shown) && shown.size() >= longest);
+            longest = shown.size();
+        }
+        QCOMPARE(longest, whole.size());
+    }
+
+    void everyCorruptByteIsDetected() {
+        const Trace trace = traceOf(2);
+        const std::string bytes = recordingOf(trace, 100);
+        for (std::size_t at = 0; at < bytes.size(); at += 3) {
+            std::string damaged = bytes;
+            damaged[at] ^= 0x10;
+            const auto opened = openBytes(damaged);
+            std::optional<Error> error = opened ? opened->problem() : opened.error();
+            if (!error) {
+                Recording recording = *opened;
+                TraceWindow window(recording, 0);
+                (void)window.read(SIZE_MAX);
+                error = window.error();
+            }
+            QVERIFY2(error && error->message().starts_with("byte "), QByteArray::number(qulonglong{at}));
+        }
+    }
+
+    void newerVersionIsRefused() {
+        std::string bytes = recordingOf(traceOf(0), 100);
+        bytes[RecordingMagic.size()] = 2;
+        QCOMPARE(openBytes(bytes).error().message(),
+                 "byte 8: the recording has format version 2, and this build reads version 1");
+    }
+
+    void quotaDropsTheOldestSegments() {
+        constexpr std::uint64_t Quota = 40'000;
+        const Trace trace = traceOf(400);
+        test::MemoryRecorder memory(trace.settings, 100, Quota);
+        for (std::size_t i = 0; i + 1 < trace.batches.size(); ++i)
+            memory.recorder.append(trace.batches[i]);
+        QVERIFY(memory.recording.firstSegment() > 0);
+        // The header, the current segment and the end marker are in memory.
+        const std::vector<FileRange> contents = memory.recording.contents().value();
+        std::uint64_t onDisk = 0;
+        for (std::size_t i = 1; i + 2 < contents.size(); ++i)
+            onDisk += contents[i].size;
+        QVERIFY2(onDisk > Quota / 2 && onDisk <= Quota, QByteArray::number(qulonglong{onDisk}));
+        Recording saved = openBytes(memory.bytes()).value();
+        const WindowPart part = TraceWindow(saved, 0).read(SIZE_MAX);
+        QVERIFY(part.checkpoint->lastSeq > 0);
+        // The path was defined in a segment that has been dropped.
+        QVERIFY(dump({part.batch}).find("path=/a") != std::string::npos);
+        QCOMPARE(part.batch.records.back().seq, trace.batches[trace.batches.size() - 2].records.back().seq);
+    }
+
+    void writeErrorKeepsTheNewestSegments() {
+        const Trace trace = traceOf(100);
+        Recording recording(
+            {trace.settings},
+            [] {
+                return Result<RecordingFilePtr>(Error{"cache", "disk full"});
+            },
+            UINT64_MAX);
+        Recorder recorder(recording, 100);
+        for (const Batch& batch : trace.batches)
+            recorder.append(batch);
+        QCOMPARE(recording.problem().value().message(), "cache: disk full");
+        QCOMPARE(recording.lastSegment() - recording.firstSegment(), std::size_t{2});
+        const WindowPart part = TraceWindow(recording, recording.firstSegment()).read(SIZE_MAX);
+        QCOMPARE(part.batch.records.back().seq, trace.batches.back().records.back().seq);
+        QVERIFY(recording.contents().ok());
+    }
+
+    /// New events and enumerators may be added, but no existing one may change.
+    void eventNumbersAndFieldsAreStable() {
+        const QStringList current = QString::fromStdString(describeFormat()).split(u'\n');
+        for (const QString& line : QString::fromStdString(golden("events.txt", describeFormat())).split(u'\n')) {
+            const QStringList words = line.split(u' ');
+            const auto isSame = [&words](const QString& other) {
+                return std::ranges::equal(words, other.split(u' '), [](const QString& before, const QString& now) {
+                    return now == before || now.startsWith(before + u',');
+                });
+            };
+            QVERIFY2(std::ranges::any_of(current, isSame), qPrintable(line));
+        }
+    }
+
+    void goldenFilesStillOpen() {
+        const Trace trace = traceOf(2);
+        const std::string expected = golden("records.txt", dump(trace.batches));
+        std::string written;
+        StreamWriter writer(written, trace.settings);
+        for (const Batch& batch : trace.batches)
+            writer.write(batch);
+        const std::string stream = golden("version8.trace", written);
+        QVERIFY(dump({StreamReader::open(stream).value().next(SIZE_MAX).value()}) == expected);
+        QVERIFY(dump(openBytes(golden("version1.qsrec", recordingOf(trace, 60))).value()) == expected);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRecording)
+
+}  // namespace tst_recording
+
+#include "tst_recording.moc"
