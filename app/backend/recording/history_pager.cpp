@@ -13,6 +13,9 @@ namespace {
 
 constexpr int MaxUnackedUpdates = 2;
 constexpr std::size_t RecordsPerUpdate = 4096;
+/// The size of an update while the GUI is behind. The views repaint after each update, so fewer updates are faster.
+constexpr std::size_t RecordsPerLargeUpdate = 16'384;
+constexpr std::uint64_t NoticeableBacklogRecords = 65'536;
 /// The live view replays at most this many missed records, which takes a few seconds. Otherwise it skips them.
 constexpr std::uint64_t MaxBacklogRecords = 1'000'000;
 /// A saved recording with at most this many records is loaded from its start.
@@ -170,8 +173,10 @@ void HistoryPager::sendUpdates() {
             if (!part.checkpoint && !m_window && m_damagedSegments.contains(m_recording->lastSegment())) break;
             if (!part.checkpoint) continue;
         } else if (canRead()) {
-            part = m_window->read(m_throttlesBackend && m_unsent ? trace::Recorder::DefaultSegmentRecords
-                                                                 : RecordsPerUpdate);
+            const std::uint64_t backlog =
+                m_recording->summary(m_recording->lastSegment()).lastSeq - m_window->lastSeq();
+            const bool isLarge = (m_throttlesBackend && m_unsent) || (!m_cursor && backlog > NoticeableBacklogRecords);
+            part = m_window->read(isLarge ? RecordsPerLargeUpdate : RecordsPerUpdate);
         }
         if (m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second)
             reportProblem(makeText<Phrase::RecordingUnreadable>(m_window->error()->message()));
@@ -203,7 +208,7 @@ HistoryExtent HistoryPager::currentExtent() {
             summaries->push_back(recording.summary(number));
         m_summaries = std::move(summaries);
     }
-    bool isBehind = last.lastSeq - m_window->lastSeq() > 4 * trace::Recorder::DefaultSegmentRecords;
+    bool isBehind = last.lastSeq - m_window->lastSeq() > NoticeableBacklogRecords;
     if (const auto origin = m_backend.clockOrigin()) {
         const VirtualTime now = monotonicNow() - *origin;
         std::int64_t& startUnixMs = recording.header().startUnixMs;

@@ -9,7 +9,7 @@ namespace qs::trace {
 
 class Recorder {
 public:
-    static constexpr std::size_t DefaultSegmentRecords = 16'384;
+    static constexpr std::size_t DefaultSegmentRecords = 8'192;
 
     /// A segment ends after about `segmentRecords` records. It ends earlier if its transactions are large, and later if
     /// its checkpoint is large, so that the cost of checkpoints stays proportional to the length of the trace.

@@ -9,7 +9,8 @@ namespace qs::trace {
 
 namespace {
 
-// The memory that the application needs for each item, including the indexes of its views. bench_recording measures it.
+// The memory that the application needs for each item, including the indexes of its views. bench_recording shows the
+// total.
 constexpr std::size_t BytesPerRecord = 160;
 constexpr std::size_t BytesPerText = 200;
 constexpr std::size_t BytesPerTxn = 800;

@@ -51,7 +51,7 @@ struct Fixture {
     }
     const trace::Record* commandAfter(std::uint64_t seq) const {
         const RecordStore& records = bench.index.records();
-        for (; seq <= records.size(); ++seq)
+        for (; seq <= records.lastSeq(); ++seq)
             if (trace::as<trace::CommandIssued>(records.at(seq))) return &records.at(seq);
         return nullptr;
     }

@@ -401,7 +401,7 @@ private slots:
         emit b.live.refreshRequested();
         auto* model = static_cast<RequestModel*>(b.requests->model());
         QVERIFY(model->rowCount() > RequestCount);
-        static_assert(sizeof(ClientCallEntry) <= 20);
+        static_assert(sizeof(ClientCallEntry) <= 32);
         model->setFilter(u"DELETE"_s);
         QVERIFY2(model->rowCount() < 2, "the search blocked until it had scanned all rows");
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 60'000);

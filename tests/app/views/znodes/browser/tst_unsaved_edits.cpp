@@ -212,7 +212,7 @@ private:
     /// Records all data that the ensemble has applied.
     void noteSaved() {
         const RecordStore& records = m_ensemble.run.index.records();
-        for (; m_read < records.size(); ++m_read) {
+        for (; m_read < records.lastSeq(); ++m_read) {
             const auto* applied = trace::as<trace::Applied>(records.at(m_read + 1));
             if (applied) note(records.tables().txn(applied->txn)->body);
         }
