@@ -6028,6 +6028,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Epoch %1, led by node %2</source>
         <translation>epoch %1，Leader 为节点 %2</translation>
     </message>
+    <message>
+        <source>← Log ends at %1</source>
+        <translation>← 日志止于 %1</translation>
+    </message>
 </context>
 <context>
     <name>GuideWindow</name>

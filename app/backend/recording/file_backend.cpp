@@ -25,6 +25,7 @@ Error errorInFile(const QString& path, const Error& error) {
 }  // namespace
 
 bool isRecordedTrace(const QString& path) {
+    if (path.isEmpty()) return false;
     const auto start = readStartOf(path, trace::RecordingMagic.size());
     return start && (*start == trace::RecordingMagic || start->starts_with(StreamSignature));
 }

@@ -10,7 +10,8 @@ namespace qs::app {
 namespace {
 
 constexpr VirtualTime CommittedRetention = VirtualTime::ofMs(1500);
-/// The limit on committed proposals. Every keyframe copies them, and a busy ensemble commits thousands per second.
+/// The limit on committed proposals per epoch. Every keyframe copies them, and a busy ensemble commits thousands per
+/// second.
 constexpr std::size_t MaxCommittedProposals = 64;
 
 /// Matches the trace events that ZabState does not handle.
@@ -128,10 +129,11 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
     if (!p->isCommitted) --m_undecided[p->leader];
     p->isCommitted = true;
     p->committedAt = at;
-    if (m_proposals.size() > MaxCommittedProposals && m_proposals[MaxCommittedProposals].isCommitted) {
-        const auto oldest = std::ranges::find_if(m_proposals, &ProposalState::isCommitted);
-        m_proposals.erase(oldest);
-    }
+    // The rule must not depend on when advance() was called, so that a replay reaches the same state.
+    std::erase_if(m_proposals, [&e](const ProposalState& each) {
+        return each.isCommitted && each.zxid.value + MaxCommittedProposals <= e.zxid.value &&
+               each.zxid.epoch() == e.zxid.epoch();
+    });
 }
 
 // --- Applying records ----------------------------------------------------------------------------------------------

@@ -220,7 +220,8 @@ private:
     bool hasResource() const { return m_isBuiltIn && !isElection(); }
     qreal resourceWidth() const {
         const qreal available = m_dimensions.right() - m_dimensions.margin - StaleHolderCardWidth;
-        return hasResource() ? std::min(472.0, available - WriteArrowWidth) : std::min(TokenNoteWidth, available - 24);
+        const qreal narrow = std::min(TokenNoteWidth, available - 24);
+        return hasResource() ? std::clamp(available - WriteArrowWidth, narrow, 472.0) : narrow;
     }
 
     void addResource() {

@@ -176,6 +176,11 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         const QString text = hasColumns ? m_snapshot.statusText(row) : QString();
         p.setFont(m_font);
         p.setPen(m_theme.mutedText);
+        // Without this note, a log that ends before the visible columns would look empty.
+        const auto lastColumn = m_logIndex.columnOf(node.lastLoggedTxn);
+        if (lastColumn && *lastColumn < m_grid.visibleColumns().first)
+            p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter,
+                       tr("\u2190 Log ends at %1").arg(toQString(m_index.tables().zxid(node.lastLoggedTxn))));
         if (status.width() > scaled(100))
             p.drawText(status, Qt::AlignVCenter | Qt::TextDontClip,
                        p.fontMetrics().elidedText(text, Qt::ElideRight, status.width()));
