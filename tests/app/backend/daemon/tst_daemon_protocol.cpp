@@ -35,6 +35,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::ClusterFailed{"it ends"},
         daemon_protocol::Request{QStringLiteral("kill leader")},
         daemon_protocol::ShutdownRequest{},
+        daemon_protocol::ClockOrigin{VirtualTime{7}},
     };
     return all;
 }
