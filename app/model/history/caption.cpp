@@ -474,9 +474,12 @@ private:
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         if (!closed && isFromRecipe(e.txn)) return none();
         const SessionState* sessionState = m_context.clients.session(txn.session);
+        // A session has no state if it expired before any node served it.
+        const bool hasExpired =
+            sessionState ? sessionState->hasExpired : !m_context.clients.expiredAt(txn.session).isNever();
         std::optional<Caption> out =
-            closed && sessionState && sessionState->hasExpired
-                ? expired(CaptionKind::SessionClosed, txn.session, sessionState->expiryCauseSeq)
+            closed && hasExpired
+                ? expired(CaptionKind::SessionClosed, txn.session, sessionState ? sessionState->expiryCauseSeq : 0)
                 : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
         out->nodes = NodeSet{e.acks};
         out->hasQuorum = m_context.membership.isQuorum(out->nodes);

@@ -134,8 +134,9 @@ void RequestView::applyStyle() {
     m_search->setFixedWidth(scaled(SearchWidth));
     m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
+    const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 17;  // A wall-clock time is longer.
     for (const auto& [column, letters] :
-         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Latency, 11}})
+         {std::pair(RequestModel::Time, timeLetters), {RequestModel::Client, 13}, {RequestModel::Latency, 11}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
 }
 
