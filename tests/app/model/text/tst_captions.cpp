@@ -564,7 +564,7 @@ private slots:
         const auto txn = f.txn(tree::CloseSessionTxn{{"/e1", "/e2"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
         QVERIFY(f.last().summary.contains(u"/e1, /e2"_s));
-        QCOMPARE(f.last().title, u"Client 0x77 closed its session"_s);
+        QCOMPARE(f.last().title, u"Client 0x77 lost its session"_s);
     }
 
     /// The caption explains why a lock was lost: the client did not close its session, but its node was unreachable.
