@@ -88,6 +88,8 @@ qs_module(workspaces/debug USES engine/base engine/trace/command common ui/* mod
 qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common
           ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts)
+qs_module(workspaces/data_directory USES engine/zookeeper/tree engine/trace/record engine/server/storage common ui/*
+          model/store views/znodes/editor views/znodes/browser)
 
 qs_module(shell USES engine/base engine/base/io engine/base/platform engine/trace/command common ui/* backend backend/*
           model/* views/* cli workspaces/*)

@@ -123,7 +123,8 @@ ArgumentParser::ArgumentParser() {
     m_app.set_help_flag();  // The built-in flag would hide unknown options, and accept "-headless" as "-h".
     addFlag("-h,--help", "Show this help and exit", m_help);
     addFlag("-v,--version", "Show the version and exit", m_version);
-    addOption("FILE", "", "Scenario, saved run, recording or trace to open, or the subcommand 'compare'",
+    addOption("FILE", "",
+              "Scenario, saved run, recording, trace or data directory to open, or the subcommand 'compare'",
               anyText(m_file));
     addOption("COMPARISON", "", "Comparison file for the 'compare' subcommand", anyText(out.comparisonPath));
     auto* headless = addFlag("--headless", "Run without a GUI and read commands from standard input", out.headless);

@@ -16,13 +16,13 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
-#include "app/shell/background_task.h"
 #include "app/shell/host_window.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/ui/widgets/background_task.h"
 #include "app/views/playback/playback_controller.h"
 
 namespace qs::app {
@@ -298,6 +298,9 @@ void LiveSession::connectBackendSignals() {
         if (leader) m_window->runFiles().saveClusterDefaults();
     });
     connect(&backend, &Backend::usageMeasured, &m_live, &LiveStatus::setReplicaUsage);
+    connect(&backend, &Backend::readTracingChanged, &m_live, &LiveStatus::setTracingReads);
+    connect(&m_live, &LiveStatus::readTracingRequested, this,
+            [this](bool on) { m_handle.call(&ReadTracingControl::setReadTracing, on); });
     connect(&backend, &Backend::goalReached, this, &LiveSession::stopAt);
     connect(&backend, &Backend::runScenarioReady, this, [this](const QString& text) {
         if (m_nextAttempt) return startNextAttempt(text);

@@ -17,6 +17,7 @@
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
+#include "app/workspaces/data_directory/data_directory_window.h"
 #include "app/workspaces/remote/remote_ensemble_window.h"
 
 namespace qs::app {
@@ -53,6 +54,10 @@ struct UiSettings {
 
 int runGuiApplication(const CommandLineOptions& options) {
     UiSettings ui(options);
+    if (isDataDirectoryPath(options.scenarioPath)) {
+        (new DataDirectoryWindow(options.scenarioPath, Preferences().historyLimits()))->show();
+        return QApplication::exec();
+    }
     SimulatorBackendOptions simulator =
         simulatorOptions(options, options.clientPort.value_or(Preferences().clientPort()));
     std::optional<FileBackendOptions> recording;

@@ -21,6 +21,7 @@
 #include "app/shell/branch_dialog.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/second_click.h"
+#include "app/workspaces/data_directory/data_directory_window.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/base/platform/platform.h"
 
@@ -76,6 +77,12 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
     };
     open->addAction(tr("&Recording or trace..."), this, promptForRecording)
         ->setToolTip(tr("Inspect a saved recording, or a file from the --trace option"));
+    const auto promptForDataDirectory = [this] {
+        const QString directory = chooseDirectory(&m_window, tr("Open data directory"));
+        if (!directory.isEmpty()) openScenarioFile(directory, false);
+    };
+    open->addAction(tr("&Data directory..."), this, promptForDataDirectory)
+        ->setToolTip(tr("Inspect the snapshots and transaction logs of a ZooKeeper server without changing them"));
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
@@ -366,6 +373,7 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
         });
     };
     delete m_loader;
+    if (isDataDirectoryPath(file)) return (new DataDirectoryWindow(file, Preferences().historyLimits()))->show();
     if (isRecordedTrace(file)) return openRecording(file);
     const QFileInfo info(file);
     if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(readScenario(file));

@@ -10,10 +10,10 @@
 
 #include "app/backend/api/backend.h"
 #include "app/model/run/run.h"
-#include "app/shell/background_task.h"
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"
 #include "app/shell/recent_files.h"
+#include "app/ui/widgets/background_task.h"
 #include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/profiles.h"
 

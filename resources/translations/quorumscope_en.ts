@@ -336,6 +336,23 @@
     </message>
 </context>
 <context>
+    <name>DataDirectoryWindow</name>
+    <message numerus="yes">
+        <source>%n transaction(s)</source>
+        <translation>
+            <numerusform>%n transaction</numerusform>
+            <numerusform>%n transactions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n transaction(s)</source>
+        <translation>
+            <numerusform>%1 of %n transaction</numerusform>
+            <numerusform>%1 of %n transactions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>DataReading</name>
     <message numerus="yes">
         <source>… %n more byte(s)</source>
@@ -440,6 +457,30 @@
         <translation>
             <numerusform>This scenario has %n branch. Do you want to play it?</numerusform>
             <numerusform>This scenario has %n branches with the same beginning. Which one do you want to play?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>HistoricalTreeView</name>
+    <message numerus="yes">
+        <source>%n change(s) so far…</source>
+        <translation>
+            <numerusform>%n change so far…</numerusform>
+            <numerusform>%n changes so far…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) in the transactions below</source>
+        <translation>
+            <numerusform>%n change in the transactions below</numerusform>
+            <numerusform>%n changes in the transactions below</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The tree after zxid %1 has %n znode(s).</source>
+        <translation>
+            <numerusform>The tree after zxid %1 has %n znode.</numerusform>
+            <numerusform>The tree after zxid %1 has %n znodes.</numerusform>
         </translation>
     </message>
 </context>

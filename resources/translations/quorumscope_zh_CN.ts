@@ -4506,10 +4506,6 @@ is running</source>
         <translation>程序连接地址</translation>
     </message>
     <message>
-        <source>not listening yet</source>
-        <translation>尚未监听端口</translation>
-    </message>
-    <message>
         <source>Copy the connect string</source>
         <translation>复制连接串</translation>
     </message>
@@ -4522,6 +4518,10 @@ is running</source>
         <translation>
             <numerusform>已连接 %n 个程序</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>not listening</source>
+        <translation>未监听</translation>
     </message>
 </context>
 <context>
@@ -4649,6 +4649,101 @@ is running</source>
     <message>
         <source>Container: deleted after its last child</source>
         <translation>容器：最后一个子节点删除后自动删除</translation>
+    </message>
+</context>
+<context>
+    <name>DataDirectoryWindow</name>
+    <message>
+        <source>Choose &amp;directory...</source>
+        <translation>选择目录(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Data directory - Quorumscope</source>
+        <translation>数据目录 - Quorumscope</translation>
+    </message>
+    <message>
+        <source>Problems in the files</source>
+        <translation>文件中的问题</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Reading %1</source>
+        <translation>正在读取 %1</translation>
+    </message>
+    <message>
+        <source>%1 (read-only)</source>
+        <translation>%1（只读）</translation>
+    </message>
+    <message>
+        <source>%1 - Quorumscope</source>
+        <translation>%1 - Quorumscope</translation>
+    </message>
+    <message>
+        <source>There are no transaction logs here. If the server has a dataLogDir, add it.</source>
+        <translation>这里没有事务日志。如果服务器有单独的 dataLogDir，请添加它。</translation>
+    </message>
+    <message>
+        <source>There are no snapshots here. If this is a dataLogDir, add the dataDir.</source>
+        <translation>这里没有快照。如果这是 dataLogDir，请添加 dataDir。</translation>
+    </message>
+    <message>
+        <source>Add data&amp;LogDir...</source>
+        <translation>添加 dataLogDir(&amp;L)...</translation>
+    </message>
+    <message>
+        <source>This history may be partial.</source>
+        <translation>这段历史可能不完整。</translation>
+    </message>
+    <message>
+        <source>Transactions</source>
+        <translation>事务</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n transaction(s)</source>
+        <translation>
+            <numerusform>%n 个事务</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n transaction(s)</source>
+        <translation>
+            <numerusform>%1 / %n 个事务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by path, type, session ID or time</source>
+        <translation>按路径、类型、会话 ID 或时间筛选</translation>
+    </message>
+    <message>
+        <source>Go to zxid</source>
+        <translation>转到 zxid</translation>
+    </message>
+    <message>
+        <source>Enter a zxid such as 1:5 or 0x100000005.</source>
+        <translation>请输入 zxid，例如 1:5 或 0x100000005。</translation>
+    </message>
+    <message>
+        <source>Only a part of the history fits in the memory budget</source>
+        <translation>内存预算只能容纳部分历史</translation>
+    </message>
+    <message>
+        <source>Load &amp;earlier</source>
+        <translation>加载更早(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Load la&amp;ter</source>
+        <translation>加载更晚(&amp;T)</translation>
+    </message>
+    <message>
+        <source>The history in these files begins at zxid %1.</source>
+        <translation>这些文件中的历史从 zxid %1 开始。</translation>
+    </message>
+    <message>
+        <source>Add dataDi&amp;r...</source>
+        <translation>添加 dataDir(&amp;R)...</translation>
     </message>
 </context>
 <context>
@@ -4898,6 +4993,21 @@ is running</source>
     <message>
         <source>Compare %1</source>
         <translation>比较 %1</translation>
+    </message>
+</context>
+<context>
+    <name>DirectoryContents</name>
+    <message>
+        <source>Cannot read %1.</source>
+        <translation>无法读取 %1。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 hold the files of different servers. Open one of them.</source>
+        <translation>%1 和 %2 中的文件属于不同的服务器。请打开其中一个。</translation>
+    </message>
+    <message>
+        <source>No ZooKeeper snapshots or transaction logs were found in %1.</source>
+        <translation>在 %1 中没有找到 ZooKeeper 快照或事务日志。</translation>
     </message>
 </context>
 <context>
@@ -5578,12 +5688,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>会话</translation>
     </message>
     <message>
-        <source>not listening yet</source>
-        <translation>尚未监听端口</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
+    </message>
+    <message>
+        <source>not listening</source>
+        <translation>未监听</translation>
     </message>
 </context>
 <context>
@@ -6141,6 +6251,67 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>HistoricalTreeView</name>
+    <message>
+        <source>A data directory is opened read-only.</source>
+        <translation>数据目录以只读方式打开。</translation>
+    </message>
+    <message>
+        <source>&amp;Data</source>
+        <translation>数据(&amp;D)</translation>
+    </message>
+    <message>
+        <source>St&amp;at</source>
+        <translation>Stat(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Histor&amp;y</source>
+        <translation>历史(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Search all znodes (Ctrl+Shift+F)</source>
+        <translation>搜索所有 znode (Ctrl+Shift+F)</translation>
+    </message>
+    <message>
+        <source>Show &amp;children</source>
+        <translation>包括子节点(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Znode history</source>
+        <translation>znode 历史</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) so far…</source>
+        <translation>
+            <numerusform>已找到 %n 次变更…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) in the transactions below</source>
+        <translation>
+            <numerusform>下方的事务中有 %n 次变更</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The tree after zxid %1 is unknown, because no snapshot precedes it.</source>
+        <translation>zxid %1 之前没有快照，因此无法得知它之后的树。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The tree after zxid %1 has %n znode(s).</source>
+        <translation>
+            <numerusform>zxid %1 之后的树有 %n 个 znode。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It also contains later changes, because the server was writing a snapshot at the time.</source>
+        <translation>服务器当时正在写快照，因此它还包含之后的变更。</translation>
+    </message>
+    <message>
+        <source>It may be wrong: its digest differs from the one that the server logged.</source>
+        <translation>它可能有误：其摘要与服务器记录的摘要不一致。</translation>
+    </message>
+</context>
+<context>
     <name>HistoryBar</name>
     <message>
         <source>Whole history</source>
@@ -6167,12 +6338,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>录制文件已损坏，或者无法写入磁盘。</translation>
     </message>
     <message>
-        <source>Older history was dropped to stay within the disk quota.</source>
-        <translation>为了不超出磁盘配额，更早的历史已被丢弃。</translation>
-    </message>
-    <message>
         <source>Older history is read from disk when you go back to it.</source>
         <translation>回到更早的历史时，会从磁盘读取。</translation>
+    </message>
+    <message>
+        <source>Older history was dropped, because the disk quota was reached or the disk was full.</source>
+        <translation>由于达到磁盘配额或磁盘已满，更早的历史已被丢弃。</translation>
     </message>
 </context>
 <context>
@@ -10341,10 +10512,6 @@ token (czxid) %4</source>
         <translation>%1 中正在运行的集群与当前配置的成员不同</translation>
     </message>
     <message>
-        <source>the trace exceeds %1 MiB; further activity is not shown</source>
-        <translation>追踪数据已超过 %1 MiB，不再显示后续活动</translation>
-    </message>
-    <message>
         <source>cannot store the trace: %1</source>
         <translation>无法保存追踪数据：%1</translation>
     </message>
@@ -10716,6 +10883,34 @@ token (czxid) %4</source>
         <source>Part of the recording cannot be read (%1).</source>
         <translation>录制文件的一部分无法读取（%1）。</translation>
     </message>
+    <message>
+        <source>the trace of this cluster exceeds %1 MiB, so its activity cannot be shown until it is restarted</source>
+        <translation>此集群的跟踪记录超过 %1 MiB，重启集群后才能显示其活动</translation>
+    </message>
+    <message>
+        <source>The files contain no snapshot and no transaction.</source>
+        <translation>这些文件不包含任何快照或事务。</translation>
+    </message>
+    <message>
+        <source>The logs lack the transactions after zxid %1 up to %2.</source>
+        <translation>日志中缺少 zxid %1 之后直到 %2 的事务。</translation>
+    </message>
+    <message>
+        <source>the last record is incomplete and was ignored; the server was probably stopped while writing it</source>
+        <translation>最后一条记录不完整，已忽略；服务器可能在写入时被终止</translation>
+    </message>
+    <message>
+        <source>transaction %1 follows %2; transactions that are out of order were ignored</source>
+        <translation>事务 %1 排在 %2 之后；顺序错误的事务已忽略</translation>
+    </message>
+    <message>
+        <source>the server was interrupted while replacing its history, so it would start with another tree</source>
+        <translation>服务器在替换历史时被中断，因此它启动时会得到另一棵树</translation>
+    </message>
+    <message>
+        <source>only gzip compression is supported</source>
+        <translation>只支持 gzip 压缩</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -10738,10 +10933,6 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Step</source>
         <translation>单步(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Reco&amp;rd</source>
-        <translation>录制(&amp;R)</translation>
     </message>
     <message>
         <source>Run &amp;until</source>
@@ -10842,12 +11033,16 @@ token (czxid) %4</source>
         <translation>本地集群按真实时间运行，无法暂停</translation>
     </message>
     <message>
-        <source>Save &amp;recording...</source>
-        <translation>保存录制内容(&amp;R)…</translation>
-    </message>
-    <message>
         <source>Pause, or run to the next request, message, fsync or response if already paused (F11)</source>
         <translation>暂停；如已暂停，则运行到下一个请求、消息、落盘或响应（F11）</translation>
+    </message>
+    <message>
+        <source>Reco&amp;rd scenario</source>
+        <translation>录制场景(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Save &amp;recorded scenario...</source>
+        <translation>保存录制的场景(&amp;R)...</translation>
     </message>
 </context>
 <context>
@@ -11986,10 +12181,6 @@ token (czxid) %4</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>A local cluster records only reads that set a watch. The simulator records all reads.</source>
-        <translation>本地集群只记录设置了 Watch 的读请求，模拟器会记录所有读请求。</translation>
-    </message>
-    <message>
         <source>Client, path or result</source>
         <translation>客户端、路径或结果</translation>
     </message>
@@ -12012,6 +12203,26 @@ token (czxid) %4</source>
     <message>
         <source>No matching requests up to this point.</source>
         <translation>截至此刻没有匹配的请求。</translation>
+    </message>
+    <message>
+        <source>Record all reads</source>
+        <translation>记录所有读请求</translation>
+    </message>
+    <message>
+        <source>Also record reads that set no watch. This slows down a busy cluster.</source>
+        <translation>同时记录未设置 Watch 的读请求。这会使繁忙的集群变慢。</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch may not have been recorded.</source>
+        <translation>未设置 Watch 的读请求可能没有被记录。</translation>
+    </message>
+    <message>
+        <source>All reads are being recorded.</source>
+        <translation>正在记录所有读请求。</translation>
+    </message>
+    <message>
+        <source>Reads that set no watch are not being recorded.</source>
+        <translation>当前不记录未设置 Watch 的读请求。</translation>
     </message>
 </context>
 <context>
@@ -12322,6 +12533,18 @@ token (czxid) %4</source>
     <message>
         <source>Cannot open recording</source>
         <translation>无法打开录制文件</translation>
+    </message>
+    <message>
+        <source>Open data directory</source>
+        <translation>打开数据目录</translation>
+    </message>
+    <message>
+        <source>&amp;Data directory...</source>
+        <translation>数据目录(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Inspect the snapshots and transaction logs of a ZooKeeper server without changing them</source>
+        <translation>查看 ZooKeeper 服务器的快照和事务日志，不做任何修改</translation>
     </message>
 </context>
 <context>
@@ -15407,6 +15630,29 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>TxnListModel</name>
+    <message>
+        <source>zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>The state in snapshot.%1</source>
+        <translation>snapshot.%1 中的状态</translation>
+    </message>
+</context>
+<context>
     <name>TxnText</name>
     <message numerus="yes">
         <source>multi with %n operation(s)</source>
@@ -16222,6 +16468,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Your changes to %1 have not been saved. %2</source>
         <translation>你对 %1 的更改尚未保存。%2</translation>
+    </message>
+    <message>
+        <source>This znode does not exist at this point in the history.</source>
+        <translation>在历史中的这一时刻，此 znode 不存在。</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,6 @@
-// Measures the main window on a running simulation: startup time, memory, and the longest event loop iteration at full
-// speed, while saving a large value, and with 300,000 children. Memory and the number of records processed per
-// iteration have a limit. Times are only printed.
+// Measures the main window on a running simulation: startup time, idle CPU time, the cost of a frame, memory, and the
+// longest event loop iteration at full speed, while saving a large value, and with 300,000 children. Memory and the
+// number of records processed per iteration have a limit. Times are only printed.
 #include <time.h>
 
 #include <QElapsedTimer>
@@ -57,6 +57,26 @@ protected:
     }
 };
 
+/// Counts the frames of a window, each of which repaints all of its dirty widgets.
+class FrameCounter : public QObject {
+public:
+    explicit FrameCounter(QWidget& window) { window.installEventFilter(this); }
+    int frames = 0;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        if (event->type() == QEvent::UpdateRequest) ++frames;
+        return QObject::eventFilter(watched, event);
+    }
+};
+
+/// Runs the event loop. Unlike QTest::qWait(), this does not poll.
+void runEventLoop(int millis) {
+    QEventLoop loop;
+    QTimer::singleShot(millis, &loop, &QEventLoop::quit);
+    loop.exec();
+}
+
 /// Returns a scenario that creates 1,000 znodes of 20 bytes, then updates 400 of them 100 times each.
 scenario::Scenario busyRun() {
     std::string text = "ensemble zab replicas=3 seed=7\nexpect leader within 5s as A\nclient ada at all\n";
@@ -96,8 +116,9 @@ std::function<bool()> after(int millis) {
 }
 
 /// Returns options for a real-time simulation of `steps`, which may use the client ada.
-SimulatorBackendOptions optionsFor(const std::string& steps) {
-    const std::string begin = "ensemble zab replicas=3 seed=7\nexpect leader within 5s as A\nclient ada at all\n";
+SimulatorBackendOptions optionsFor(const std::string& steps, int replicas = 3) {
+    const std::string begin = "ensemble zab replicas=" + std::to_string(replicas) +
+                              " seed=7\nexpect leader within 5s as A\nclient ada at all\n";
     SimulatorBackendOptions out;
     out.clientPort = 0;
     out.scenario = scenario::parse(begin + steps, "steps").value();
@@ -152,6 +173,56 @@ private slots:
         const double idle = test::residentMb();
         qInfo("process start to first paint %.0f ms, to leader shown %.0f ms; idle %.0f MB", paint.ms, leaderMs, idle);
         QVERIFY2(idle < 80, "an idle window must use less than 80 MB");
+    }
+
+    void idleCpuTime_data() {
+        QTest::addColumn<bool>("isSlowMotion");
+        QTest::newRow("slow motion") << true;
+        QTest::newRow("real time") << false;
+    }
+    /// Measures all threads, with a leader and no clients.
+    void idleCpuTime() {
+        QFETCH(bool, isSlowMotion);
+        constexpr int Millis = 10'000;
+        SimulatorBackendOptions simulator;
+        simulator.clientPort = 0;
+        if (!isSlowMotion) simulator.speed = app::SpeedSettings{false, false, 1};
+        LiveSession session(simulator, m_screen, m_theme, m_language, {});
+        QTRY_VERIFY_WITH_TIMEOUT(session.run().index.leader(), 60'000);
+        runEventLoop(isSlowMotion ? 15'000 : 3000);  // lets the followers synchronize and the animations end
+        const FrameCounter counter(*session.window().window());
+        const std::clock_t before = std::clock();
+        runEventLoop(Millis);
+        const double cpuMs = 1000.0 * static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
+        qInfo("%.2f %% of a core, %d frames in %d s", 100 * cpuMs / Millis, counter.frames, Millis / 1000);
+    }
+
+    void fiveNodesUnderLoad_data() {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("isSlowMotion");
+        for (const QSize size : {QSize(1280, 720), QSize(1920, 1080)}) {
+            QTest::addRow("%dx%d, slow motion", size.width(), size.height()) << size << true;
+            QTest::addRow("%dx%d, real time", size.width(), size.height()) << size << false;
+        }
+    }
+    /// Divides all the CPU time of the GUI thread by the number of frames, at 100 writes per second.
+    void fiveNodesUnderLoad() {
+        QFETCH(QSize, size);
+        QFETCH(bool, isSlowMotion);
+        std::string steps = "client ada: create /counter \"\"\n";
+        for (int i = 0; i < 3000; ++i)
+            steps += "client ada: set /counter \"" + std::to_string(i) + "\"\nwait 10ms\n";
+        SimulatorBackendOptions simulator = optionsFor(steps, 5);
+        if (isSlowMotion) simulator.speed = SimulatorBackendOptions().speed;
+        LiveSession session(simulator, m_screen, m_theme, m_language, {});
+        session.window().window()->resize(size);
+        QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/counter"), 120'000);
+        runEventLoop(1000);
+        const FrameCounter counter(*session.window().window());
+        const double before = test::cpuMs();
+        runEventLoop(5000);
+        QVERIFY(counter.frames > 0);
+        qInfo("%.2f ms CPU per frame, %d frames in 5 s", (test::cpuMs() - before) / counter.frames, counter.frames);
     }
 
     void millionRecordsAtFullSpeed() {

@@ -1,9 +1,10 @@
-// Fuzzes data directory recovery and the file decoders. The first byte selects the input type: a transaction, a
-// snapshot, or a directory encoded as a list of pieces {u8 kind, u16 length, bytes}. The target computes log record
-// checksums itself, because random checksums would almost never match. After repair, a recoverable directory must
-// recover to the same state with nothing left to repair.
+// Fuzzes data directory recovery, inspection and the file decoders. The first byte selects the input type: a
+// transaction, a snapshot, or a directory encoded as a list of pieces {u8 kind, u16 length, bytes}. The target computes
+// log record checksums itself, because random checksums would almost never match. After repair, a recoverable directory
+// must recover to the same state with nothing left to repair.
 #include <libdeflate.h>
 
+#include "engine/server/storage/directory_history.h"
 #include "engine/server/storage/memory_files.h"
 #include "engine/server/storage/names.h"
 #include "engine/server/storage/recover.h"
@@ -95,7 +96,16 @@ storage::FileContentMap directoryOf(std::string_view bytes) {
     return files;
 }
 
+void inspect(const storage::FileContentMap& files) {
+    const auto history = storage::readHistory(storage::InMemoryReader(files), {2000});
+    for (std::size_t i = 0; history && i < history->txns.size(); ++i) {
+        QS_CHECK(history->indexOf(history->txns[i]->zxid) == i);
+        (void)history->treeAfter(i);
+    }
+}
+
 void recover(const storage::FileContentMap& files) {
+    inspect(files);
     const auto found = storage::recover(files);
     if (!found) {
         QS_CHECK(!found.error().message().empty());

@@ -9,6 +9,9 @@ set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BIN
 add_executable(inspect_external inspect_external.cpp)
 target_link_libraries(inspect_external PRIVATE app_workspaces)
 set_target_properties(inspect_external PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+add_executable(print_data_directory print_data_directory.cpp)
+target_link_libraries(print_data_directory PRIVATE app_workspaces)
+set_target_properties(print_data_directory PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
 # This GUI executable must be next to quorumscope-replica, which it launches from its own directory.
 add_executable(press_in_debug press_in_debug.cpp)
@@ -33,6 +36,7 @@ qs_interop_tests(interop quorumscope-replica control_commands)
 # The "zookeeper" label marks the fast tests that need Debian's packages of Apache ZooKeeper.
 qs_interop_tests("interop;zookeeper" quorumscope cli_mt c_client java_client local)
 qs_interop_tests("interop;zookeeper" quorumscope-replica replica migration settings four_letter_words long_transactions)
+qs_interop_tests("interop;zookeeper" print_data_directory data_directory)
 qs_interop_tests("interop;full" quorumscope external_client_faults client_fault_injection ci code bad_bytes)
 qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks replay time_slicing
                  expensive_requests kazoo_suite)

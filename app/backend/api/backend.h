@@ -24,7 +24,7 @@
 #include "engine/simulation/scenario/report.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
-#include "engine/trace/record/batch.h"
+#include "engine/trace/recording/recording.h"
 
 namespace qs::app {
 
@@ -101,6 +101,11 @@ signals:
     void messageLogged(const qs::Text& line);
     /// The scenario has ended early because the user intervened.
     void scenarioInterrupted();
+    void readTracingChanged(bool on);
+    /// Emitted instead of any batches by a backend that shows a saved recording. Use a direct connection.
+    void recordingOpened(const std::shared_ptr<qs::trace::Recording>& recording);
+    /// Emitted before the last batch if the rest of the trace cannot be read.
+    void traceDamaged(const qs::Text& reason);
     /// The lesson has advanced to another page or stage.
     void lessonAdvanced(const qs::LessonPosition& position);
 

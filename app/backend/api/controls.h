@@ -55,6 +55,15 @@ public:
     virtual void showCaption(const QString& caption) = 0;
 };
 
+/// Controls whether the trace has the reads that set no watch. Tracing them costs the servers time, so it starts off.
+class ReadTracingControl {
+public:
+    virtual ~ReadTracingControl() = default;
+
+    /// Emits Backend::readTracingChanged().
+    virtual void setReadTracing(bool on) = 0;
+};
+
 /// Controls servers that keep running after Backend::stop().
 class DaemonControl {
 public:

@@ -180,6 +180,10 @@ void DaemonBackend::stopCluster() {
     m_socket->write(daemon_protocol::encode(daemon_protocol::ShutdownRequest{}));
 }
 
+void DaemonBackend::setReadTracing(bool on) {
+    if (isConnected()) m_socket->write(daemon_protocol::encode(daemon_protocol::ReadTracing{on}));
+}
+
 /// Sends the command to the daemon with its plaintext password. The command text in commandFinished() is logged, so
 /// that copy contains only the password hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
@@ -244,6 +248,7 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
             [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond, 1.0), true; },
             [this](const daemon_protocol::UsageReport& m) { return emit usageMeasured(m.usage), true; },
+            [this](const daemon_protocol::ReadTracing& m) { return emit readTracingChanged(m.isOn), true; },
             [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
             [this](const daemon_protocol::TraceUnavailable& m) { return emit messageLogged(m.reason), true; },
             [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },

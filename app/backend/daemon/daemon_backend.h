@@ -15,7 +15,7 @@
 
 namespace qs::app {
 
-class DaemonBackend : public Backend, public DaemonControl {
+class DaemonBackend : public Backend, public DaemonControl, public ReadTracingControl {
     Q_OBJECT
 public:
     explicit DaemonBackend(const LocalBackendOptions& options);
@@ -25,6 +25,7 @@ public:
     /// Disconnects and leaves the cluster running. After stopCluster(), first waits up to 5 s for the servers to exit.
     void stop() override;
     void stopCluster() override;
+    void setReadTracing(bool on) override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
     Text unsupportedReason(const qs::command::Command& command) const override {
         return localUnsupportedReason(command);

@@ -13,8 +13,7 @@ namespace qs::app::daemon_protocol {
 
 namespace {
 
-/// Maximum message size, which guards against a corrupt length field. No valid message is larger, because the daemon
-/// applies the same limit to the whole trace.
+/// Maximum message size, which guards against a corrupt length field.
 constexpr qint64 MaxMessageBytes = qint64{512} << 20;
 constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 

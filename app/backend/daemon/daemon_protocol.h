@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 3;
+inline constexpr quint32 Version = 4;
 
 // --- Daemon to GUI
 
@@ -55,7 +55,8 @@ struct LogLine {
     Text text;
     bool operator==(const LogLine&) const = default;
 };
-/// The daemon cannot store any more of the trace and sends no further TraceChunk messages. Other messages continue.
+/// The daemon does not have the part of the trace that this GUI needs next, and sends it no further TraceChunk
+/// messages. Other messages continue.
 struct TraceUnavailable {
     Text reason;
     bool operator==(const TraceUnavailable&) const = default;
@@ -72,6 +73,14 @@ struct ClockOrigin {
     bool operator==(const ClockOrigin&) const = default;
 };
 
+// --- Both directions
+
+/// From a GUI, a call of ReadTracingControl. From the daemon, the current setting.
+struct ReadTracing {
+    bool isOn = false;
+    bool operator==(const ReadTracing&) const = default;
+};
+
 // --- GUI to daemon
 
 struct Request {
@@ -83,8 +92,9 @@ struct ShutdownRequest {
     bool operator==(const ShutdownRequest&) const = default;
 };
 
-using Message = std::variant<Hello, TraceChunk, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport,
-                             LogLine, TraceUnavailable, ClusterFailed, Request, ShutdownRequest, ClockOrigin>;
+using Message =
+    std::variant<Hello, TraceChunk, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
+                 TraceUnavailable, ClusterFailed, Request, ShutdownRequest, ClockOrigin, ReadTracing>;
 
 QByteArray encode(Message message);
 

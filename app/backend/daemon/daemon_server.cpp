@@ -28,6 +28,7 @@ bool isSameUser(const QLocalSocket& socket) {
 DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettings& settings, BackendHandle& backend,
                            CommandDispatcher& dispatcher, qint64 maxBytes)
     : m_directory(directory),
+      m_backend(backend),
       m_dispatcher(dispatcher),
       m_spool(directory, settings, maxBytes),
       m_clockOrigin(backend.backend().clockOrigin()) {
@@ -42,6 +43,10 @@ DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettin
     connect(from, &Backend::leaderChanged, this, [this](NodeId leader) {
         m_leader = {leader};
         broadcast(m_leader);
+    });
+    connect(from, &Backend::readTracingChanged, this, [this](bool on) {
+        m_readTracing = {on};
+        broadcast(m_readTracing);
     });
     connect(from, &Backend::rateMeasured, this,
             [this](double records, double) { broadcast(daemon_protocol::RecordRate{records}); });
@@ -119,8 +124,8 @@ void DaemonServer::sendHandshake(QLocalSocket* socket) {
     if (m_clockOrigin) socket->write(daemon_protocol::encode(daemon_protocol::ClockOrigin{*m_clockOrigin}));
     socket->write(daemon_protocol::encode(m_endpoints));
     socket->write(daemon_protocol::encode(m_leader));
-    if (m_spool.error().empty()) return sendTrace(socket);
-    socket->write(daemon_protocol::encode(daemon_protocol::TraceUnavailable{m_spool.error()}));
+    socket->write(daemon_protocol::encode(m_readTracing));
+    sendTrace(socket);
 }
 
 void DaemonServer::readMessages(QLocalSocket* socket) {
@@ -140,6 +145,8 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
         if (requester) requester->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
     };
     if (std::holds_alternative<daemon_protocol::ShutdownRequest>(message)) return emit shutdownRequested();
+    if (const auto* tracing = std::get_if<daemon_protocol::ReadTracing>(&message))
+        return m_backend.call(&ReadTracingControl::setReadTracing, tracing->isOn);
     const auto* request = std::get_if<daemon_protocol::Request>(&message);
     if (!request) return socket->abort();
     if (request->command.isEmpty()) return m_dispatcher.reportStatus(respond);
@@ -153,14 +160,13 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
 }
 
 void DaemonServer::feed(const trace::Batch& batch) {
-    const bool wasOk = m_spool.error().empty();
     const bool hasData = !batch.records.empty() || !batch.texts.empty() || !batch.txns.empty();
-    if (hasData && !m_spool.append(batch) && wasOk) broadcast(daemon_protocol::TraceUnavailable{m_spool.error()});
-    if (!m_spool.error().empty()) return;
+    if (hasData) m_spool.append(batch);
     for (const auto& [socket, subscriber] : m_subscribers) {
         if (hasData) {
             sendTrace(socket);
-        } else if (subscriber.sentBytes == m_spool.size() && socket->bytesToWrite() == 0 && subscriber.sentBytes > 0) {
+        } else if (subscriber.sentBytes == m_spool.size() && socket->bytesToWrite() == 0 && subscriber.sentBytes > 0 &&
+                   !subscriber.hasLostTrace) {
             socket->write(daemon_protocol::encode(daemon_protocol::TraceChunk{batch.endTime, {}}));
         }
     }
@@ -168,7 +174,12 @@ void DaemonServer::feed(const trace::Batch& batch) {
 
 void DaemonServer::sendTrace(QLocalSocket* socket) {
     const auto subscriber = m_subscribers.find(socket);
-    if (subscriber == m_subscribers.end()) return;
+    if (subscriber == m_subscribers.end() || subscriber->second.hasLostTrace) return;
+    if (const Text reason = m_spool.unavailableReason(subscriber->second.sentBytes); !reason.empty()) {
+        subscriber->second.hasLostTrace = true;
+        socket->write(daemon_protocol::encode(daemon_protocol::TraceUnavailable{reason}));
+        return;
+    }
     while (subscriber->second.sentBytes < m_spool.size() && socket->bytesToWrite() < SendChunkBytes) {
         const QByteArray messages = m_spool.read(subscriber->second.sentBytes, SendChunkBytes);
         if (messages.isEmpty()) return socket->abort();  // the stored trace cannot be read

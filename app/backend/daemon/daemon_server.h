@@ -18,8 +18,8 @@ namespace qs::app {
 class DaemonServer : public QObject {
     Q_OBJECT
 public:
-    /// Maximum size of the stored trace. A GUI that loads a trace of this size needs even more memory.
-    static constexpr qint64 MaxTraceBytes = qint64{512} << 20;
+    /// Maximum size of the stored trace. Beyond it, only the GUIs that are already attached receive the trace.
+    static constexpr qint64 MaxTraceBytes = qint64{2} << 30;
 
     /// `directory` is the cluster's directory (see directoryOf()), where the trace is also stored. `maxBytes` limits
     /// the size of the stored trace. `backend` and `dispatcher` must outlive this object.
@@ -44,6 +44,7 @@ private:
     struct Subscriber {
         daemon_protocol::Decoder decoder;
         qint64 sentBytes = 0;  ///< number of bytes of the stored trace that have been sent to this GUI
+        bool hasLostTrace = false;
     };
     void restoreSocketFile();
     void accept();
@@ -54,6 +55,7 @@ private:
     void broadcast(const daemon_protocol::Message& message);
 
     const QString m_directory;
+    BackendHandle& m_backend;
     CommandDispatcher& m_dispatcher;
     TraceSpool m_spool;
     const std::optional<VirtualTime> m_clockOrigin;
@@ -63,6 +65,7 @@ private:
     std::map<QLocalSocket*, Subscriber> m_subscribers;
     daemon_protocol::EndpointsUpdate m_endpoints;
     daemon_protocol::LeaderUpdate m_leader;
+    daemon_protocol::ReadTracing m_readTracing;
 };
 
 }  // namespace qs::app

@@ -9,39 +9,38 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 TraceSpool::TraceSpool(const QString& directory, const trace::EnsembleSettings& settings, qint64 maxBytes)
-    : m_file(directory + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, settings) {}
+    : m_fileTemplate(directory + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, settings) {}
 
-bool TraceSpool::append(const trace::Batch& batch) {
-    if (!m_error.empty()) return false;
-    if (!m_file.isOpen()) {
-        if (!m_file.open()) {
-            m_error = makeText<Phrase::TraceNotStored>(
-                (m_file.fileTemplate() + u": "_s + m_file.errorString()).toStdString());
-            return false;
-        }
-        QFile::remove(m_file.fileName());
-    }
+void TraceSpool::append(const trace::Batch& batch) {
+    constexpr qint64 MaxFiles = 4;
+    if (!m_error.empty()) return;
     m_writer.write(batch);
     const QByteArray message = daemon_protocol::encode(daemon_protocol::TraceChunk{
         batch.endTime, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
     m_sections.clear();
-    if (m_size + message.size() > m_maxBytes) {
-        m_error = makeText<Phrase::TraceTooLong>(m_maxBytes >> 20);
-    } else if (!m_file.seek(m_size) || m_file.write(message) != message.size() || !m_file.flush()) {
-        m_error = makeText<Phrase::TraceNotStored>(m_file.errorString().toStdString());
-    } else {
-        m_size += message.size();
-        return true;
+    if (m_files.empty() || m_size - m_files.rbegin()->first >= m_maxBytes / MaxFiles) {
+        if (std::ssize(m_files) == MaxFiles) m_files.erase(m_files.begin());
+        QTemporaryFile& next = m_files.try_emplace(m_size, m_fileTemplate).first->second;
+        if (next.open()) QFile::remove(next.fileName());
     }
-    m_file.resize(0);  // A partial trace is useless, and the servers may need the disk space.
-    m_size = 0;
-    return false;
+    auto& [start, file] = *m_files.rbegin();
+    if (file.isOpen() && file.seek(m_size - start) && file.write(message) == message.size() && file.flush()) {
+        m_size += message.size();
+        return;
+    }
+    m_error = makeText<Phrase::TraceNotStored>((m_fileTemplate + u": "_s + file.errorString()).toStdString());
+    m_files.clear();  // A partial trace is useless, and the servers may need the disk space.
+}
+
+Text TraceSpool::unavailableReason(qint64 offset) const {
+    const bool isDropped = !m_files.empty() && offset < m_files.begin()->first;
+    return isDropped ? makeText<Phrase::TraceTooLong>(m_maxBytes >> 20) : m_error;
 }
 
 QByteArray TraceSpool::read(qint64 offset, qint64 maxBytes) {
-    const auto from = [this, offset](qint64 count) {
-        m_file.seek(offset);
-        return m_file.read(count);
+    const auto from = [offset, part = std::prev(m_files.upper_bound(offset))](qint64 count) {
+        part->second.seek(offset - part->first);
+        return part->second.read(count);
     };
     QByteArray out = from(std::min(std::max(maxBytes, daemon_protocol::LengthFieldBytes), m_size - offset));
     qint64 end = 0;

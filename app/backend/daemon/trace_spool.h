@@ -1,8 +1,9 @@
-// Stores a cluster's full trace for GUIs that attach later. The trace is stored as TraceChunk messages in an unlinked
-// temporary file, which is deleted when this process exits.
+// Stores a cluster's trace for GUIs that attach later or read slowly. The trace is stored as TraceChunk messages in
+// unlinked temporary files, which are deleted when this process exits.
 #pragma once
 
 #include <QTemporaryFile>
+#include <map>
 #include <string>
 
 #include "app/backend/daemon/daemon_protocol.h"
@@ -12,23 +13,23 @@ namespace qs::app {
 
 class TraceSpool {
 public:
-    /// `directory` must exist by the first append(). If the trace would exceed `maxBytes`, the whole trace is
-    /// discarded.
+    /// `directory` must exist by the first append(). Beyond about `maxBytes`, the oldest messages are dropped.
     TraceSpool(const QString& directory, const trace::EnsembleSettings& settings, qint64 maxBytes);
 
-    /// Stores the batch. Returns false if the trace is no longer being stored; see error().
-    bool append(const trace::Batch& batch);
-    /// Number of bytes stored so far.
+    /// Stores the batch. After a write error, the whole trace is discarded and nothing more is stored.
+    void append(const trace::Batch& batch);
+    /// Returns the number of bytes appended so far, including those that have been dropped.
     qint64 size() const { return m_size; }
-    /// Returns as many whole messages from `offset` as fit in `maxBytes`, but at least one. Returns an empty array on a
-    /// read error. `offset` must be at a message boundary.
+    /// Returns a one-line explanation if the trace cannot be read from `offset` on, or an empty text otherwise.
+    Text unavailableReason(qint64 offset) const;
+    /// Returns whole messages from `offset`, at least one and at most `maxBytes` otherwise. Returns an empty array on a
+    /// read error. `offset` must be available and at a message boundary.
     QByteArray read(qint64 offset, qint64 maxBytes);
-    /// Returns a one-line explanation if the trace is no longer being stored, or an empty text otherwise.
-    const Text& error() const { return m_error; }
 
 private:
-    QTemporaryFile m_file;
-    qint64 m_maxBytes;
+    const QString m_fileTemplate;
+    const qint64 m_maxBytes;
+    std::map<qint64, QTemporaryFile> m_files;  ///< Keyed by the offset of their first byte.
     qint64 m_size = 0;
     std::string m_sections;
     trace::StreamWriter m_writer;

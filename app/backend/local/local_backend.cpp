@@ -212,6 +212,13 @@ void LocalBackend::execute(const command::Command& command, trace::CommandSource
                         });
 }
 
+void LocalBackend::setReadTracing(bool on) {
+    m_servers.setReadTracing(on);
+    // The signal follows once the servers have executed the command. A server that is late will execute it eventually.
+    const auto announce = [this, on](auto...) { emit readTracingChanged(on); };
+    m_responses.enqueue(announce, announce);
+}
+
 void LocalBackend::reportStatus() {
     m_responses.enqueue([this] {
         emit statusReported(m_servers.empty() ? u"the cluster is not running"_s

@@ -48,7 +48,7 @@ inline Capabilities capabilitiesOf(const LocalBackendOptions& options) {
     return {.hasServerLogs = true, .runsInBackground = options.detach};
 }
 
-class LocalBackend : public Backend {
+class LocalBackend : public Backend, public ReadTracingControl {
     Q_OBJECT
 public:
     explicit LocalBackend(const LocalBackendOptions& options);
@@ -61,6 +61,7 @@ public:
         return localUnsupportedReason(command);
     }
     void reportStatus() override;
+    void setReadTracing(bool on) override;
     /// The origin never changes, so any thread may call this.
     std::optional<VirtualTime> clockOrigin() const override { return m_trace.origin(); }
 

@@ -82,7 +82,8 @@ std::string ServerSupervisor::statusText() const {
     return out;
 }
 
-Text ServerSupervisor::start(NodeId server, const std::vector<control::ControlCommand>& faults) {
+Text ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand> faults) {
+    if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
     Server& s = m_servers.at(server);
     s.ports.release();
     m_trace.onServerStarting(server);
@@ -116,6 +117,12 @@ void ServerSupervisor::send(NodeId server, const control::ControlCommand& contro
     if (!child.isAlive()) return;
     const std::uint64_t sequence = child.sendCommand(controlCommand);
     if (!child.isFrozen()) m_responses.expectAck(server, sequence);
+}
+
+void ServerSupervisor::setReadTracing(bool on) {
+    m_tracesReads = on;
+    for (const auto& [server, s] : m_servers)
+        send(server, control::SetReadTracing{on});
 }
 
 void ServerSupervisor::applyBackpressure() {

@@ -40,12 +40,14 @@ public:
     std::string statusText() const;
 
     /// Starts a server with these faults. Returns an error message, or an empty text on success.
-    Text start(NodeId server, const std::vector<control::ControlCommand>& faults = {});
+    Text start(NodeId server, std::vector<control::ControlCommand> faults = {});
     void kill(NodeId server);
     void freeze(NodeId server);
     void thaw(NodeId server);
     /// Does nothing if the server is dead.
     void send(NodeId server, const control::ControlCommand& controlCommand);
+    /// Also applies to servers that start later.
+    void setReadTracing(bool on);
     /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
     void applyBackpressure();
     void announceEndpoints();
@@ -76,6 +78,7 @@ private:
     ServerEntries m_entries;
     NodeId m_leader;
     bool m_hasServed = false;
+    bool m_tracesReads = false;
     std::optional<VirtualTime> m_killedAt;  ///< Monotonic time at which SIGKILL was sent. Set only during kill().
     QTimer m_logTimer{this};
     QTimer m_usageTimer{this};

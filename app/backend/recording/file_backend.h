@@ -9,7 +9,6 @@
 #include "app/backend/api/backend.h"
 #include "engine/base/platform/platform.h"
 #include "engine/invariants/stream_checker.h"
-#include "engine/trace/recording/recording.h"
 #include "engine/trace/stream/stream_reader.h"
 
 namespace qs::app {
@@ -45,12 +44,6 @@ public:
     void reportStatus() override;
     Text unsupportedReason(const command::Command&) const override;
     bool isLoading() const override { return m_readTimer.isActive(); }
-
-signals:
-    /// Emitted instead of any batches. Use a direct connection.
-    void recordingOpened(const std::shared_ptr<qs::trace::Recording>& recording);
-    /// Emitted before the last batch if the rest of a trace stream cannot be read.
-    void traceDamaged(const qs::Text& reason);
 
 private:
     std::optional<Error> openRecording();

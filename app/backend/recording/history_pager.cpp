@@ -3,7 +3,6 @@
 #include <QDateTime>
 
 #include "app/backend/net/client_socket.h"
-#include "app/backend/recording/file_backend.h"
 #include "app/backend/recording/recording_files.h"
 #include "engine/base/phrases.h"
 
@@ -43,10 +42,8 @@ HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
     (void)m_window->read(0);  // The GUI starts with an empty window.
     moveToThread(backend.thread());
     connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) { append(*batch); });
-    const auto* file = qobject_cast<FileBackend*>(&backend);
-    if (!file) return;
-    connect(file, &FileBackend::recordingOpened, this, &HistoryPager::open);
-    connect(file, &FileBackend::traceDamaged, this,
+    connect(&backend, &Backend::recordingOpened, this, &HistoryPager::open);
+    connect(&backend, &Backend::traceDamaged, this,
             [this](const Text& reason) { reportProblem(makeText<Phrase::RecordingIncomplete>(reason)); });
 }
 
@@ -112,38 +109,40 @@ bool HistoryPager::canRead() const {
 }
 
 std::optional<std::size_t> HistoryPager::wantedSegment() const {
+    if (!m_window) {
+        const std::size_t first = m_recording->firstSegment();
+        const bool isSmall = endSeq() - m_recording->summary(first).firstSeq < SmallRecordingRecords;
+        return isSmall && !m_damagedSegments.contains(first) ? first : m_recording->lastSegment();
+    }
+    const auto target = m_cursor ? segmentForCursor(*m_cursor) : segmentForLiveView();
+    return target && m_damagedSegments.contains(*target) ? std::nullopt : target;
+}
+
+std::optional<std::size_t> HistoryPager::segmentForCursor(const Cursor& cursor) const {
     const trace::Recording& recording = *m_recording;
     const std::size_t first = recording.firstSegment();
-    const std::size_t last = recording.lastSegment();
-    const std::uint64_t endSeq = recording.summary(last).lastSeq;
-    if (!m_window) {
-        const bool isSmall = endSeq - recording.summary(first).firstSeq < SmallRecordingRecords;
-        return isSmall && !m_damagedSegments.contains(first) ? first : last;
-    }
-    const bool isStuck = isWindowFull() || m_window->error() || m_window->isOvertaken();
-    if (m_cursor) {
-        const std::size_t target =
-            m_cursor->recordSeq != 0 ? recording.segmentOf(m_cursor->recordSeq) : recording.segmentAt(m_cursor->time);
-        if (m_damagedSegments.contains(target)) return std::nullopt;
-        // The segment before the cursor provides its context.
-        const bool hasContext =
-            m_window->firstSegment() < target || target == first || m_damagedSegments.contains(target - 1);
-        const bool isLoaded = m_window->firstSegment() <= target && target <= m_window->currentSegment();
-        const bool reachesEdge = target == m_window->currentSegment() && isWindowFull() && !m_window->isAtEnd();
-        // The window may still have history that the recording has dropped.
-        const bool isOnlyInWindow = m_window->firstSegment() < first && m_cursor->time <= m_window->endTime() &&
-                                    m_cursor->time < recording.summary(first).startTime;
-        return (isLoaded && hasContext && !reachesEdge) || isOnlyInWindow ? std::nullopt : std::optional(target);
-    }
+    const std::size_t target =
+        cursor.recordSeq != 0 ? recording.segmentOf(cursor.recordSeq) : recording.segmentAt(cursor.time);
+    // The segment before the cursor provides its context.
+    const bool hasContext =
+        m_window->firstSegment() < target || target == first || m_damagedSegments.contains(target - 1);
+    const bool isLoaded = m_window->firstSegment() <= target && target <= m_window->currentSegment();
+    const bool reachesEdge = target == m_window->currentSegment() && isWindowFull() && !m_window->isAtEnd();
+    // The window may still have history that the recording has dropped.
+    const bool isOnlyInWindow = m_window->firstSegment() < first && cursor.time <= m_window->endTime() &&
+                                cursor.time < recording.summary(first).startTime;
+    return (isLoaded && hasContext && !reachesEdge) || isOnlyInWindow ? std::nullopt : std::optional(target);
+}
+
+std::optional<std::size_t> HistoryPager::segmentForLiveView() const {
     if (m_window->isAtEnd() && !isWindowFull()) return std::nullopt;
     // Continue from the newest record that the GUI has seen if possible, so that its charts have no gap.
-    const std::size_t newest = recording.segmentOf(m_newestSentSeq + 1);
-    const bool canReplay = m_recorder && endSeq - m_newestSentSeq <= MaxBacklogRecords;
-    if (!isStuck && (endSeq - m_window->lastSeq() <= (m_recorder ? MaxBacklogRecords : SmallRecordingRecords)) &&
-        (!canReplay || m_window->currentSegment() + 1 >= newest))
-        return std::nullopt;
-    const std::size_t target = canReplay && !m_window->error() ? newest : last;
-    return m_damagedSegments.contains(target) ? std::nullopt : std::optional(target);
+    const std::size_t newest = m_recording->segmentOf(m_newestSentSeq + 1);
+    const bool canReplay = m_recorder && endSeq() - m_newestSentSeq <= MaxBacklogRecords;
+    const bool isStuck = isWindowFull() || m_window->error() || m_window->isOvertaken();
+    const bool isNearEnd = endSeq() - m_window->lastSeq() <= (m_recorder ? MaxBacklogRecords : SmallRecordingRecords);
+    if (!isStuck && isNearEnd && (!canReplay || m_window->currentSegment() + 1 >= newest)) return std::nullopt;
+    return canReplay && !m_window->error() ? newest : m_recording->lastSegment();
 }
 
 trace::WindowPart HistoryPager::restartAt(std::size_t segment) {
@@ -173,8 +172,7 @@ void HistoryPager::sendUpdates() {
             if (!part.checkpoint && !m_window && m_damagedSegments.contains(m_recording->lastSegment())) break;
             if (!part.checkpoint) continue;
         } else if (canRead()) {
-            const std::uint64_t backlog =
-                m_recording->summary(m_recording->lastSegment()).lastSeq - m_window->lastSeq();
+            const std::uint64_t backlog = endSeq() - m_window->lastSeq();
             const bool isLarge = (m_throttlesBackend && m_unsent) || (!m_cursor && backlog > NoticeableBacklogRecords);
             part = m_window->read(isLarge ? RecordsPerLargeUpdate : RecordsPerUpdate);
         }

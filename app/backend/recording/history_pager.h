@@ -52,6 +52,9 @@ private:
     void sendUpdates();
     /// Returns the segment to show in a new window, or nullopt if the current window will do.
     std::optional<std::size_t> wantedSegment() const;
+    std::optional<std::size_t> segmentForCursor(const Cursor& cursor) const;
+    std::optional<std::size_t> segmentForLiveView() const;
+    std::uint64_t endSeq() const { return m_recording->summary(m_recording->lastSegment()).lastSeq; }
     /// Starts a new window, and returns its records up to the end of `segment`.
     trace::WindowPart restartAt(std::size_t segment);
     bool isWindowFull() const;

@@ -18,6 +18,11 @@ void LiveStatus::setCapabilities(const Capabilities& capabilities) {
     if (std::exchange(m_capabilities, capabilities) != capabilities) emit playbackChanged();
 }
 
+void LiveStatus::setTracingReads(bool on) {
+    m_isTracingReads = on;
+    emit readTracingChanged();
+}
+
 void LiveStatus::setRecording(bool on) {
     if (std::exchange(m_recording, on) != on) emit playbackChanged();
 }

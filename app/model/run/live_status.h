@@ -44,6 +44,8 @@ public:
     const SpeedStatus& speed() const { return m_speed; }
     const Capabilities& capabilities() const { return m_capabilities; }
     bool isRecording() const { return m_recording; }
+    /// Returns whether a local cluster currently traces the reads that set no watch.
+    bool isTracingReads() const { return m_isTracingReads; }
     /// Returns whether an external client is waiting for a response because the simulation is slowed down.
     bool isExternalClientWaiting() const { return m_isExternalClientWaiting; }
     /// Returns the virtual time to display, which advances smoothly between trace batches.
@@ -67,6 +69,7 @@ public:
     void setSpeed(const SpeedStatus& speed);
     void setCapabilities(const Capabilities& capabilities);
     void setRecording(bool on);
+    void setTracingReads(bool on);
     void setExternalClientWaiting(bool waiting);
     void setDisplayTime(VirtualTime displayTime);
     void setEndpoints(const QList<ReplicaEndpoint>& endpoints);
@@ -90,6 +93,8 @@ signals:
     void appearanceChanged();
     void armedTriggerChanged();
     void hintChanged();
+    void readTracingChanged();
+    void readTracingRequested(bool on);
     /// Emitted to turn manual message delivery on or off.
     void manualDeliveryRequested(bool on);
     /// Emitted to run the simulation until the next caption appears and then pause it.
@@ -116,6 +121,7 @@ private:
     SpeedStatus m_speed;
     Capabilities m_capabilities = SimulatorCapabilities;
     bool m_recording = false;
+    bool m_isTracingReads = false;
     bool m_isExternalClientWaiting = false;
     VirtualTime m_displayTime;
     QList<ReplicaEndpoint> m_endpoints;

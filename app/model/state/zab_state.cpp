@@ -69,7 +69,9 @@ void ZabState::endLeadership(NodeId leader) {
 void ZabState::onAck(NodeId leader, NodeId from, Zxid zxid) {
     for (ProposalState& p : m_proposals) {
         if (p.leader != leader) continue;
-        if (p.zxid == zxid || (zxid.counter() == 0 && p.persistedBy.contains(from))) p.ackedBy.insert(from);
+        // A node that catches up after the commit took no part in it.
+        const bool isInSyncedLog = zxid.counter() == 0 && !p.isCommitted && p.persistedBy.contains(from);
+        if (p.zxid == zxid || isInSyncedLog) p.ackedBy.insert(from);
     }
 }
 

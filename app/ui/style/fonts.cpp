@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QFontDatabase>
 #include <QFontInfo>
+#include <QPainter>
 #include <algorithm>
 #include <cmath>
 
@@ -52,6 +53,18 @@ QFont uiFont(FontSize size, bool bold) {
     font.setPixelSize(scaled(static_cast<int>(size)));
     font.setBold(bold);
     return font;
+}
+
+qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt::TextElideMode elision) {
+    const QFontMetricsF metrics(painter.font(), painter.device());
+    QString shown = text;
+    qreal width = metrics.horizontalAdvance(shown);
+    if (elision != Qt::ElideNone && width > box.width() + 1) {
+        shown = metrics.elidedText(text, elision, box.width() + 1);
+        width = metrics.horizontalAdvance(shown);
+    }
+    painter.drawText(QPointF(box.left(), box.center().y() + (metrics.ascent() - metrics.descent()) / 2), shown);
+    return width;
 }
 
 QFont scaledFont(const QFont& font, qreal factor) {

@@ -3,6 +3,9 @@
 #pragma once
 
 #include <QFont>
+#include <QRectF>
+
+class QPainter;
 
 namespace qs::app {
 
@@ -26,6 +29,10 @@ int scaled(int pixels);
 QFont uiFont(FontSize size, bool bold = false);
 /// Returns `font` scaled by `factor`, but no smaller than FontSize::Small.
 QFont scaledFont(const QFont& font, qreal factor);
+
+/// Draws one line of text at the left edge of `box`, centered vertically, and returns its width. This is faster than
+/// the overloads of QPainter::drawText() that take a rectangle.
+qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt::TextElideMode elision);
 
 /// Scales the application font for the lifetime of this object.
 class ScopedFontScale {

@@ -29,6 +29,12 @@ void rememberFolderOf(const QString& file) {
     if (folder != builtInScenarioDirectory()) QSettings().setValue(FolderKey, folder);
 }
 
+QString chooseDirectory(QWidget* parent, const QString& title) {
+    FileDialog dialog(parent, title, {});
+    dialog.setFileMode(QFileDialog::Directory);
+    return dialog.getFileName();
+}
+
 FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& filter)
     : QFileDialog(parent, title, lastUsedFolder(), filter) {
     setFileMode(ExistingFile);

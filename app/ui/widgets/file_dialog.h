@@ -12,6 +12,9 @@ QString lastUsedFolder();
 /// not save there.
 void rememberFolderOf(const QString& file);
 
+/// Asks for an existing directory. Returns an empty string if the user canceled.
+QString chooseDirectory(QWidget* parent, const QString& title);
+
 class FileDialog : public QFileDialog {
     Q_OBJECT
 public:

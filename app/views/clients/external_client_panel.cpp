@@ -86,7 +86,7 @@ ExternalClientPanel::ExternalClientPanel(const QString& host, QWidget* parent)
 void ExternalClientPanel::addCopyableText(QBoxLayout& column, QWidget* head, CodeSnippetBox* text, const QString& tip) {
     column.addLayout(hbox({{head, 1}, text->makeCopyButton(tip)}));
     showAsCode(*text);
-    text->setPlaceholderText(tr("not listening yet"));
+    text->setPlaceholderText(tr("not listening"));
     column.addWidget(text);
 }
 

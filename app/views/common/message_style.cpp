@@ -5,6 +5,7 @@
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/paint_cache.h"
 
 namespace qs::app {
 
@@ -117,12 +118,16 @@ void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, cons
 }
 
 void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme) {
-    p.setPen(Qt::NoPen);
-    p.setBrush(color);
-    p.drawEllipse(box);
-    p.setFont(uiFont(FontSize::Small, true));
-    p.setPen(theme.surface);
-    p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, name);
+    const QFont font = uiFont(FontSize::Small, true);
+    paintCached(p, box, qHashMulti(0, name, font, color.rgba(), theme.surface.rgba()),
+                [&](QPainter& cache, const QRectF& at) {
+                    cache.setPen(Qt::NoPen);
+                    cache.setBrush(color);
+                    cache.drawEllipse(at);
+                    cache.setFont(font);
+                    cache.setPen(theme.surface);
+                    cache.drawText(at, Qt::AlignCenter | Qt::TextDontClip, name);
+                });
 }
 
 }  // namespace qs::app

@@ -58,7 +58,7 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
       m_pause(new PauseAction(this)),
       m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this)),
       m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
-      m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd"), this)),
+      m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd scenario"), this)),
       m_untilMenu(new QMenu(tr("Run &until"), &window)),
       m_speedMenu(new QMenu(tr("Sp&eed"), &window)) {
     m_pause->setObjectName(u"transportPause"_s);
@@ -357,7 +357,7 @@ void PlaybackController::refresh() {
     const bool runs = canControlTime() && m_live.failureReason().isEmpty();
     refreshPause();
     m_record->setChecked(m_live.isRecording());
-    m_record->setText(m_live.isRecording() ? tr("Save &recording...") : tr("Reco&rd"));
+    m_record->setText(m_live.isRecording() ? tr("Save &recorded scenario...") : tr("Reco&rd scenario"));
     for (QAction* action :
          {pauseAction(), m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_speedMenu->menuAction()})
         action->setEnabled(runs);

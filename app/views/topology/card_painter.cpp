@@ -149,8 +149,7 @@ Icon iconOf(CardResponseStatus sign) {
 void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
     p.setFont(font);
     p.setPen(color);
-    p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-               QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, line.width()));
+    drawTextLine(p, line, text, Qt::ElideMiddle);
 }
 
 void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {

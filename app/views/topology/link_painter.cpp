@@ -1,12 +1,11 @@
 // Paints the links of the topology canvas, their faults, and the labels of their messages.
 #include <QFontMetricsF>
-#include <QPixmap>
-#include <QPixmapCache>
 #include <algorithm>
 #include <cmath>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/paint_cache.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
@@ -141,16 +140,14 @@ void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const T
     p.drawText(chip.adjusted(22, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, fault.text);
 }
 
-void drawPill(QPainter& p, const QRectF& box, const QString& text, qreal angle, const QColor& color, bool isBlocked,
-              const Theme& theme) {
+/// Paints a pill and its arrow, without the text.
+void paintPillShape(QPainter& p, const QRectF& box, qreal angle, const QColor& color, bool isBlocked,
+                    const Theme& theme) {
     const qreal radius = box.height() / 2;
     const QColor ink = isBlocked ? color : theme.surface;
     p.setPen(isBlocked ? QPen(color, 1.3, Qt::DashLine) : QPen(theme.surface, 1));
     p.setBrush(isBlocked ? theme.surface : color);
     p.drawRoundedRect(box, radius, radius);
-    p.setFont(uiFont(FontSize::Small, true));
-    p.setPen(ink);
-    p.drawText(box.adjusted(PillPadding, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip, text);
     const QPointF center(box.right() - radius, box.center().y());
     const QPointF reach = QPointF(std::cos(angle), std::sin(angle)) * radius * 0.55;
     p.setPen(QPen(ink, 1.6));
@@ -211,23 +208,11 @@ QSizeF pillSize(const QString& text) {
 /// Pills move in every frame but rarely change, so they are drawn from a cache.
 void paintPill(QPainter& p, const QRectF& box, const QString& text, qreal angle, const QColor& color, bool isBlocked,
                const Theme& theme) {
-    const qreal ratio = p.deviceTransform().m11();
-    const std::size_t hash = qHashMulti(0, text, box.height(), angle, color.rgba(), isBlocked, theme.isDark(), ratio);
-    const QString key = QString::number(hash);
-    QPixmap pixmap;
-    if (!QPixmapCache::find(key, &pixmap)) {
-        pixmap = QPixmap(((box.size() + QSizeF(3, 3)) * ratio).toSize());
-        pixmap.setDevicePixelRatio(ratio);
-        pixmap.fill(Qt::transparent);
-        QPainter painter(&pixmap);
-        painter.setRenderHint(QPainter::Antialiasing);
-        drawPill(painter, {{1, 1}, box.size()}, text, angle, color, isBlocked, theme);
-        painter.end();
-        QPixmapCache::insert(key, pixmap);
-    }
-    // Align the pixmap with the device's pixels, so that its text stays sharp.
-    const QTransform toDevice = p.deviceTransform();
-    p.drawPixmap(toDevice.inverted().map(QPointF(toDevice.map(box.topLeft() - QPointF(1, 1)).toPoint())), pixmap);
+    paintCached(p, box, qHashMulti(0, angle, color.rgba(), isBlocked, theme.surface.rgba()),
+                [&](QPainter& cache, const QRectF& at) { paintPillShape(cache, at, angle, color, isBlocked, theme); });
+    p.setFont(uiFont(FontSize::Small, true));
+    p.setPen(isBlocked ? color : theme.surface);
+    drawTextLine(p, box.adjusted(PillPadding, 0, 0, 0), text, Qt::ElideNone);
 }
 
 }  // namespace qs::app

@@ -5,6 +5,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/paint_cache.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
@@ -49,11 +50,9 @@ private:
     /// Draws the text at the left edge of `line`, and removes the used space from `line`.
     void write(QRectF& line, const QString& text, const QFont& font, const QColor& color,
                Qt::TextElideMode elision = Qt::ElideRight) {
-        const QString shown = QFontMetricsF(font).elidedText(text, elision, line.width() + 1);
         m_p.setFont(font);
         m_p.setPen(color);
-        m_p.drawText(line, Qt::AlignVCenter | Qt::TextDontClip | Qt::TextSingleLine, shown);
-        line.setLeft(line.left() + widthOf(shown, font));
+        line.setLeft(line.left() + drawTextLine(m_p, line, text, elision));
     }
 
     void paintFrame() {
@@ -62,18 +61,26 @@ private:
             m_p.setBrush(m_theme.selectionBackground);
             m_p.drawRoundedRect(m_box.adjusted(-5, -5, 5, 5), CornerRadius + 4, CornerRadius + 4);
         }
-        m_p.setPen(Qt::NoPen);
-        m_p.setBrush(roleTint(m_node, m_theme));
-        m_p.drawRoundedRect(m_box, CornerRadius, CornerRadius);
-        if (m_node.alive) {
-            const QRectF body = m_box.adjusted(0, HeaderHeight * m_scale, 0, 0);
-            m_p.setBrush(m_theme.surface);
-            m_p.drawRoundedRect(body, CornerRadius, CornerRadius);
-            m_p.fillRect(body.adjusted(0, 0, 0, -CornerRadius), m_theme.surface);
-        }
-        m_p.setPen(nodeOutlinePen(m_node, 26 * m_scale, m_theme));
-        m_p.setBrush(Qt::NoBrush);
-        m_p.drawRoundedRect(m_box, CornerRadius, CornerRadius);
+        const QColor tint = roleTint(m_node, m_theme);
+        const QPen outline = nodeOutlinePen(m_node, 26 * m_scale, m_theme);
+        const std::size_t key = qHashMulti(0, tint.rgba(), m_theme.surface.rgba(), m_node.alive, outline.color().rgba(),
+                                           outline.widthF(), outline.dashPattern());
+        const qreal reach = outline.widthF() / 2;
+        paintCached(m_p, m_box.adjusted(-reach, -reach, reach, reach), key, [&](QPainter& p, const QRectF& outer) {
+            const QRectF box = outer.adjusted(reach, reach, -reach, -reach);
+            p.setPen(Qt::NoPen);
+            p.setBrush(tint);
+            p.drawRoundedRect(box, CornerRadius, CornerRadius);
+            if (m_node.alive) {
+                const QRectF body = box.adjusted(0, HeaderHeight * m_scale, 0, 0);
+                p.setBrush(m_theme.surface);
+                p.drawRoundedRect(body, CornerRadius, CornerRadius);
+                p.fillRect(body.adjusted(0, 0, 0, -CornerRadius), m_theme.surface);
+            }
+            p.setPen(outline);
+            p.setBrush(Qt::NoBrush);
+            p.drawRoundedRect(box, CornerRadius, CornerRadius);
+        });
     }
 
     void paintHeader() {

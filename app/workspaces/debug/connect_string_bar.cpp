@@ -26,7 +26,7 @@ ConnectStringBar::ConnectStringBar(const ViewContext& context, const QString& ho
     text->setForegroundRole(QPalette::PlaceholderText);
     m_address->setObjectName(u"debugAddress"_s);
     m_address->setAccessibleName(text->text());
-    m_address->setPlaceholderText(tr("not listening yet"));
+    m_address->setPlaceholderText(tr("not listening"));
     m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_count->setObjectName(u"programCount"_s);
     auto* row =
@@ -38,6 +38,7 @@ ConnectStringBar::ConnectStringBar(const ViewContext& context, const QString& ho
 
 void ConnectStringBar::refresh() {
     setFixedHeight(scaled(AddressBarHeight));
+    if (m_context.live.capabilities().isReadOnly) hide();  // Nothing can connect to a recording.
     m_endpoints = withLastKnownPorts(m_context.live.endpoints(), m_endpoints);
     const QString address = connectString(m_endpoints, m_host);
     if (m_address->toPlainText() != address) m_address->setPlainText(address);

@@ -1,5 +1,6 @@
 #include "app/workspaces/debug/request_view.h"
 
+#include <QCheckBox>
 #include <QEvent>
 #include <QHeaderView>
 #include <QLineEdit>
@@ -113,15 +114,19 @@ RequestView::RequestView(const ViewContext& context, QWidget* parent)
       m_table(named(new QTableView(this), u"requestTable"_s)),
       m_placeholder(named(wrappingLabel(m_table), u"noRequests"_s)),
       m_title(new Label(tr("Requests"))),
-      m_omitted(named(new WrappedLabel(this), u"omittedRequests"_s)) {
+      m_omitted(named(new WrappedLabel(this), u"omittedRequests"_s)),
+      m_traceReads(named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     setUpTable();
-    m_omitted->setText(tr("A local cluster records only reads that set a watch. The simulator records all reads."));
     m_omitted->setForegroundRole(QPalette::PlaceholderText);
     m_omitted->setContentsMargins(16, 2, 8, 4);
     m_omitted->hide();
-    vbox(this, NoMargins, {createHeader(), {m_table, 1}, m_omitted})->setSpacing(0);
+    m_traceReads->setToolTip(tr("Also record reads that set no watch. This slows down a busy cluster."));
+    m_traceReads->hide();
+    vbox(this, NoMargins, {createHeader(), {m_table, 1}, hbox({{m_omitted, 1}, m_traceReads})})->setSpacing(0);
+    connect(m_traceReads, &QCheckBox::clicked, &context.live, &LiveStatus::readTracingRequested);
+    connect(&context.live, &LiveStatus::readTracingChanged, this, &RequestView::showReadTracing);
     connectTable();
     applyStyle();
     updatePlaceholder();
@@ -131,6 +136,7 @@ void RequestView::applyStyle() {
     m_title->setFont(uiFont(FontSize::Body, true));
     m_title->parentWidget()->setFixedHeight(scaled(RequestHeaderHeight));
     m_omitted->setFont(uiFont(FontSize::Small));
+    m_traceReads->setFont(uiFont(FontSize::Small));
     m_search->setFixedWidth(scaled(SearchWidth));
     m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
@@ -226,8 +232,19 @@ void RequestView::refresh() {
     // After seeking backward, the selected row may no longer exist.
     if (m_model->rowCount() < rows) m_table->setCurrentIndex({});
     m_refreshing = false;
-    m_omitted->setVisible(!m_context.live.capabilities().tracesAllReads);
+    showReadTracing();
     updatePlaceholder();
+}
+
+void RequestView::showReadTracing() {
+    const Capabilities& capabilities = m_context.live.capabilities();
+    const bool isOn = m_context.live.isTracingReads();
+    m_omitted->setWrappedText(capabilities.isReadOnly ? tr("Reads that set no watch may not have been recorded.")
+                              : isOn                  ? tr("All reads are being recorded.")
+                                                      : tr("Reads that set no watch are not being recorded."));
+    m_omitted->setVisible(!capabilities.tracesAllReads);
+    m_traceReads->setVisible(!capabilities.tracesAllReads && !capabilities.isReadOnly);
+    if (std::exchange(m_wasTracingReads, isOn) != isOn) m_traceReads->setChecked(isOn);
 }
 
 void RequestView::focusSearch() {

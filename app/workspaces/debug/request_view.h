@@ -7,6 +7,7 @@
 
 #include "app/model/run/view_context.h"
 
+class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QTableView;
@@ -14,6 +15,7 @@ class QTableView;
 namespace qs::app {
 
 class RequestModel;
+class WrappedLabel;
 
 class RequestView : public QWidget {
     Q_OBJECT
@@ -33,6 +35,7 @@ private:
     void setUpTable();
     void connectTable();
     void search();
+    void showReadTracing();
     void updatePlaceholder();
 
     const ViewContext m_context;
@@ -41,7 +44,9 @@ private:
     QTableView* m_table;
     QLabel* m_placeholder;
     QLabel* m_title;
-    QLabel* m_omitted;          ///< Explains which requests are not recorded.
+    WrappedLabel* m_omitted;  ///< Explains which requests are not recorded.
+    QCheckBox* m_traceReads;
+    bool m_wasTracingReads = false;
     bool m_autoScroll = true;   ///< Keeps the newest request visible.
     bool m_refreshing = false;  ///< True during a refresh, when the current row can change without user input.
 };

@@ -77,6 +77,7 @@ ControlCommand read(CommandReader& reader) {
     if (verb == "client")
         return SetClientFault{reader.session(), reader.either("open", "cut") == "cut", reader.delay()};
     if (verb == "disk") return reader.disk();
+    if (verb == "trace") return SetReadTracing{reader.either("protocol", "full") == "full"};
     reader.fail("a control command", verb);
     return {};
 }
@@ -101,6 +102,7 @@ std::string toLine(const ControlCommand& command) {
                                   return fmt::format("disk {} {}", o.diskChange.state, o.diskChange.factor);
                               return fmt::format("disk {}", o.diskChange.state);
                           },
+                          [](const SetReadTracing& o) { return std::string(o.isOn ? "trace full" : "trace protocol"); },
                       },
                       command);
 }

@@ -2,7 +2,7 @@
 // connections, client connections and disk. Each command is one line:
 //   order = "cut" SID ("in" | "out") | "heal" SID ("in" | "out") | "delay" SID MICROSECONDS | "reset" SID
 //         | "expire" SESSION | "drop" SESSION | "client" SESSION ("open" | "cut") MICROSECONDS
-//         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR)
+//         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR) | "trace" ("protocol" | "full")
 // "in" is the direction from peer SID to the replica. To cut one direction, send the command to both ends.
 #pragma once
 
@@ -57,8 +57,13 @@ struct SetDiskFault {
         return diskChange.state == other.diskChange.state && diskChange.factor == other.diskChange.factor;
     }
 };
-using ControlCommand =
-    std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault, SetDiskFault>;
+/// Sets whether reads without a watch are traced. Has no effect on a replica that sends no trace.
+struct SetReadTracing {
+    bool isOn = false;
+    bool operator==(const SetReadTracing&) const = default;
+};
+using ControlCommand = std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault,
+                                    SetDiskFault, SetReadTracing>;
 
 /// Environment variable with the commands that a replica applies at startup, separated by ';'.
 inline constexpr const char* CommandsEnvVar = "QUORUMSCOPE_ORDERS";

@@ -223,6 +223,7 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    [&](const control::DropClient& o) { m_clients.dropConnection(o.session); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
                    [&](const control::SetDiskFault& o) { m_disk->setFault(o.diskChange); },
+                   [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
                },
                command);
 }

@@ -30,6 +30,11 @@ public:
 
     /// Sets the wall clock. `ms` is its value at virtual time 0, in ms since 1970.
     void setClockOrigin(std::int64_t ms) { m_config.clockOriginMs = ms; }
+    /// Applies to the requests that arrive from now on. Does nothing if tracing is off.
+    void setTracesAllReads(bool on) {
+        using enum trace::TraceLevel;
+        if (m_config.traceLevel != Off) m_config.traceLevel = on ? Full : Protocol;
+    }
 
     const zab::Peer& peer() const { return m_replication.peer(); }
     const tree::Tree& tree() const { return m_replication.tree(); }

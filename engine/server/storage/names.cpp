@@ -15,4 +15,10 @@ std::optional<Zxid> zxidFromName(std::string_view name, std::string_view prefix)
     return value ? std::optional(Zxid{*value}) : std::nullopt;
 }
 
+std::optional<Zxid> zxidOfCompressedSnapshot(std::string_view name) {
+    for (const std::string_view ending : {".gz", ".snappy"})
+        if (name.ends_with(ending)) return zxidFromName(name.substr(0, name.size() - ending.size()), SnapshotPrefix);
+    return std::nullopt;
+}
+
 }  // namespace qs::storage

@@ -29,5 +29,7 @@ inline constexpr std::string_view EnsembleIdName = "ensembleId";
 std::string makeFileName(std::string_view prefix, Zxid zxid);
 /// Returns the zxid after the prefix, or nullopt if the name does not have that form.
 std::optional<Zxid> zxidFromName(std::string_view name, std::string_view prefix);
+/// Returns the zxid in the name of a compressed snapshot, or nullopt for any other file.
+std::optional<Zxid> zxidOfCompressedSnapshot(std::string_view name);
 
 }  // namespace qs::storage

@@ -21,31 +21,6 @@ namespace {
 
 constexpr Zxid NoLimit{~std::uint64_t{0}};
 
-class InMemoryReader : public DirectoryReader {
-public:
-    explicit InMemoryReader(const FileContentMap& files) : m_files(files) {}
-    Result<std::vector<std::string>> fileNames() const override {
-        std::vector<std::string> out;
-        for (const auto& [name, bytes] : m_files)
-            out.push_back(name);
-        return out;
-    }
-    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
-        const std::string& bytes = m_files.at(name);
-        return bytes.copy(into.data(), into.size(), std::min<std::uint64_t>(offset, bytes.size()));
-    }
-
-private:
-    const FileContentMap& m_files;
-};
-
-/// Returns the zxid in the name of a compressed snapshot, or nullopt for any other file.
-std::optional<Zxid> zxidOfCompressed(std::string_view name) {
-    for (const std::string_view ending : {".gz", ".snappy"})
-        if (name.ends_with(ending)) return zxidFromName(name.substr(0, name.size() - ending.size()), SnapshotPrefix);
-    return std::nullopt;
-}
-
 class Recovery {
 public:
     Recovery(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh, MissingSnapshotPolicy policy,
@@ -128,7 +103,7 @@ private:
                 (!m_install && *zxid <= m_limit ? m_snapshots.push_back(*zxid) : m_dead.push_back(name));
             } else if (const auto first = zxidFromName(name, LogPrefix)) {
                 (isAlive(*first) ? logs.push_back(*first) : m_dead.push_back(name));
-            } else if (const auto compressed = zxidOfCompressed(name); compressed && !m_install) {
+            } else if (const auto compressed = zxidOfCompressedSnapshot(name); compressed && !m_install) {
                 m_compressed.emplace(*compressed, name);
             } else if (name.ends_with(TemporarySuffix) ||
                        (zxidFromName(name, InstallLogPrefix) && zxidFromName(name, InstallLogPrefix) != m_install)) {
@@ -432,6 +407,18 @@ private:
 };
 
 }  // namespace
+
+Result<std::vector<std::string>> InMemoryReader::fileNames() const {
+    std::vector<std::string> out;
+    for (const auto& [name, bytes] : m_files)
+        out.push_back(name);
+    return out;
+}
+
+Result<std::size_t> InMemoryReader::read(const std::string& name, std::uint64_t offset, std::span<char> into) const {
+    const std::string& bytes = m_files.at(name);
+    return bytes.copy(into.data(), into.size(), std::min<std::uint64_t>(offset, bytes.size()));
+}
 
 Result<RecoveryResult> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh,
                                MissingSnapshotPolicy policy, bool extendedTypes) {

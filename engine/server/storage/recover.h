@@ -46,6 +46,17 @@ public:
     virtual Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const = 0;
 };
 
+class InMemoryReader : public DirectoryReader {
+public:
+    /// Requires: `files` outlives the reader.
+    explicit InMemoryReader(const FileContentMap& files) : m_files(files) {}
+    Result<std::vector<std::string>> fileNames() const override;
+    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override;
+
+private:
+    const FileContentMap& m_files;
+};
+
 /// Limits how much history recovery keeps in memory. Recovery keeps at least the newest `txnCount` transactions and at
 /// most twice that many. Older transactions may be folded into the base snapshot, but remain in the logs after
 /// DurableState::diskSnapshotZxid.

@@ -363,6 +363,52 @@ private slots:
         QCOMPARE(contentsOf(path), saved);
     }
 
+    /// The file is well-formed, but some of its events are replaced with others or attributed to another node.
+    void contradictoryRecordingDoesNotCrash_data() {
+        QTest::addColumn<QString>("scenario");
+        QTest::addColumn<int>("seed");
+        const int seeds = std::max(3, qEnvironmentVariableIntValue("QS_SEEDS"));
+        for (const char* name : {"zab_overview", "paxos_two_phases", "acknowledged_too_early"})
+            for (int seed = 1; seed <= seeds; ++seed)
+                QTest::addRow("%s %d", name, seed) << QString::fromLatin1(name) << seed;
+    }
+    void contradictoryRecordingDoesNotCrash() {
+        QFETCH(QString, scenario);
+        QFETCH(int, seed);
+        const auto played = playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario),
+                                         VirtualTime::ofMs(30'000));
+        trace::Batch batch = played->batch;
+        Rng rng(static_cast<std::uint64_t>(seed));
+        for (std::size_t i = 0; i < batch.records.size() / 20; ++i) {
+            const std::size_t index = rng.uniformBelow(batch.records.size());
+            const trace::Record& earlier = batch.records[rng.uniformBelow(index + 1)];
+            trace::Record& record = batch.records[index];
+            if (!record.node || !earlier.node) continue;
+            if (rng.withProbability(2, 3)) record.event = earlier.event;
+            record.node = earlier.node;
+        }
+        test::MemoryRecorder recorded(played->settings, trace::Recorder::DefaultSegmentRecords);
+        recorded.recorder.append(batch);
+        const QTemporaryDir directory;
+        const QString path = directory.filePath(u"run.qsrec"_s);
+        QVERIFY(saveFile(path, QByteArrayView(recorded.bytes())).isEmpty());
+        LanguageManager language(u"en"_s);
+        LiveSession session(readFileBackendOptions(path).value(), m_host, m_theme, language, {});
+        Run& run = const_cast<Run&>(session.run());
+        QTRY_VERIFY(run.index.records().lastSeq() > 0);
+        WindowFrame& frame = session.window().frame();
+        for (const char* panel : {"znodes", "clients", "faults", "inbox", "events", "charts", "invariants"}) {
+            if (frame.panelColumn().isAvailable(QString::fromLatin1(panel)))
+                frame.panelColumn().open(QString::fromLatin1(panel));
+            const std::uint64_t seq = 1 + rng.uniformBelow(run.index.records().lastSeq());
+            run.viewState.setCursor(Cursor{run.index.records().at(seq).at, seq});
+            run.viewState.selectRecord(seq);
+            run.viewState.setSequenceDiagramShown(rng.withProbability(1, 2));
+            QCoreApplication::processEvents();
+            session.window().grab();
+        }
+    }
+
     void truncatedTraceOpensAsPartial() {
         const auto played =
             playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/acknowledged_too_early.scenario"),

@@ -184,8 +184,9 @@ QString HistoryBar::toolTipAt(QPointF point) const {
                   "other views show the framed part.")
             .arg(timeText(timeAt(point.x()), m_index.extent().startUnixMs));
     if (m_index.extent().isIncomplete) return tr("The recording is damaged, or it could not be written to disk.");
-    return m_index.extent().firstSeq > 1 ? tr("Older history was dropped to stay within the disk quota.")
-                                         : tr("Older history is read from disk when you go back to it.");
+    return m_index.extent().firstSeq > 1
+               ? tr("Older history was dropped, because the disk quota was reached or the disk was full.")
+               : tr("Older history is read from disk when you go back to it.");
 }
 
 }  // namespace qs::app

@@ -8,6 +8,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/role_text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/paint_cache.h"
 #include "app/views/common/message_style.h"
 
 namespace qs::app {
@@ -40,14 +41,17 @@ QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const The
     const QColor color = isPending                       ? theme.proposal
                          : state == CellState::Committed ? theme.statusOk
                                                          : theme.statusError;
-    QPen outline(color, state == CellState::Truncated ? 1 : 1.3);
-    if (state == CellState::InFlight || state == CellState::Unsynced) outline.setDashPattern({3, 2});
-    p.setPen(state == CellState::Committed ? QPen(Qt::NoPen) : outline);
-    QColor fill = color;
-    fill.setAlpha(state == CellState::Committed ? 58 : state == CellState::Unsynced ? 44 : 0);
-    p.setBrush(fill.alpha() == 0 ? QBrush() : QBrush(fill));
-    p.drawRoundedRect(box, 3, 3);
-    if (state == CellState::Truncated) p.drawLine(QLineF(box.left(), box.center().y(), box.right(), box.center().y()));
+    paintCached(p, box, qHashMulti(0, static_cast<int>(state), color.rgba()), [&](QPainter& cache, const QRectF& at) {
+        QPen outline(color, state == CellState::Truncated ? 1 : 1.3);
+        if (state == CellState::InFlight || state == CellState::Unsynced) outline.setDashPattern({3, 2});
+        cache.setPen(state == CellState::Committed ? QPen(Qt::NoPen) : outline);
+        QColor fill = color;
+        fill.setAlpha(state == CellState::Committed ? 58 : state == CellState::Unsynced ? 44 : 0);
+        cache.setBrush(fill.alpha() == 0 ? QBrush() : QBrush(fill));
+        cache.drawRoundedRect(at, 3, 3);
+        if (state == CellState::Truncated)
+            cache.drawLine(QLineF(at.left(), at.center().y(), at.right(), at.center().y()));
+    });
     return state == CellState::Committed ? theme.text : color;
 }
 
@@ -170,8 +174,7 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         paintNodeBadge(p, badge, QString::number(node.id.value), color, m_theme);
         p.setFont(m_boldFont);
         p.setPen(color);
-        p.drawText(box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
-                   roleText(node));
+        drawTextLine(p, box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), roleText(node), Qt::ElideNone);
         const QRect status(statusX, cell.y(), m_grid.viewport.width() - statusX, cell.height());
         const QString text = hasColumns ? m_snapshot.statusText(row) : QString();
         p.setFont(m_font);
@@ -181,9 +184,7 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         if (lastColumn && *lastColumn < m_grid.visibleColumns().first)
             p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter,
                        tr("\u2190 Log ends at %1").arg(toQString(m_index.tables().zxid(node.lastLoggedTxn))));
-        if (status.width() > scaled(100))
-            p.drawText(status, Qt::AlignVCenter | Qt::TextDontClip,
-                       p.fontMetrics().elidedText(text, Qt::ElideRight, status.width()));
+        if (status.width() > scaled(100)) drawTextLine(p, status, text, Qt::ElideRight);
     }
     p.setClipping(false);
 }

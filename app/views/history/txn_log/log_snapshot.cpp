@@ -17,7 +17,10 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
         Traffic& traffic = m_traffic[follower];
         if (!traffic.synchronization && (kind == Diff || kind == Trunc || kind == Snap))
             traffic.synchronization = &flight;
-        if (!traffic.broadcast && (kind == Proposal || kind == Inform || kind == Ack || kind == Commit))
+        // A message on a closed connection may stay blocked while the follower catches up with another leader.
+        const bool isObsolete =
+            kind != Ack && message.zxid() <= index.tables().zxid(index.node(follower).lastCommittedTxn);
+        if (!traffic.broadcast && !isObsolete && (kind == Proposal || kind == Inform || kind == Ack || kind == Commit))
             traffic.broadcast = &flight;
     }
 }

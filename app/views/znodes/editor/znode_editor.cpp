@@ -95,9 +95,9 @@ void ZnodeEditor::setHistoricalZnode(const std::string& path, const tree::Znode*
         return;
     storeDraft();
     reset(path);
+    m_isHistorical = true;
     znode ? load(*znode) : showDeleted();
     if (m_drafts.contains(path)) m_notice->showMessage(tr("Click \"Go to live\" to return to your unsaved changes."));
-    m_isHistorical = true;
     refreshState();
 }
 
@@ -225,6 +225,8 @@ void ZnodeEditor::showDeleted() {
         const QString acl = m_acls.contains(path()) ? tr("The znode can be recreated with its last known ACL.")
                                                     : tr("The znode can be recreated with the open ACL.");
         m_notice->showMessage(tr("This znode was deleted. Your changes have been kept. %1").arg(acl), Offer::Create);
+    } else if (m_isHistorical) {
+        m_notice->showMessage(tr("This znode does not exist at this point in the history."));
     } else {
         m_notice->showMessage(tr("This znode no longer exists on the selected node."));
     }

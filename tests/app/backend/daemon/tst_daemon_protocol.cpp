@@ -36,6 +36,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::Request{QStringLiteral("kill leader")},
         daemon_protocol::ShutdownRequest{},
         daemon_protocol::ClockOrigin{VirtualTime{7}},
+        daemon_protocol::ReadTracing{true},
     };
     return all;
 }

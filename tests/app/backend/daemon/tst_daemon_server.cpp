@@ -26,8 +26,9 @@ QString english(const QVariant& text) {
 }
 
 /// A backend that acknowledges every command and does nothing.
-class IdleBackend : public Backend {
+class IdleBackend : public Backend, public ReadTracingControl {
 public:
+    void setReadTracing(bool on) override { emit readTracingChanged(on); }
     void start() override {}
     void stop() override {}
     void execute(const command::Command& command, trace::CommandSource) override {
@@ -280,29 +281,36 @@ private slots:
         QVERIFY(!answered.at(0).at(1).toBool());
     }
 
-    /// Once the trace exceeds the size limit, further records are neither stored nor sent. The daemon still responds to
-    /// commands and can be stopped.
-    void stopsStoringTraceAtSizeLimit() {
+    /// Beyond the limit, an attached GUI keeps receiving the trace. A later one gets none, but can still send commands.
+    void dropsOldTraceAtSizeLimit() {
         m_server.reset();
         startDaemon(20'000);
         DaemonClient client(m_options);
-        QSignalSpy logged(&client.backend, &Backend::messageLogged);
-        QSignalSpy status(&client.backend, &Backend::statusReported);
-        feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
-        feedRecords(10'000);
-        QTRY_COMPARE(logged.size(), 1);
-        QVERIFY(english(logged.at(0).at(0)).contains(QStringLiteral("is not shown")));
+        for (std::size_t count = 500; count <= 5000; count += 500) {
+            feedRecords(500);
+            QTRY_COMPARE(client.records.size(), count);
+        }
         DaemonClient late(m_options);
-        QSignalSpy loggedLate(&late.backend, &Backend::messageLogged);
-        QTRY_COMPARE(loggedLate.size(), 1);
+        QSignalSpy logged(&late.backend, &Backend::messageLogged);
+        QTRY_COMPARE(logged.size(), 1);
+        QVERIFY(english(logged.at(0).at(0)).contains(QStringLiteral("cannot be shown")));
         feedRecords(1);
-        client.backend.reportStatus();
-        QTRY_COMPARE(status.size(), 1);
+        QTRY_COMPARE(client.records.size(), std::size_t{5001});
         QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
         late.backend.stopCluster();
         QTRY_COMPARE(stopRequests.size(), 1);
-        QCOMPARE(client.records.size(), std::size_t{1});
+        QVERIFY(late.records.empty() && logged.size() == 1);
+    }
+    void sharesReadTracingBetweenGuis() {
+        DaemonClient first(m_options);
+        QSignalSpy changes(&first.backend, &Backend::readTracingChanged);
+        QTRY_COMPARE(changes.size(), 1);
+        first.backend.setReadTracing(true);
+        QTRY_COMPARE(changes.last(), QVariantList{true});
+        DaemonClient second(m_options);
+        QSignalSpy initial(&second.backend, &Backend::readTracingChanged);
+        QTRY_COMPARE(initial.size(), 1);
+        QCOMPARE(initial.last(), QVariantList{true});
     }
     /// The last records explain why a cluster stopped, so they must reach the GUI before the failure message.
     void deliversLastRecordsBeforeFailure() {

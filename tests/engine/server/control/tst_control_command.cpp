@@ -27,6 +27,8 @@ private slots:
             {SetDiskFault{{trace::DiskState::NoFiles, 1}}, "disk nofiles"},
             {SetDiskFault{{trace::DiskState::Slow, 50}}, "disk slow 50"},
             {SetDiskFault{{trace::DiskState::Ok, 1}}, "disk ok"},
+            {SetReadTracing{true}, "trace full"},
+            {SetReadTracing{false}, "trace protocol"},
         };
         for (const auto& [command, line] : commands) {
             QCOMPARE(toLine(command), line);

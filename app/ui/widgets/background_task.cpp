@@ -1,4 +1,4 @@
-#include "app/shell/background_task.h"
+#include "app/ui/widgets/background_task.h"
 
 #include <QProgressDialog>
 

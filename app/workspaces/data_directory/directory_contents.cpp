@@ -1,0 +1,101 @@
+#include "app/workspaces/data_directory/directory_contents.h"
+
+#include <QDir>
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+/// Limits the search below a directory that the user may have chosen by mistake.
+constexpr qsizetype MaxSearchedDirectories = 1000;
+
+bool hasFile(const QDir& directory, bool (*isMatch)(std::string_view)) {
+    return std::ranges::any_of(directory.entryList(QDir::Files, QDir::Unsorted),
+                               [isMatch](const QString& name) { return isMatch(name.toStdString()); });
+}
+
+class DataFileReader : public storage::DirectoryReader {
+public:
+    explicit DataFileReader(const DirectoryContents& contents) {
+        for (const QString& directory : {contents.snapshotDirectory, contents.logDirectory})
+            if (!directory.isEmpty())
+                for (const QFileInfo& file : QDir(directory).entryInfoList(QDir::Files, QDir::Unsorted))
+                    m_paths[file.fileName().toStdString()] = file.filePath();
+    }
+
+    Result<std::vector<std::string>> fileNames() const override {
+        std::vector<std::string> out;
+        for (const auto& [name, path] : m_paths)
+            out.push_back(name);
+        return out;
+    }
+
+    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
+        QFile file(m_paths.at(name));
+        const bool isReady = file.open(QIODevice::ReadOnly | QIODevice::Unbuffered) && file.seek(qint64(offset));
+        const qint64 count = isReady ? file.read(into.data(), std::ssize(into)) : -1;
+        if (count < 0) return Error{{}, file.errorString().toStdString()};
+        return static_cast<std::size_t>(count);
+    }
+
+private:
+    std::map<std::string, QString> m_paths;
+};
+
+}  // namespace
+
+bool isDataDirectoryPath(const QString& path) {
+    const QFileInfo info(path);
+    const std::string name = info.fileName().toStdString();
+    return info.isDir() || (info.isFile() && (storage::isSnapshotName(name) || storage::isLogName(name)));
+}
+
+/// Searches level by level, and stops at the first level that has data files.
+std::optional<Error> DirectoryContents::search(const QString& path) {
+    const QFileInfo start(path);
+    QStringList level{start.isDir() ? start.absoluteFilePath() : start.absolutePath()};
+    if (!QDir(level.first()).isReadable()) return Error{{}, tr("Cannot read %1.").arg(level.first()).toStdString()};
+    bool isFound = false;
+    for (qsizetype searched = 0; !isFound && !level.isEmpty() && searched < MaxSearchedDirectories;) {
+        QStringList next;
+        for (const QString& each : level.mid(0, MaxSearchedDirectories - searched)) {
+            const QDir directory(each);
+            for (const auto& [found, isMatch] :
+                 {std::pair(&snapshotDirectory, &storage::isSnapshotName), {&logDirectory, &storage::isLogName}}) {
+                if (!hasFile(directory, isMatch)) continue;
+                if (!found->isEmpty() && QDir(*found) != directory)
+                    return Error{{},
+                                 tr("%1 and %2 hold the files of different servers. Open one of them.")
+                                     .arg(*found, each)
+                                     .toStdString()};
+                *found = each;
+                isFound = true;
+            }
+            for (const QFileInfo& child : directory.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
+                next << child.filePath();
+            ++searched;
+        }
+        level = next;
+    }
+    if (isFound) return std::nullopt;
+    return Error{{}, tr("No ZooKeeper snapshots or transaction logs were found in %1.").arg(path).toStdString()};
+}
+
+Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
+                                                     const storage::HistoryReadOptions& options) {
+    const auto out = std::make_shared<DirectoryContents>();
+    for (const QString& path : paths)
+        if (const auto error = out->search(path)) return *error;
+    auto history = storage::readHistory(DataFileReader(*out), options);
+    if (!history) return history.error();
+    out->history = std::move(history).value();
+    std::vector<trace::TxnEntry> entries;
+    entries.reserve(out->history.txns.size());
+    for (const tree::TxnPtr& txn : out->history.txns)
+        entries.push_back({txn, {static_cast<std::uint32_t>(entries.size())}});
+    out->tables.append({}, entries);
+    return DirectoryContentsPtr(out);
+}
+
+}  // namespace qs::app

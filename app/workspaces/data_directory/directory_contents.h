@@ -1,0 +1,34 @@
+// Finds and reads the snapshots and transaction logs of one server. No file is ever opened for writing.
+#pragma once
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include "engine/server/storage/directory_history.h"
+#include "engine/trace/record/tables.h"
+
+namespace qs::app {
+
+/// Returns whether the path names a directory, a snapshot or a transaction log.
+bool isDataDirectoryPath(const QString& path);
+
+class DirectoryContents {
+    Q_DECLARE_TR_FUNCTIONS(DirectoryContents)
+public:
+    /// Reads the files in or below `paths`, which are usually a server's dataDir and dataLogDir. Fails if they hold the
+    /// files of no server or of several. This can take minutes, so do not call it on the GUI thread.
+    static Result<std::shared_ptr<const DirectoryContents>> read(const QStringList& paths,
+                                                                 const storage::HistoryReadOptions& options);
+
+    QString snapshotDirectory;  ///< Empty if no snapshot was found.
+    QString logDirectory;       ///< Empty if no transaction log was found.
+    storage::DirectoryHistory history;
+    trace::Tables tables;  ///< Entry i + 1 is history.txns[i].
+
+private:
+    std::optional<Error> search(const QString& path);
+};
+
+using DirectoryContentsPtr = std::shared_ptr<const DirectoryContents>;
+
+}  // namespace qs::app

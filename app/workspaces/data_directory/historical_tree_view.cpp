@@ -1,0 +1,147 @@
+#include "app/workspaces/data_directory/historical_tree_view.h"
+
+#include <QCheckBox>
+#include <QHeaderView>
+#include <QShortcut>
+#include <QSplitter>
+#include <QTabWidget>
+#include <QToolButton>
+#include <QTreeView>
+
+#include "app/model/store/znode_text.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
+#include "app/views/znodes/browser/history_model.h"
+#include "app/views/znodes/browser/path_bar.h"
+#include "app/views/znodes/browser/stat_view.h"
+#include "app/views/znodes/browser/tree_page.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "app/workspaces/data_directory/txn_list_model.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+HistoricalTreeView::HistoricalTreeView(DirectoryContentsPtr contents, QWidget* parent)
+    : QWidget(parent),
+      m_contents(std::move(contents)),
+      m_result([this] { showResult(); }),
+      m_position(named(wrappingLabel(this), u"treePosition"_s)),
+      m_tree(new TreePage(this)),
+      m_pathBar(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
+      m_details(named(new QTabWidget(this), u"znodeDetails"_s)),
+      m_data(new ZnodeEditor(this)),
+      m_stat(new StatView(this)),
+      m_history(new HistoryModel(m_contents->tables, this)) {
+    m_data->setReadOnly(tr("A data directory is opened read-only."));
+    m_details->setDocumentMode(true);
+    m_details->addTab(m_data, tr("&Data"));
+    m_details->addTab(m_stat, tr("St&at"));
+    m_details->addTab(createHistoryPage(), tr("Histor&y"));
+    auto* search = makeToolButton(u"znodeSearch"_s, {}, tr("Search all znodes (Ctrl+Shift+F)"), this);
+    search->setIcon(lineIcon(Icon::Search));
+    search->setAccessibleName(search->toolTip());
+    search->setShortcut(QKeySequence(u"Ctrl+Shift+F"_s));
+    auto* browser = new QWidget(this);
+    vbox(browser, NoMargins, {hbox({{m_pathBar, 1}, search}), {m_tree, 1}});
+    auto* splitter = new QSplitter(this);
+    splitter->addWidget(browser);
+    splitter->addWidget(m_details);
+    splitter->setChildrenCollapsible(false);
+    splitter->setHandleWidth(8);
+    splitter->setSizes({2000, 4000});
+    vbox(this, NoMargins, {m_position, {splitter, 1}});
+
+    connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
+    connect(new QShortcut(QKeySequence(u"Ctrl+L"_s), this), &QShortcut::activated, this, [this] {
+        m_pathBar->selectAll();
+        m_pathBar->setFocus();
+    });
+    connect(m_pathBar, &PathBar::pathEntered, this, &HistoricalTreeView::selectPath);
+    connect(m_pathBar, &PathBar::escapePressed, m_tree, &TreePage::focusTree);
+    connect(m_tree, &TreePage::currentPathChanged, this, [this] {
+        if (!m_tree->currentPath().empty()) m_path = m_tree->currentPath();
+        showDetails();
+    });
+    connect(m_details, &QTabWidget::currentChanged, this, &HistoricalTreeView::showDetails);
+    connect(m_stat, &StatView::zxidClicked, this, &HistoricalTreeView::zxidActivated);
+    connect(m_stat, &StatView::sessionClicked, this, &HistoricalTreeView::sessionActivated);
+}
+
+QWidget* HistoricalTreeView::createHistoryPage() {
+    auto* page = new QWidget(this);
+    auto* summary = named(wrappingLabel(page), u"historySummary"_s);
+    auto* children = new QCheckBox(tr("Show &children"), page);
+    auto* view = named(new QTreeView(page), u"znodeHistory"_s);
+    view->setAccessibleName(tr("Znode history"));
+    view->setModel(m_history);
+    view->setRootIsDecorated(false);
+    view->setUniformRowHeights(true);
+    const auto fit = [view](int column, const QString& sample) {
+        view->setColumnWidth(column, view->fontMetrics().horizontalAdvance(sample + u"00"_s));
+    };
+    fit(HistoryModel::ZxidColumn, u"00:000000"_s);
+    fit(HistoryModel::Time, timestampText(1, false));
+    fit(HistoryModel::Change, u"00000000000000000000"_s);
+    fit(HistoryModel::Author, toText(SessionId{INT64_MAX}));
+    view->header()->moveSection(HistoryModel::Value, HistoryModel::Author);
+    vbox(page, {0, 4, 0, 0}, {hbox({{summary, 1}, children}), {view, 1}});
+    connect(children, &QCheckBox::toggled, m_history, &HistoryModel::setIncludeChildren);
+    connect(m_history, &HistoryModel::scanProgressed, this, [this, summary] {
+        const int count = m_history->rowCount();
+        summary->setText(m_history->isScanning() ? tr("%n change(s) so far…", nullptr, count)
+                                                 : tr("%n change(s) in the transactions below", nullptr, count));
+    });
+    connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this](const QItemSelection& rows) {
+        if (!rows.isEmpty()) emit zxidActivated(m_contents->tables.zxid(m_history->txnAt(rows.first().top())));
+    });
+    return page;
+}
+
+void HistoricalTreeView::showTreeAfter(std::size_t index) {
+    m_result.submit(true, [contents = m_contents, index] {
+        return TreeAtZxid{contents->history.txns.at(index)->zxid, contents->history.treeAfter(index)};
+    });
+}
+
+void HistoricalTreeView::showResult() {
+    using enum storage::TreeAccuracy;
+    const auto& [zxid, state] = *m_result.result();
+    const QString position = longZxidText(zxid);
+    const QSignalBlocker blocker(m_tree);
+    if (!state) {
+        m_position->setText(tr("The tree after zxid %1 is unknown, because no snapshot precedes it.").arg(position));
+        m_tree->clear({});
+        return showDetails();
+    }
+    QStringList text{tr("The tree after zxid %1 has %n znode(s).", nullptr, int(state->tree.size())).arg(position)};
+    if (state->accuracy == FuzzySnapshot)
+        text << tr("It also contains later changes, because the server was writing a snapshot at the time.");
+    if (state->accuracy == DigestMismatch)
+        text << tr("It may be wrong: its digest differs from the one that the server logged.");
+    m_position->setText(text.join(u' '));
+    if (!state->tree.find(m_path)) m_tree->clearSelection();
+    m_tree->setTrees(state->tree, std::nullopt);
+    m_tree->selectIfVisible(m_path);
+    showDetails();
+}
+
+void HistoricalTreeView::selectPath(const std::string& path) {
+    m_path = path;
+    if (!m_tree->goToPath(path)) m_tree->clearSelection();
+    showDetails();
+}
+
+void HistoricalTreeView::showDetails() {
+    const bool isKnown = m_result.result() && m_result.result()->state;
+    const tree::Znode* znode = isKnown ? m_tree->source().find(m_path) : nullptr;
+    m_pathBar->showPath(QString::fromStdString(m_path));
+    m_data->setHistoricalZnode(m_path, znode);
+    m_details->setTabEnabled(m_details->indexOf(m_data), isKnown || !m_result.result());
+    m_stat->setZnode(isKnown ? m_path : std::string(), znode);
+    m_history->setPathAndHead(m_path, {static_cast<std::uint32_t>(m_contents->history.txns.size())});
+}
+
+}  // namespace qs::app
+
+#include "moc_historical_tree_view.cpp"

@@ -1,0 +1,57 @@
+// Shows the tree of a data directory after one transaction, with the data, stat and history of the selected znode.
+#pragma once
+
+#include <QWidget>
+
+#include "app/views/znodes/editor/latest_async_result.h"
+#include "app/workspaces/data_directory/directory_contents.h"
+
+class QLabel;
+class QTabWidget;
+
+namespace qs::app {
+
+class HistoryModel;
+class PathBar;
+class StatView;
+class TreePage;
+class ZnodeEditor;
+
+class HistoricalTreeView : public QWidget {
+    Q_OBJECT
+public:
+    explicit HistoricalTreeView(DirectoryContentsPtr contents, QWidget* parent = nullptr);
+
+    /// Computes the tree after DirectoryHistory::txns[index] in the background, and then shows it.
+    void showTreeAfter(std::size_t index);
+    /// Selects a znode. Its history is shown even if it does not exist in this tree.
+    void selectPath(const std::string& path);
+    const std::string& selectedPath() const { return m_path; }
+
+signals:
+    void zxidActivated(qs::Zxid zxid);
+    void sessionActivated(qs::SessionId session);
+
+private:
+    struct TreeAtZxid {
+        Zxid zxid;
+        std::optional<storage::HistoricalTree> state;
+    };
+
+    QWidget* createHistoryPage();
+    void showResult();
+    void showDetails();
+
+    const DirectoryContentsPtr m_contents;
+    LatestAsyncResult<TreeAtZxid> m_result;
+    std::string m_path = "/";
+    QLabel* m_position;
+    TreePage* m_tree;
+    PathBar* m_pathBar;
+    QTabWidget* m_details;
+    ZnodeEditor* m_data;
+    StatView* m_stat;
+    HistoryModel* m_history;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,39 @@
+// A table of the transactions in a data directory, oldest first, with a filter.
+#pragma once
+
+#include "app/ui/widgets/table_model.h"
+#include "app/views/znodes/editor/latest_async_result.h"
+#include "app/workspaces/data_directory/directory_contents.h"
+
+namespace qs::app {
+
+class TxnListModel : public TableModel {
+    Q_OBJECT
+public:
+    enum Column { ZxidColumn, TimeColumn, SessionColumn, DescriptionColumn };
+
+    explicit TxnListModel(DirectoryContentsPtr contents, QObject* parent = nullptr);
+
+    /// Lists only the transactions in which every word of `text` is part of a path, the session ID, the type or the
+    /// time. The model is reset when the search, which runs in the background, has finished.
+    void setFilter(const QString& text);
+    /// Returns the index in DirectoryHistory::txns.
+    std::size_t txnIndexAt(int row) const;
+    /// Returns -1 if the filter hides the transaction.
+    int rowOf(std::size_t txnIndex) const;
+
+    std::size_t size() const override { return m_rows ? m_rows->size() : m_contents->history.txns.size(); }
+    QVariant data(const QModelIndex& index, int role) const override;
+
+private:
+    using Rows = std::optional<std::vector<std::size_t>>;
+
+    const DirectoryContentsPtr m_contents;
+    Rows m_rows;  ///< Unset if there is no filter.
+    LatestAsyncResult<Rows> m_search;
+};
+
+/// Formats a zxid in our notation and in that of ZooKeeper's tools, such as "1:5 (0x100000005)".
+QString longZxidText(Zxid zxid);
+
+}  // namespace qs::app
