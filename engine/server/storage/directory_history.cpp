@@ -80,7 +80,9 @@ private:
     void readLog(const std::string& name) {
         codec::LogReader log(open(name), true);
         bool hasOverlap = false;
-        for (std::size_t offset = codec::LogHeaderBytes; const auto record = log.next(); offset = record->endOffset) {
+        std::size_t end = codec::LogHeaderBytes;
+        while (const auto record = log.next()) {
+            const std::size_t offset = std::exchange(end, record->endOffset);
             const Zxid zxid = record->txn->zxid;
             while (!m_snapshots.empty() && m_snapshots.begin()->first < zxid)
                 takeNextSnapshot();
