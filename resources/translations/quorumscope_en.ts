@@ -483,6 +483,13 @@
             <numerusform>The tree after zxid %1 has %n znodes.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n change(s). The logs have gaps, so others may be missing.</source>
+        <translation>
+            <numerusform>%n change. The logs have gaps, so others may be missing.</numerusform>
+            <numerusform>%n changes. The logs have gaps, so others may be missing.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>HistoryView</name>

@@ -4738,12 +4738,12 @@ is running</source>
         <translation>加载更晚(&amp;T)</translation>
     </message>
     <message>
-        <source>The history in these files begins at zxid %1.</source>
-        <translation>这些文件中的历史从 zxid %1 开始。</translation>
-    </message>
-    <message>
         <source>Add dataDi&amp;r...</source>
         <translation>添加 dataDir(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>These files do not contain zxid %1. Showing %2 instead.</source>
+        <translation>这些文件不包含 zxid %1，已改为显示 %2。</translation>
     </message>
 </context>
 <context>
@@ -6309,6 +6309,16 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>It may be wrong: its digest differs from the one that the server logged.</source>
         <translation>它可能有误：其摘要与服务器记录的摘要不一致。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s). The logs have gaps, so others may be missing.</source>
+        <translation>
+            <numerusform>%n 次变更。日志有缺口，可能还有其他变更未列出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It may be wrong, because earlier transactions are missing.</source>
+        <translation>它可能有误，因为缺少更早的事务。</translation>
     </message>
 </context>
 <context>
@@ -14182,6 +14192,10 @@ token (czxid) %4</source>
     <message>
         <source>Time since the run started</source>
         <translation>运行开始以来的时间</translation>
+    </message>
+    <message>
+        <source>not updating</source>
+        <translation>已停止更新</translation>
     </message>
 </context>
 <context>

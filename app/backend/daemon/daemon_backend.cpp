@@ -250,7 +250,11 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::UsageReport& m) { return emit usageMeasured(m.usage), true; },
             [this](const daemon_protocol::ReadTracing& m) { return emit readTracingChanged(m.isOn), true; },
             [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
-            [this](const daemon_protocol::TraceUnavailable& m) { return emit messageLogged(m.reason), true; },
+            [this](const daemon_protocol::TraceUnavailable& m) {
+                emit speedChanged(0, m.reason);
+                emit messageLogged(m.reason);
+                return true;
+            },
             [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
             [this](const auto&) { return failWithReason(qs::makeText<Phrase::DaemonProtocolError>()), false; },
         },

@@ -68,10 +68,8 @@ void ZabState::endLeadership(NodeId leader) {
 
 void ZabState::onAck(NodeId leader, NodeId from, Zxid zxid) {
     for (ProposalState& p : m_proposals) {
-        if (p.leader != leader) continue;
-        // A node that catches up after the commit took no part in it.
-        const bool isInSyncedLog = zxid.counter() == 0 && !p.isCommitted && p.persistedBy.contains(from);
-        if (p.zxid == zxid || isInSyncedLog) p.ackedBy.insert(from);
+        if (p.leader != leader || p.syncedLate.contains(from)) continue;
+        if (p.zxid == zxid || (zxid.counter() == 0 && p.persistedBy.contains(from))) p.ackedBy.insert(from);
     }
 }
 
@@ -160,7 +158,10 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    },
                    [](const trace::EpochProposed&) {},
                    [](const trace::EpochEstablished&) {},
-                   [](const trace::SyncChosen&) {},
+                   [&](const trace::SyncChosen& e) {
+                       for (ProposalState& p : m_proposals)
+                           if (p.isCommitted) p.syncedLate.insert(e.learner);
+                   },
                    [&](const trace::ProposalAcked& e) {
                        if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);
                    },

@@ -40,6 +40,7 @@ struct ProposalState {
     NodeSet loggedBy;     ///< Replicas that appended the proposal to their log, possibly without syncing.
     NodeSet persistedBy;  ///< Replicas that synced the proposal to disk.
     NodeSet ackedBy;      ///< Replicas whose ACK reached the leader, before or after the commit.
+    NodeSet syncedLate;   ///< Replicas that synchronized after the commit. Their ACKs are not counted.
     bool isCommitted = false;
     VirtualTime committedAt;
     bool isEpochOver = false;    ///< Whether the proposal's leader has stopped leading its epoch.

@@ -65,7 +65,10 @@ void TimeControls::refreshSpeed() {
     const bool isVarying =
         m_live.speedSetting().autoSlowMotion && !m_live.speedSetting().manualDelivery && speed.currentSpeed > 0;
     m_showsCatchingUp = m_index.extent().isCatchingUp;
-    m_speedButton->setText(m_showsCatchingUp                       ? tr("catching up")
+    // A backend that runs in real time gives a reason only if its trace has become unavailable.
+    const bool hasLostTrace = !m_live.capabilities().hasTimeControl && !speed.reason.empty();
+    m_speedButton->setText(hasLostTrace                            ? tr("not updating")
+                           : m_showsCatchingUp                     ? tr("catching up")
                            : m_live.capabilities().isReadOnly      ? tr("recording")
                            : !m_live.capabilities().hasTimeControl ? tr("real time")
                            : waits                                 ? tr("use real time")

@@ -19,6 +19,7 @@
 #include "app/ui/widgets/window_placement.h"
 #include "app/workspaces/data_directory/historical_tree_view.h"
 #include "app/workspaces/data_directory/txn_list_model.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::app {
 
@@ -52,7 +53,7 @@ void DataDirectoryWindow::load(const QStringList& paths, Zxid zxid) {
     delete m_task;
     const auto read = [this, paths, zxid, maxBytes = m_maxBytes](const BackgroundTask::Progress& progress) {
         return [this, paths, zxid, contents = DirectoryContents::read(paths, {maxBytes, zxid, progress})] {
-            if (!contents) return showProblems({translated(contents.error())});
+            if (!contents) return showProblems(QStringList{translated(contents.error())} + m_contentProblems);
             m_paths = paths;
             showContents(*contents);
             showTxn(m_contents->history.indexOf(zxid));
@@ -96,6 +97,7 @@ void DataDirectoryWindow::showContents(const DirectoryContentsPtr& contents) {
     for (const Error& problem : contents->history.problems)
         problems << translated(problem);
     if (!problems.isEmpty()) problems.prepend(tr("This history may be partial."));
+    m_contentProblems = problems;
     showProblems(problems);
 
     auto* splitter = new QSplitter(Qt::Vertical, this);
@@ -131,9 +133,8 @@ QWidget* DataDirectoryWindow::createTxnList() {
     m_txnView->horizontalHeader()->setHighlightSections(false);
     m_txnView->horizontalHeader()->setStretchLastSection(true);
     int column = 0;
-    for (const QString& sample :
-         {u"00:0000000 (0x0000000000)"_s, timestampText(1, false), toText(SessionId{INT64_MAX})})
-        m_txnView->setColumnWidth(column++, fontMetrics().horizontalAdvance(sample + u"000"_s));
+    for (const QString& sample : {u"00:0000000 (0x0000000000)"_s, timestampText(1, false), u"0x0000000000000000"_s})
+        m_txnView->setColumnWidth(column++, fontMetrics().horizontalAdvance(sample + u"0000"_s));
     vbox(page, NoMargins, {createTxnTools(page), {m_txnView, 1}});
     connect(m_txns, &QAbstractItemModel::modelReset, this, &DataDirectoryWindow::selectShownTxn);
     connect(m_txnView->selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -147,10 +148,11 @@ QWidget* DataDirectoryWindow::createTxnList() {
 QLayout* DataDirectoryWindow::createTxnTools(QWidget* parent) {
     const storage::DirectoryHistory& history = m_contents->history;
     auto* count = named(new Label(parent), u"txnCount"_s);
-    const auto showCount = [this, count, total = static_cast<int>(history.txns.size())] {
+    const auto isLogged = [](const tree::TxnPtr& txn) { return !tree::isPlaceholder(*txn); };
+    const auto showCount = [this, count, total = static_cast<int>(std::ranges::count_if(history.txns, isLogged))] {
         const int rows = m_txns->rowCount();
-        count->setText(m_filter->text().isEmpty() ? tr("%n transaction(s)", nullptr, total)
-                                                  : tr("%1 of %n transaction(s)", nullptr, total).arg(rows));
+        count->setText(m_filter->text().trimmed().isEmpty() ? tr("%n transaction(s)", nullptr, total)
+                                                            : tr("%1 of %n transaction(s)", nullptr, total).arg(rows));
     };
     m_filter = named(new QLineEdit(parent), u"txnFilter"_s);
     m_filter->setPlaceholderText(tr("Filter by path, type, session ID or time"));
@@ -188,10 +190,11 @@ void DataDirectoryWindow::goToZxid(Zxid zxid) {
     const bool isOutside = (history.hasEarlierTxns && zxid < history.txns.front()->zxid) ||
                            (history.hasLaterTxns && zxid > history.txns.back()->zxid);
     if (isOutside) return load(m_paths, zxid);
-    if (zxid < history.txns.front()->zxid)
-        QToolTip::showText(m_txnView->mapToGlobal(QPoint()),
-                           tr("The history in these files begins at zxid %1.").arg(toText(history.txns.front()->zxid)));
     showTxn(history.indexOf(zxid));
+    if (const Zxid shown = history.txns.at(m_txnIndex)->zxid; shown != zxid)
+        QToolTip::showText(
+            m_txnView->mapToGlobal(QPoint()),
+            tr("These files do not contain zxid %1. Showing %2 instead.").arg(longZxidText(zxid), longZxidText(shown)));
 }
 
 void DataDirectoryWindow::showTxn(std::size_t index) {

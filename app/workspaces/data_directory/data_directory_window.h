@@ -46,6 +46,7 @@ private:
     const std::size_t m_maxBytes;
     QStringList m_paths;
     DirectoryContentsPtr m_contents;
+    QStringList m_contentProblems;
     std::size_t m_txnIndex = 0;
     QPointer<BackgroundTask> m_task;
     QLabel* m_summary;

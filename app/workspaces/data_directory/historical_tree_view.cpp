@@ -78,19 +78,21 @@ QWidget* HistoricalTreeView::createHistoryPage() {
     view->setRootIsDecorated(false);
     view->setUniformRowHeights(true);
     const auto fit = [view](int column, const QString& sample) {
-        view->setColumnWidth(column, view->fontMetrics().horizontalAdvance(sample + u"00"_s));
+        view->setColumnWidth(column, view->fontMetrics().horizontalAdvance(sample + u"0000"_s));
     };
     fit(HistoryModel::ZxidColumn, u"00:000000"_s);
     fit(HistoryModel::Time, timestampText(1, false));
     fit(HistoryModel::Change, u"00000000000000000000"_s);
-    fit(HistoryModel::Author, toText(SessionId{INT64_MAX}));
+    fit(HistoryModel::Author, u"0x0000000000000000"_s);
     view->header()->moveSection(HistoryModel::Value, HistoryModel::Author);
     vbox(page, {0, 4, 0, 0}, {hbox({{summary, 1}, children}), {view, 1}});
     connect(children, &QCheckBox::toggled, m_history, &HistoryModel::setIncludeChildren);
     connect(m_history, &HistoryModel::scanProgressed, this, [this, summary] {
         const int count = m_history->rowCount();
         summary->setText(m_history->isScanning() ? tr("%n change(s) so far…", nullptr, count)
-                                                 : tr("%n change(s) in the transactions below", nullptr, count));
+                         : m_contents->history.hasGaps
+                             ? tr("%n change(s). The logs have gaps, so others may be missing.", nullptr, count)
+                             : tr("%n change(s) in the transactions below", nullptr, count));
     });
     connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this](const QItemSelection& rows) {
         if (!rows.isEmpty()) emit zxidActivated(m_contents->tables.zxid(m_history->txnAt(rows.first().top())));
@@ -117,6 +119,7 @@ void HistoricalTreeView::showResult() {
     QStringList text{tr("The tree after zxid %1 has %n znode(s).", nullptr, int(state->tree.size())).arg(position)};
     if (state->accuracy == FuzzySnapshot)
         text << tr("It also contains later changes, because the server was writing a snapshot at the time.");
+    if (state->accuracy == AfterGap) text << tr("It may be wrong, because earlier transactions are missing.");
     if (state->accuracy == DigestMismatch)
         text << tr("It may be wrong: its digest differs from the one that the server logged.");
     m_position->setText(text.join(u' '));

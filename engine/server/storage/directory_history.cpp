@@ -23,6 +23,17 @@ bool matchesDigest(const tree::Tree& tree, const tree::Txn& txn) {
     return txn.treeDigest == 0 || txn.treeDigest == tree.digest();
 }
 
+/// Returns what is wrong with a path that the transaction changes, or null.
+const char* findPathProblem(const tree::TxnBody& body) {
+    const auto checkOwnPath = [](const auto& part) -> const char* {
+        if constexpr (requires { part.path; }) return tree::validatePathStructure(part.path);
+        return nullptr;
+    };
+    for (const std::string_view path : tree::pathsOf(body))
+        if (const char* problem = tree::validatePathStructure(path)) return problem;
+    return std::visit(checkOwnPath, body);  // pathsOf() omits an empty path.
+}
+
 Zxid latestChangeIn(const tree::Tree& tree) {
     Zxid out;
     tree.forEach([&out](std::string_view path, const tree::Znode& znode) {
@@ -90,7 +101,12 @@ private:
                 m_out.hasLaterTxns = true;
                 return;
             }
-            if (zxid > lastZxid()) {
+            // Only the header of one of our logs can reveal that the end of an epoch is missing.
+            const Zxid previous = log.previousZxid().value_or(Zxid{});
+            if (offset == codec::LogHeaderBytes && lastZxid() < previous && previous < zxid) reportGapUpTo(previous);
+            if (const char* problem = findPathProblem(record->txn->body)) {
+                report(name, {"byte " + std::to_string(offset), problem});
+            } else if (zxid > lastZxid()) {
                 addTxn(record->txn);
             } else if (!std::exchange(hasOverlap, true)) {
                 const Text text = makeText<Phrase::HistoryOutOfOrder>(toString(zxid), toString(lastZxid()));
@@ -99,15 +115,22 @@ private:
         }
         if (log.error()) {
             report(name, *log.error());
-            m_isComplete = false;
+            m_state.isAfterGap = m_out.hasGaps = true;
         } else if (const auto& torn = log.tornTailError()) {
             report(name, {torn->location, makeText<Phrase::HistoryTornTail>()});
         }
         ++m_filesRead;
     }
 
-    void addTxn(const tree::TxnPtr& txn) {
+    void addTxn(tree::TxnPtr txn) {
         const Zxid zxid = txn->zxid;
+        // ZooKeeper before 3.6 does not log which ephemeral znodes a session's end deletes.
+        if (const auto* closed = std::get_if<tree::CloseSessionTxn>(&txn->body);
+            closed && closed->paths.empty() && m_state.tree) {
+            tree::Txn completed = *txn;
+            completed.body = tree::CloseSessionTxn{m_state.tree->ephemeralsOf(txn->session)};
+            txn = std::make_shared<const tree::Txn>(std::move(completed));
+        }
         // ZooKeeper before 3.5.3 writes no snapshot of the initial tree.
         if (m_out.txns.empty() && zxid.counter() == 1 && zxid.epoch() <= Epoch{1}) m_state.tree.emplace();
         if (zxid.value != lastZxid().value + 1 && zxid.counter() > 1) reportGapUpTo(Zxid{zxid.value - 1});
@@ -116,15 +139,27 @@ private:
         if (m_state.tree) m_state.tree->apply(*txn);
         if (m_newestSnapshot) m_newestSnapshot->apply(*txn);
         if (m_newestSnapshot && m_newestSnapshot->digest() == m_state.tree->digest()) switchToNewestSnapshot();
-        if (m_blocks.empty() || ++m_txnsSinceKeyframe == MaxTxnsPerKeyframe ||
+        const bool startsAfterGap =
+            m_state.isAfterGap && !m_blocks.empty() && !m_out.keyframes.rbegin()->second.isAfterGap;
+        if (m_blocks.empty() || startsAfterGap || ++m_txnsSinceKeyframe == MaxTxnsPerKeyframe ||
             m_blocks.back() > m_options.maxBytes / MinKeyframesInMemory)
             addKeyframe();
     }
 
     void reportGapUpTo(Zxid last) {
         if (m_out.txns.empty()) return;
-        report({{}, makeText<Phrase::HistoryGap>(toString(lastZxid()), toString(last))});
-        m_isComplete = false;
+        // A gap that continues after a snapshot is reported once.
+        const bool continuesGap = m_gapProblem && (m_gapStart == lastZxid() || m_gapEnd == lastZxid());
+        if (!continuesGap) m_gapStart = lastZxid();
+        m_gapEnd = last;
+        const Error problem{{}, makeText<Phrase::HistoryGap>(toString(m_gapStart), toString(last))};
+        if (!continuesGap) m_gapProblem = m_out.problems.size();
+        if (*m_gapProblem < m_out.problems.size()) {
+            m_out.problems[*m_gapProblem] = problem;
+        } else {
+            report(problem);
+        }
+        m_state.isAfterGap = m_out.hasGaps = true;
     }
 
     // --- Snapshots ---
@@ -140,15 +175,15 @@ private:
     }
 
     /// A snapshot is fuzzy, because the server keeps applying transactions while it writes one. The replayed tree is
-    /// therefore preferred as long as it is trustworthy. The newest snapshot is always read, because the server would
+    /// therefore preferred if a digest confirms it. The newest snapshot is always read, because the server would
     /// start from it, and because it has the server's own /zookeeper/config.
     void takeNextSnapshot() {
         const auto [zxid, name] = *m_snapshots.begin();
         m_snapshots.erase(m_snapshots.begin());
         ++m_filesRead;
         const bool isLogged = !m_out.txns.empty() && lastZxid() == zxid;
-        const bool isReplayed = isLogged && m_state.tree && m_isComplete && m_state.exactFrom <= zxid &&
-                                matchesDigest(*m_state.tree, *m_out.txns.back());
+        const bool isReplayed = isLogged && m_state.tree && !m_state.isAfterGap && m_state.exactFrom <= zxid &&
+                                m_out.txns.back()->treeDigest != 0 && matchesDigest(*m_state.tree, *m_out.txns.back());
         if (isReplayed && !m_snapshots.empty()) return;
         auto tree = readSnapshot(name, zxid);
         if (!tree) return report(name, tree.error());
@@ -162,7 +197,6 @@ private:
         if (!isLogged && zxid.counter() != 0) reportGapUpTo(zxid);
         if (!isLogged) m_out.txns.push_back(tree::placeholderTxn(zxid));
         m_state = {*tree, latestChangeIn(*tree)};
-        m_isComplete = true;
         addKeyframe();
     }
 
@@ -202,7 +236,9 @@ private:
     DirectoryHistory m_out;
     std::map<Zxid, std::string> m_snapshots;  ///< The snapshots that the logs have not passed yet.
     DirectoryHistory::Keyframe m_state;       ///< The state after the last transaction.
-    bool m_isComplete = true;                 ///< Whether no transaction is missing since the last snapshot read.
+    std::optional<std::size_t> m_gapProblem;  ///< The index of the latest gap in DirectoryHistory::problems.
+    Zxid m_gapStart;
+    Zxid m_gapEnd;
     /// The newest snapshot and the transactions after it, until it agrees with m_state.
     std::optional<tree::Tree> m_newestSnapshot;
     std::deque<std::size_t> m_blocks;  ///< For each keyframe, the bytes up to the next one.
@@ -227,6 +263,7 @@ std::optional<HistoricalTree> DirectoryHistory::treeAfter(std::size_t index) con
     HistoricalTree out{*keyframe.tree};
     for (std::size_t i = indexOf(zxid) + 1; i <= index; ++i)
         out.tree.apply(*txns[i]);
+    if (keyframe.isAfterGap && last.treeDigest == 0) out.accuracy = TreeAccuracy::AfterGap;
     if (!matchesDigest(out.tree, last)) out.accuracy = TreeAccuracy::DigestMismatch;
     if (last.zxid < keyframe.exactFrom) out.accuracy = TreeAccuracy::FuzzySnapshot;
     return out;

@@ -15,6 +15,7 @@ namespace qs::storage {
 enum class TreeAccuracy : std::uint8_t {
     Exact,           ///< There is no evidence of a difference.
     FuzzySnapshot,   ///< The tree comes from a snapshot that also contains later changes.
+    AfterGap,        ///< Earlier transactions are missing, and no digest shows that they changed nothing.
     DigestMismatch,  ///< The digest that the server logged with the transaction is different.
 };
 
@@ -29,6 +30,7 @@ struct DirectoryHistory {
     struct Keyframe {
         std::optional<tree::Tree> tree;  ///< Unset if no snapshot precedes the transaction.
         Zxid exactFrom;                  ///< The latest change in the snapshot from which the tree is derived.
+        bool isAfterGap = false;         ///< Whether transactions are missing since that snapshot.
     };
     static constexpr std::size_t MaxProblems = 100;
 
@@ -36,7 +38,8 @@ struct DirectoryHistory {
     std::deque<tree::TxnPtr> txns;
     std::map<Zxid, Keyframe> keyframes;  ///< The states after some of `txns`, always including the first.
     std::vector<Error> problems;         ///< Damaged files with their byte offsets, and missing transactions.
-    bool hasEarlierTxns = false;         ///< Whether earlier transactions were left out to bound memory.
+    bool hasGaps = false;
+    bool hasEarlierTxns = false;  ///< Whether earlier transactions were left out to bound memory.
     bool hasLaterTxns = false;
 
     /// Returns the index of the last transaction with at most this zxid, or 0 if there is none.

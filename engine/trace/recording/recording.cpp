@@ -49,7 +49,7 @@ Recording::Recording(RecordingHeader header, FileFactory createFile, std::uint64
 
 // --- Reading ---------------------------------------------------------------------------------------------------------
 
-Result<Recording> Recording::open(RecordingFilePtr file, std::vector<CheckerStatus> checkers) {
+Result<Recording> Recording::open(const RecordingFilePtr& file, std::vector<CheckerStatus> checkers) {
     const auto start = file->read(0, MaxRecordingHeaderBytes);
     if (!start) return start.error();
     std::size_t headerBytes = 0;

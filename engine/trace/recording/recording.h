@@ -47,7 +47,7 @@ public:
     /// Reads the index of a saved recording, and never modifies the file. Fails if it has no valid block. Otherwise,
     /// the recording ends at the last valid block and problem() describes what follows it. `checkers` provides the
     /// names of the invariants.
-    static Result<Recording> open(RecordingFilePtr file, std::vector<CheckerStatus> checkers);
+    static Result<Recording> open(const RecordingFilePtr& file, std::vector<CheckerStatus> checkers);
 
     RecordingHeader& header() { return m_header; }
     /// Segments are numbered consecutively. There is always at least one.

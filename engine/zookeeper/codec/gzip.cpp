@@ -15,13 +15,14 @@ Result<std::string> gunzip(std::string_view file) {
     for (int i = 1; i <= 4; ++i)
         size = size << 8U | static_cast<unsigned char>(file[file.size() - static_cast<std::size_t>(i)]);
     if (size / MaxCompressionRatio > file.size()) return damaged;
-    std::string out(size, '\0');
+    // The size in a truncated file is arbitrary, so the buffer is not initialized. Its unused pages then cost nothing.
+    const auto out = std::make_unique_for_overwrite<char[]>(size);
     const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)> decompressor(
         libdeflate_alloc_decompressor(), libdeflate_free_decompressor);
     const libdeflate_result status =
-        libdeflate_gzip_decompress(decompressor.get(), file.data(), file.size(), out.data(), out.size(), nullptr);
+        libdeflate_gzip_decompress(decompressor.get(), file.data(), file.size(), out.get(), size, nullptr);
     if (status != LIBDEFLATE_SUCCESS) return damaged;
-    return out;
+    return std::string(out.get(), size);
 }
 
 }  // namespace qs::codec

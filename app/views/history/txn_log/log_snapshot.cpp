@@ -17,9 +17,10 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
         Traffic& traffic = m_traffic[follower];
         if (!traffic.synchronization && (kind == Diff || kind == Trunc || kind == Snap))
             traffic.synchronization = &flight;
-        // A message on a closed connection may stay blocked while the follower catches up with another leader.
-        const bool isObsolete =
-            kind != Ack && message.zxid() <= index.tables().zxid(index.node(follower).lastCommittedTxn);
+        // A message may stay blocked after the follower has left that leader or caught up by other means.
+        const NodeState& replica = index.node(follower);
+        const bool isObsolete = replica.zab.leader != (kind == Ack ? message.to : flight.from) ||
+                                (kind != Ack && message.zxid() <= index.tables().zxid(replica.lastCommittedTxn));
         if (!traffic.broadcast && !isObsolete && (kind == Proposal || kind == Inform || kind == Ack || kind == Commit))
             traffic.broadcast = &flight;
     }

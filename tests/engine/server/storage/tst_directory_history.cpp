@@ -115,6 +115,34 @@ private slots:
         QCOMPARE(valueAt(read(server), 4), "4 mismatch");
     }
 
+    void skipsTransactionWithInvalidPath() {
+        DataFiles server;
+        server.writeUpTo(2);
+        server.files.at("log.100000001") += codec::encodeLogRecord(
+            {{}, 0, DataFiles::zxid(3), 0, tree::CreateTxn{"", tree::Data("x"), tree::openAcl(), {}, 2}});
+        const DirectoryHistory history = read(server);
+        QVERIFY(problemsOf(history).ends_with("a path must not be empty\n"));
+        QCOMPARE(history.txns.back()->zxid.counter(), 2U);
+    }
+
+    void reportsMissingLogOnce() {
+        DataFiles server = threeLogs();
+        server.files.erase("log.100000011");
+        QCOMPARE(problemsOf(read(server)), "The logs lack the transactions after zxid 1:16 up to 1:32.\n");
+    }
+
+    /// Logs from before ZooKeeper 3.6 have no digests.
+    void treeAfterMissingEndOfEpochIsNotExact() {
+        DataFiles server;
+        server.writeUpTo(3);
+        const tree::Txn next{{}, 0, Zxid::of(Epoch{2}, 1), 0, tree::CreateSessionTxn{}};
+        server.files["log.200000001"] = codec::encodeLogHeader(DataFiles::zxid(7)) + codec::encodeLogRecord(next);
+        const DirectoryHistory history = read(server);
+        QCOMPARE(problemsOf(history), "The logs lack the transactions after zxid 1:3 up to 1:7.\n");
+        QCOMPARE(valueAt(history, 3), "3");
+        QVERIFY(history.treeAfter(4)->accuracy == TreeAccuracy::AfterGap);
+    }
+
     void keepsThePartAroundTheRequestedZxid() {
         DataFiles server;
         server.writeUpTo(5000);
