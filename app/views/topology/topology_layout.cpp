@@ -287,12 +287,8 @@ TopologyLayout computeLayout(const Membership& membership, const std::vector<Nod
     TopologyLayout out;
     out.scale = scale;
     out.nodeRadius = radiusFor(membership, sides, extent, scale);
-    for (std::size_t i = 0; i < sides.size(); ++i) {
-        // More than two nodes need a second row. In one row, their links would look like a chain.
-        const qreal heightInRadii = sides[i].size() > 2 ? 4.4 : 2.8;
-        const qreal height = inside(boxes[i]).height() - NodeLabelHeight * scale;
-        out.nodeRadius = std::clamp(height / heightInRadii, 1.0, out.nodeRadius);
-    }
+    for (const QRectF& box : boxes)
+        out.nodeRadius = std::clamp((inside(box).height() - NodeLabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
     if (sides.empty())
         out.sides.push_back({membership.allMembers(), {}, placeNodes(out, membership.allMembers(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)
