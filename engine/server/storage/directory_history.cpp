@@ -23,17 +23,6 @@ bool matchesDigest(const tree::Tree& tree, const tree::Txn& txn) {
     return txn.treeDigest == 0 || txn.treeDigest == tree.digest();
 }
 
-/// Returns what is wrong with a path that the transaction changes, or null.
-const char* findPathProblem(const tree::TxnBody& body) {
-    const auto checkOwnPath = [](const auto& part) -> const char* {
-        if constexpr (requires { part.path; }) return tree::validatePathStructure(part.path);
-        return nullptr;
-    };
-    for (const std::string_view path : tree::pathsOf(body))
-        if (const char* problem = tree::validatePathStructure(path)) return problem;
-    return std::visit(checkOwnPath, body);  // pathsOf() omits an empty path.
-}
-
 Zxid latestChangeIn(const tree::Tree& tree) {
     Zxid out;
     tree.forEach([&out](std::string_view path, const tree::Znode& znode) {
@@ -104,9 +93,7 @@ private:
             // Only the header of one of our logs can reveal that the end of an epoch is missing.
             const Zxid previous = log.previousZxid().value_or(Zxid{});
             if (offset == codec::LogHeaderBytes && lastZxid() < previous && previous < zxid) reportGapUpTo(previous);
-            if (const char* problem = findPathProblem(record->txn->body)) {
-                report(name, {"byte " + std::to_string(offset), problem});
-            } else if (zxid > lastZxid()) {
+            if (zxid > lastZxid()) {
                 addTxn(record->txn);
             } else if (!std::exchange(hasOverlap, true)) {
                 const Text text = makeText<Phrase::HistoryOutOfOrder>(toString(zxid), toString(lastZxid()));

@@ -3,6 +3,7 @@
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/zookeeper/codec/jute.h"
+#include "engine/zookeeper/tree/tree.h"
 
 namespace qs::codec {
 
@@ -27,6 +28,24 @@ constexpr overload TypeOf{
     [](const tree::MultiTxn&) { return TxnType::Multi; },
 };
 
+std::string readPath(JuteReader& r) {
+    std::string path = r.readString();
+    if (const char* problem = tree::validatePathStructure(path)) r.setError(problem);
+    return path;
+}
+
+/// Checks the path of a znode that is created or deleted.
+void checkChildPath(JuteReader& r, std::string_view path) {
+    if (const char* problem = tree::validatePathStructure(path)) r.setError(problem);
+    if (path == "/") r.setError("the root znode cannot be created or deleted");
+}
+
+std::string readChildPath(JuteReader& r) {
+    std::string path = r.readString();
+    checkChildPath(r, path);
+    return path;
+}
+
 void write(JuteWriter& w, const tree::CreateTxn& b) {
     w.writeString(b.path);
     w.writeBuffer(b.data);
@@ -36,7 +55,8 @@ void write(JuteWriter& w, const tree::CreateTxn& b) {
     if (b.kind == tree::ZnodeKind::Ttl) w.writeInt64(b.ttlMs);
 }
 tree::CreateTxn readCreate(JuteReader& r, tree::ZnodeKind kind) {
-    tree::CreateTxn b{.path = r.readString(), .data = r.readBuffer(), .acl = tree::makeAcl(r.readAcl()), .kind = kind};
+    tree::CreateTxn b{
+        .path = readChildPath(r), .data = r.readBuffer(), .acl = tree::makeAcl(r.readAcl()), .kind = kind};
     if (kind == tree::ZnodeKind::Persistent && r.readBool()) b.kind = tree::ZnodeKind::Ephemeral;
     b.parentCversion = r.readInt32();
     if (kind == tree::ZnodeKind::Ttl) b.ttlMs = r.readInt64();
@@ -53,7 +73,7 @@ void write(JuteWriter& w, const tree::SetDataTxn& b) {
     w.writeInt32(b.version);
 }
 tree::SetDataTxn readSetDataTxn(JuteReader& r) {
-    return {.path = r.readString(), .data = r.readBuffer(), .version = r.readInt32()};
+    return {.path = readPath(r), .data = r.readBuffer(), .version = r.readInt32()};
 }
 
 void write(JuteWriter& w, const tree::ReconfigTxn& b) {
@@ -89,7 +109,10 @@ tree::CloseSessionTxn readCloseSession(JuteReader& r) {
     JuteReader ahead = r;
     const bool onlyDigest = r.remaining() == DigestBytes && ahead.readInt32() == DigestVersion;
     if (r.remaining() == 0 || onlyDigest) return {};
-    return {r.readStrings()};
+    tree::CloseSessionTxn b{r.readStrings()};
+    for (const std::string& path : b.paths)
+        checkChildPath(r, path);
+    return b;
 }
 
 void write(JuteWriter& w, const tree::ErrorTxn& b) {
@@ -112,7 +135,7 @@ bool readPart(JuteReader& r, TxnType type, Body& body) {
             return true;
         case TxnType::Delete:
         case TxnType::DeleteContainer:
-            body = tree::DeleteTxn{r.readString(), type == TxnType::DeleteContainer};
+            body = tree::DeleteTxn{readChildPath(r), type == TxnType::DeleteContainer};
             return true;
         case TxnType::SetData:
             body = readSetDataTxn(r);
@@ -146,11 +169,11 @@ tree::MultiTxn readMultiTxn(JuteReader& r) {
         JuteReader inner(record ? *record : std::string_view());
         tree::TxnPart part;
         if (type == TxnType::Check) {
-            part = tree::CheckTxn{.path = inner.readString(), .version = inner.readInt32()};
+            part = tree::CheckTxn{.path = readPath(inner), .version = inner.readInt32()};
         } else if (!readPart(inner, type, part)) {
             r.setError("unknown operation type in multi");
         }
-        if (!inner.ok() || inner.remaining() > 0) r.setError("multi operation length does not match its record");
+        if (!inner.ok() || inner.remaining() > 0) r.setError("multi operation has an invalid record");
         b.parts.push_back(std::move(part));
     }
     return b;
@@ -160,7 +183,7 @@ tree::MultiTxn readMultiTxn(JuteReader& r) {
 bool readBody(JuteReader& r, TxnType type, tree::TxnBody& body) {
     switch (type) {
         case TxnType::SetAcl:
-            body = tree::SetAclTxn{.path = r.readString(), .acl = tree::makeAcl(r.readAcl()), .version = r.readInt32()};
+            body = tree::SetAclTxn{.path = readPath(r), .acl = tree::makeAcl(r.readAcl()), .version = r.readInt32()};
             return true;
         case TxnType::Reconfig:
             body = readReconfigTxn(r);

@@ -37,9 +37,9 @@ enum class TxnType : std::int32_t {
 };
 
 std::string encodeTxn(const tree::Txn& txn);
-/// Decodes a transaction. Fails if the entry is truncated, has an unknown type or an invalid record, or has trailing
-/// bytes after its digest. If `rest` is not null, it receives any trailing bytes, provided that there are fewer than
-/// DigestBytes.
+/// Decodes a transaction. Fails if the entry is truncated, has an unknown type, an invalid record or a malformed path,
+/// or has trailing bytes after its digest. If `rest` is not null, it receives any trailing bytes, provided that there
+/// are fewer than DigestBytes.
 Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest = nullptr);
 
 }  // namespace qs::codec

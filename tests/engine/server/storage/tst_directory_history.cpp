@@ -115,13 +115,13 @@ private slots:
         QCOMPARE(valueAt(read(server), 4), "4 mismatch");
     }
 
-    void skipsTransactionWithInvalidPath() {
+    void reportsTransactionWithInvalidPath() {
         DataFiles server;
         server.writeUpTo(2);
         server.files.at("log.100000001") += codec::encodeLogRecord(
             {{}, 0, DataFiles::zxid(3), 0, tree::CreateTxn{"", tree::Data("x"), tree::openAcl(), {}, 2}});
         const DirectoryHistory history = read(server);
-        QVERIFY(problemsOf(history).ends_with("a path must not be empty\n"));
+        QVERIFY(problemsOf(history).find("a path must not be empty") != std::string::npos);
         QCOMPARE(history.txns.back()->zxid.counter(), 2U);
     }
 
