@@ -2043,6 +2043,10 @@
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
+    <message>
+        <source>unknown; session lost</source>
+        <translation>结果未知；会话已失效</translation>
+    </message>
 </context>
 <context>
     <name>CatchingUp</name>
@@ -8151,8 +8155,8 @@ token (czxid) %4</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>synchronizing</source>
-        <translation>正在同步</translation>
+        <source>leader elected</source>
+        <translation>已选出 Leader</translation>
     </message>
 </context>
 <context>
@@ -14788,6 +14792,10 @@ token (czxid) %4</source>
     <message>
         <source>This side has a quorum but no active leader yet. Clients wait until a leader is elected and has synchronized its followers.</source>
         <translation>这一侧构成多数派，但还没有可用的 Leader。客户端需要等待 Leader 当选并完成与 Follower 的同步。</translation>
+    </message>
+    <message>
+        <source>&lt;1 s</source>
+        <translation>&lt;1 秒</translation>
     </message>
 </context>
 <context>

@@ -205,7 +205,7 @@ QString sideStatusText(const PartitionSide& side) {
         case SideStatus::HasQuorum:
             return side.isLeaderless ? PartitionText::tr("writable") : PartitionText::tr("has quorum");
         case SideStatus::Electing:
-            return side.hasElectedLeader ? PartitionText::tr("synchronizing") : PartitionText::tr("electing");
+            return side.hasElectedLeader ? PartitionText::tr("leader elected") : PartitionText::tr("electing");
         case SideStatus::LostLeader:
             return PartitionText::tr("lost its leader");
         case SideStatus::CannotCommit:

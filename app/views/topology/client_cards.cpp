@@ -116,7 +116,8 @@ QString cardTitle(const PlacedClient& client) {
     const QString name = client.isExternal                      ? toQString(client.name)
                          : client.name == GuiClient::ClientName ? CardText::tr("you")
                                                                 : CardText::tr("client %1").arg(toQString(client.name));
-    if (!client.connection && !client.isPinned) return CardText::tr("%1, not connected").arg(name);
+    const bool isConnecting = client.isPinned && !client.sessionLostAt;
+    if (!client.connection && !isConnecting) return CardText::tr("%1, not connected").arg(name);
     if (client.linkState == ClientLinkState::Cut)
         return CardText::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
     if (client.linkState == ClientLinkState::Delayed)
@@ -136,6 +137,11 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     if (isWritten && context.isTransactionLost && context.isTransactionLost(client.lastRequest->zxid)) {
         out.responseText = CardText::tr("acknowledged, then lost");
         out.status = CardResponseStatus::Failure;
+        return out;
+    }
+    if (client.sessionLostAt && client.lastRequest && statusOf(*client.lastRequest) == CardResponseStatus::Unknown) {
+        out.responseText = CardText::tr("unknown; session lost");
+        out.status = CardResponseStatus::Unknown;
         return out;
     }
     if (client.sessionLostAt) {

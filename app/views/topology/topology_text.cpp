@@ -111,6 +111,7 @@ QString TopologyText::formatOffset(VirtualTime span) {
 
 QString TopologyText::formatAge(VirtualTime span) {
     const std::int64_t seconds = span.us / 1'000'000;
+    if (seconds == 0) return tr("<1 s");
     return seconds < 120 ? tr("%1 s").arg(seconds) : tr("%1 min").arg(seconds / 60);
 }
 

@@ -77,6 +77,9 @@ EnsembleOverview::EnsembleOverview(const ViewContext& context, QWidget* parent) 
 void EnsembleOverview::refresh() {
     const TraceIndex& index = m_context.run.index;
     TopologyScene scene = buildScene(index, m_context.run.viewState, {});
+    // The nodes of a side are in one row, where the links between them would overlap and look like a chain.
+    if (!scene.sides.empty())
+        std::erase_if(scene.links, [](const LinkItem& link) { return !link.isCut() && !link.hasNonCutFault(); });
     std::map<NodeId, std::vector<std::string>> clients;
     for (const PlacedClient& client : clientsAt(index.shownState(), m_context.run.clients.requests))
         if (!client.name.empty() && client.connection) clients[client.node].push_back(client.name);

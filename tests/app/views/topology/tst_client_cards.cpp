@@ -135,6 +135,17 @@ private slots:
         QVERIFY(cardsOf({ada}).empty());
     }
 
+    void lostSessionDoesNotTurnUnknownOutcomeIntoFailure() {
+        PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
+        ada.lastRequest->isOutcomeKnown = false;
+        ada.sessionLostAt = VirtualTime::ofMs(8000);
+        ada.connection = {};
+        ada.isPinned = true;
+        const ClientCard card = cardsOf({ada}).at(0);
+        QCOMPARE(card.title, u"client ada, not connected"_s);
+        QCOMPARE(static_cast<int>(card.status), static_cast<int>(CardResponseStatus::Unknown));
+    }
+
     void clientsOnOneNodeShareCardOfMostRecent() {
         std::vector<PlacedClient> clients{client("ada", VirtualTime::ofMs(19'000)), client("bob"),
                                           client("old", VirtualTime::ofMs(2000))};
