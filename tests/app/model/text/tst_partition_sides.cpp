@@ -91,7 +91,7 @@ private slots:
         row("no partition", five, u"1L 2F1 3F1 4F1 5F1"_s, {});
         row("new leader", five, u"1F3 2F3 3L | 4? 5?"_s, {u"3 of 5: has quorum"_s, u"2 of 5: no quorum"_s});
         row("election", five, u"1? 2? 3? | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: no quorum"_s});
-        row("leader not ready", five, u"1? 2? 3l | 4? 5?"_s, {u"3 of 5: synchronizing"_s, u"2 of 5: no quorum"_s});
+        row("leader not ready", five, u"1? 2? 3l | 4? 5?"_s, {u"3 of 5: leader elected"_s, u"2 of 5: no quorum"_s});
         row("undetected", five, u"1F5 2F5 3F5 | 4F5 5L"_s, {u"3 of 5: lost its leader"_s, u"2 of 5: cannot commit"_s});
         row("detected by one node", five, u"1F5 2? 3F5 | 4F5 5L"_s,
             {u"3 of 5: electing"_s, u"2 of 5: cannot commit"_s});

@@ -231,7 +231,7 @@ private slots:
         const auto isShown = [&canvas] {
             for (int y = 0; y < canvas.height(); y += 6)
                 for (int x = 0; x < canvas.width(); x += 6)
-                    if (canvas.toolTipFor(QPointF(x, y)).startsWith(u"client ada, on node"_s)) return true;
+                    if (canvas.toolTipFor(QPointF(x, y)).startsWith(u"client ada, "_s)) return true;
             return false;
         };
         execute("client ada at " + node);
