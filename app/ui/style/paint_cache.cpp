@@ -1,7 +1,8 @@
 #include "app/ui/style/paint_cache.h"
 
+#include <QCache>
+#include <QImage>
 #include <QPaintEngine>
-#include <QPixmapCache>
 #include <QtMath>
 
 namespace qs::app {
@@ -10,6 +11,7 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
                  const std::function<void(QPainter&, const QRectF&)>& paint) {
     constexpr qreal Overhang = 2;
     constexpr int MaxCachedPixels = 256 * 1024;
+    constexpr qsizetype MaxCacheBytes = qsizetype{10} << 20;
     const QTransform toDevice = painter.deviceTransform();
     const qreal ratio = toDevice.m11();
     const QRectF exact = toDevice.mapRect(box.adjusted(-Overhang, -Overhang, Overhang, Overhang));
@@ -20,23 +22,24 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
         painter.restore();
         return;
     }
-    // The pixmap is copied to whole pixels, so that it stays sharp. The position within it is rounded to half a pixel.
+    // The image is copied to whole pixels, so that it stays sharp. The position within it is rounded to half a pixel.
     const QPoint corner(qFloor(exact.left()), qFloor(exact.top()));
     const QPoint halfPixels = ((exact.topLeft() - corner) * 2).toPoint();
-    const QString name =
-        QString::number(qHashMulti(key, box.width(), box.height(), ratio, halfPixels.x(), halfPixels.y()));
-    QPixmap pixmap;
-    if (!QPixmapCache::find(name, &pixmap)) {
-        pixmap = QPixmap(qCeil(exact.width()) + 1, qCeil(exact.height()) + 1);
-        pixmap.setDevicePixelRatio(ratio);
-        pixmap.fill(Qt::transparent);
-        QPainter cache(&pixmap);
+    const std::size_t name = qHashMulti(key, box.width(), box.height(), ratio, halfPixels.x(), halfPixels.y());
+    // Unlike QPixmapCache, this cache needs no string as its key, so a hit allocates nothing.
+    thread_local QCache<std::size_t, QImage> images(MaxCacheBytes);
+    QImage* image = images.object(name);
+    if (!image) {
+        image = new QImage(qCeil(exact.width()) + 1, qCeil(exact.height()) + 1, QImage::Format_ARGB32_Premultiplied);
+        image->setDevicePixelRatio(ratio);
+        image->fill(Qt::transparent);
+        QPainter cache(image);
         cache.setRenderHint(QPainter::Antialiasing);
         paint(cache, {QPointF(Overhang, Overhang) + QPointF(halfPixels) / (2 * ratio), box.size()});
         cache.end();
-        QPixmapCache::insert(name, pixmap);
+        if (!images.insert(name, image, image->sizeInBytes())) return;
     }
-    painter.drawPixmap(toDevice.inverted().map(QPointF(corner)), pixmap);
+    painter.drawImage(toDevice.inverted().map(QPointF(corner)), *image);
 }
 
 }  // namespace qs::app

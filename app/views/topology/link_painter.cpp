@@ -2,6 +2,7 @@
 #include <QFontMetricsF>
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
@@ -208,11 +209,24 @@ QSizeF pillSize(const QString& text) {
 /// Pills move in every frame but rarely change, so they are drawn from a cache.
 void paintPill(QPainter& p, const QRectF& box, const QString& text, qreal angle, const QColor& color, bool isBlocked,
                const Theme& theme) {
-    paintCached(p, box, qHashMulti(0, angle, color.rgba(), isBlocked, theme.surface.rgba()),
-                [&](QPainter& cache, const QRectF& at) { paintPillShape(cache, at, angle, color, isBlocked, theme); });
-    p.setFont(uiFont(FontSize::Small, true));
-    p.setPen(isBlocked ? color : theme.surface);
-    drawTextLine(p, box.adjusted(PillPadding, 0, 0, 0), text, Qt::ElideNone);
+    // At whole pixels, a moving pill needs only one cached drawing. The shape is cached without the text, because many
+    // messages share it. std::cref() keeps std::function from allocating.
+    constexpr qreal AngleStep = std::numbers::pi / 8;
+    const QTransform toDevice = p.deviceTransform();
+    const QRectF snapped(toDevice.inverted().map(QPointF(toDevice.map(box.topLeft()).toPoint())), box.size());
+    const int steps = qRound(angle / AngleStep);
+    const auto shape = [&](QPainter& cache, const QRectF& at) {
+        paintPillShape(cache, at, steps * AngleStep, color, isBlocked, theme);
+    };
+    paintCached(p, snapped, qHashMulti(0, steps, color.rgba(), isBlocked, theme.surface.rgba()), std::cref(shape));
+    const QColor textColor = isBlocked ? color : theme.surface;
+    paintCached(p, snapped, qHashMulti(0, text, textColor.rgba()), [&](QPainter& cache, const QRectF& at) {
+        cache.setFont(uiFont(FontSize::Small, true));
+        cache.setPen(textColor);
+        const QFontMetrics metrics = cache.fontMetrics();
+        cache.drawText(QPointF(at.left() + PillPadding, at.center().y() + (metrics.ascent() - metrics.descent()) / 2.0),
+                       text);
+    });
 }
 
 }  // namespace qs::app

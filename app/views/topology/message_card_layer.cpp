@@ -8,6 +8,7 @@
 #include "app/model/history/caption_causes.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/paint_cache.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
@@ -322,9 +323,11 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
         p.drawRoundedRect(card.box.adjusted(-2, -2, 2, 2), radius, radius);
     }
     if (!card.isDot) return paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);
-    p.setPen(Qt::NoPen);
-    p.setBrush(color);
-    p.drawEllipse(card.box);
+    paintCached(p, card.box, qHash(color.rgba()), [&color](QPainter& cache, const QRectF& at) {
+        cache.setPen(Qt::NoPen);
+        cache.setBrush(color);
+        cache.drawEllipse(at);
+    });
 }
 
 void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
