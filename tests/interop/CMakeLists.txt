@@ -45,8 +45,10 @@ qs_interop_tests("interop;full" inspect_external attach)
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
             $<TARGET_FILE:quorumscope-replica> nobody acl multi names children data --seconds 1)
-# These tests saturate the machine or compare response times.
-set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients PROPERTIES RUN_SERIAL ON)
+# These tests saturate the machine or compare response times. In kazoo's suite, test_lock hangs on a busy machine if its
+# main thread misses the moment between two lock holders.
+set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients interop_kazoo_suite
+                     PROPERTIES RUN_SERIAL ON)
 
 # qs_release_tests(NAME RELEASE...) runs test_NAME.py against a minimal system of each Debian release. Requires root.
 function(qs_release_tests name)
