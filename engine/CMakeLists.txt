@@ -63,14 +63,15 @@ qs_module(invariants USES base zookeeper/tree trace/record)
 qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
 qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)
 
-qs_module(protocols/common USES base trace/record)
+qs_module(protocols/common USES base zookeeper/codec trace/record)
 qs_module(protocols/zab USES base zookeeper/tree zookeeper/config trace/record protocols/common)
 qs_module(protocols/paxos USES base trace/record trace/stream protocols/common)
 qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/record trace/stream protocols/common)
 
-qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/zab)
+qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/common
+          protocols/zab)
 qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/zab)
-qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab server/replica)
+qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab)
 qs_module(server/files USES base base/io zookeeper/config protocols/zab server/replica server/storage)
 qs_module(server/control USES base zookeeper/tree trace/record trace/stream)
 qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab server/replica server/wire server/files

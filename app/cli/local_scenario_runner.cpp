@@ -92,7 +92,7 @@ LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trac
 
 std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
     using namespace scenario;
-    if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": a local cluster supports only ZAB";
+    if (!traitsOf(scenario.config.protocol).hasServers) return scenario.file + ": a local cluster supports only ZAB";
     command::NodeBindings names;  // Validation needs only the bound names, so the node IDs are arbitrary.
     for (const ScenarioStep& step : scenario.steps) {
         const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";

@@ -118,7 +118,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     addWorkspaces();
     const WindowMenus::Targets targets{*m_frame,     *m_panels, *m_actions,    *m_files, *m_narrator, m_run.viewState,
                                        *m_presenter, m_live,    m_preferences, m_theme,  m_language};
-    const bool hasZnodes = m_run.index.settings().protocol != Protocol::Paxos;
+    const bool hasZnodes = traitsOf(m_run.index.settings().protocol).hasZnodes;
     const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::stopClusterRequested);

@@ -66,7 +66,7 @@ AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackend
     if (!simulator || simulator->challenge.kind != Challenge::Kind::None) return out;
     const quint16 port = lastOptions.clientPort;
     lastOptions = *simulator;
-    if (lastOptions.config.protocol == Protocol::Paxos) lastOptions.clientPort = port;  // Paxos has no client port
+    if (!traitsOf(lastOptions.config.protocol).hasZnodes) lastOptions.clientPort = port;
     return out;
 }
 

@@ -2,6 +2,8 @@
 // alternative is a compile error.
 #pragma once
 
+#include <concepts>
+
 namespace qs {
 
 template <class... Fs>
@@ -10,5 +12,9 @@ struct overload : Fs... {
 };
 template <class... Fs>
 overload(Fs...) -> overload<Fs...>;  // Clang 14 needs this deduction guide.
+
+/// Lets one overload of a visitor handle several alternatives without being a catch-all.
+template <class T, class... Alternatives>
+concept OneOf = (std::same_as<T, Alternatives> || ...);
 
 }  // namespace qs

@@ -16,6 +16,18 @@ std::string_view toString(Protocol v) {
     return "?";
 }
 
+ProtocolTraits traitsOf(Protocol protocol) {
+    switch (protocol) {
+        case Protocol::Zab:
+            return {.hasZnodes = true, .hasLeader = true, .hasServers = true};
+        case Protocol::Paxos:
+            return {};
+        case Protocol::Eventual:
+            return {.hasZnodes = true};
+    }
+    return {};
+}
+
 std::string_view toString(ProtocolVariant v) {
     static constexpr std::string_view Names[] = {"none", "early-ack", "ignore-accepted", "forgetful", "half"};
     return enumName(v, Names);

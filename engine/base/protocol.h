@@ -20,6 +20,17 @@ std::string_view toString(Protocol v);  ///< Returns "zab", "paxos" or "eventual
 /// Parses a protocol name. Returns nullopt if the name is unknown.
 std::optional<Protocol> parseProtocol(std::string_view text);
 
+/// What a protocol offers. Code that only needs a capability asks for it here instead of listing protocols.
+struct ProtocolTraits {
+    /// Whether ZooKeeper clients can connect, and read and write znodes.
+    bool hasZnodes = false;
+    /// Whether a leader orders all writes in one log. Sessions, watches, recipes and the S- invariants require this.
+    bool hasLeader = false;
+    /// Whether quorumscope-replica runs the protocol. Otherwise, it exists only in the simulator.
+    bool hasServers = false;
+};
+ProtocolTraits traitsOf(Protocol protocol);
+
 /// A deliberately broken version of a protocol that demonstrates why a rule is needed. Only the simulator supports
 /// variants.
 enum class ProtocolVariant : std::uint8_t {

@@ -40,7 +40,7 @@ public:
     explicit SimulatorClock(const sim::SimulatorConfig& simulator = {})
         : m_latency(simulator.latency),
           m_fsync(simulator.fsyncTime),
-          m_voters(simulator.protocol == Protocol::Zab ? simulator.voterCount : 0) {}
+          m_voters(traitsOf(simulator.protocol).hasLeader ? simulator.voterCount : 0) {}
 
     void setSpeed(const SpeedSettings& speed);
     const SpeedSettings& speed() const { return m_speed; }

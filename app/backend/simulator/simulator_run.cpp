@@ -106,7 +106,7 @@ void SimulatorRun::markCaptionRead() {
 void SimulatorRun::skipFirstElection() {
     constexpr VirtualTime MaxDuration = VirtualTime::ofMs(30'000);
     constexpr std::uint64_t MaxEvents = 50'000;
-    if (simulator().config().protocol != Protocol::Zab) return;
+    if (!traitsOf(simulator().config().protocol).hasLeader) return;
     setPauseAtCaptions(true);
     while (isPlayingScenario() && !unreadCaption() && !simulator().leader() &&
            nextEventTime().value_or(VirtualTime::never()) <= MaxDuration && simulator().handledEventCount() < MaxEvents)

@@ -137,7 +137,7 @@ void ExploreView::showMode() {
     QWidget* hidden = isSequence ? static_cast<QWidget*>(m_topology) : m_sequence;
     const bool hadFocus = hidden->hasFocus();
     (isSequence ? m_sequenceButton : m_topologyButton)->setChecked(true);
-    m_znodeButton->setVisible(!isSequence && m_index.settings().protocol != Protocol::Paxos);
+    m_znodeButton->setVisible(!isSequence && traitsOf(m_index.settings().protocol).hasZnodes);
     if (m_log) m_log->setVisible(!isSequence);
     hidden->hide();
     shown->show();

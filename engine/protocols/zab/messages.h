@@ -9,6 +9,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/base/state_encoding.h"
+#include "engine/protocols/common/request.h"
 #include "engine/protocols/zab/ensemble.h"
 #include "engine/protocols/zab/ensemble_id.h"
 #include "engine/trace/record/emitted_event.h"
@@ -105,20 +106,10 @@ struct Inform {
     NodeId designatedLeader{};  ///< set only for a reconfiguration (INFORMANDACTIVATE)
 };
 
-/// The client operation `sync`. A learner forwards it as a REQUEST, but it creates no transaction.
-struct SyncRequest {};
-using ForwardedOp = std::variant<tree::WriteRequest, SyncRequest>;
-struct Request {
-    SessionId session;
-    std::int32_t cxid = 0;
-    ForwardedOp op;
-    tree::Identities identities;  ///< identities authenticated on the client's connection
-};
-
-struct SessionTouch {
-    SessionId session;
-    std::int32_t timeoutMs = 0;
-};
+using machine::ForwardedOp;
+using machine::Request;
+using machine::SessionTouch;
+using machine::SyncRequest;
 struct Ping {
     Zxid zxid;
     std::vector<SessionTouch> touchedSessions;  ///< sessions active since the last PING; from learners only

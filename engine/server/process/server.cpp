@@ -211,7 +211,7 @@ void Server::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
 
 void Server::executeCommand(const control::ControlCommand& command) {
     std::visit(overload{
-                   [&](const node::OneOf<control::CutLink, control::DelayLink> auto& o) {
+                   [&](const OneOf<control::CutLink, control::DelayLink> auto& o) {
                        m_faults.apply(o);
                        if (m_election) m_election->applyFaults(o.peer);
                        if (m_quorum) m_quorum->applyFaults(o.peer);

@@ -10,7 +10,6 @@
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/client_connections.h"
-#include "engine/server/replica/leader_processor.h"
 #include "engine/server/replica/replication.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
@@ -66,7 +65,7 @@ private:
 
 const char* serverMode(const StepContext& ctx) {
     if (ctx.replication.isReadOnly()) return "read-only";
-    const trace::Role role = ctx.replication.peer().role();
+    const trace::Role role = ctx.replication.status().role;
     if (role == trace::Role::Leading) return ctx.config.isStandalone ? "standalone" : "leader";
     if (role == trace::Role::Observing) return "observer";
     return role == trace::Role::Following ? "follower" : "looking";
@@ -85,7 +84,7 @@ std::string srvr(const std::string& clients, const StepContext& ctx) {
     out += fmt::format("Zxid: {:#x}\nMode: {}\n", ctx.replication.servedZxid().value, serverMode(ctx));
     // ZooKeeper counts the root twice, as "" and as "/".
     out += fmt::format("Node count: {}\n", ctx.replication.tree().size() + 1);
-    if (!ctx.replication.peer().leading() || ctx.config.isStandalone) return out;
+    if (!ctx.replication.isLeader() || ctx.config.isStandalone) return out;
     const SizeStatistics& sizes = s.proposalSizes;
     return out + fmt::format("Proposal sizes last/min/max: {}/{}/{}\n", sizes.last, sizes.min, sizes.max);
 }
@@ -204,7 +203,7 @@ std::string ephemeralLines(const tree::Tree& tree) {
 std::string dump(const StepContext& ctx) {
     const SessionTracker& tracker = ctx.sessions.tracker();
     const bool readOnly = ctx.replication.isReadOnly();
-    const bool leading = ctx.replication.peer().leading();
+    const bool leading = ctx.replication.isLeader();
     ExpirySets sessions;
     tracker.forEach([&](SessionId session, VirtualTime at) { sessions[at].push_back(toString(session)); });
     ExpirySets connections;
@@ -221,9 +220,9 @@ std::string dump(const StepContext& ctx) {
 
 // --- mntr and conf -------------------------------------------------------------------------------------------------
 
-std::string peerState(const zab::Peer& peer) {
-    const std::string role = config::toLowerAscii(trace::toString(peer.role()));
-    return peer.phase() == trace::Phase::Election ? role : fmt::format("{} - {}", role, peer.phase());
+std::string peerState(const ReplicationStatus& peer) {
+    const std::string role = config::toLowerAscii(trace::toString(peer.role));
+    return peer.phase == trace::Phase::Election ? role : fmt::format("{} - {}", role, peer.phase);
 }
 
 constexpr std::pair<tree::WatchEventType, const char*> WatcherNames[] = {
@@ -235,7 +234,7 @@ constexpr std::pair<tree::WatchEventType, const char*> WatcherNames[] = {
 
 std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     const ServerStatistics& s = ctx.statistics;
-    const zab::Peer& peer = ctx.replication.peer();
+    const ReplicationStatus peer = ctx.replication.status();
     const tree::Tree& tree = ctx.replication.tree();
     Lines out("zk_", "\t");
     out.put("version", VersionText);
@@ -280,23 +279,22 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     out.put("learner_proposal_received_count", s.proposalsReceived);
     out.put("learner_commit_received_count", s.commitsReceived);
     out.put("peer_state", peerState(peer));
-    out.put("quorum_size", peer.core().membership().voters.size());
-    const zab::Leader* leader = peer.asLeader();
-    if (!leader) return out.take();
-    const NodeSet synced = leader->syncedLearners();
-    const int followers = synced.intersect(peer.core().membership().voters).size();
-    const int observers = synced.intersect(peer.core().membership().observers).size();
+    out.put("quorum_size", peer.membership.voters.size());
+    if (peer.role != trace::Role::Leading) return out.take();
+    const NodeSet synced = peer.learners;
+    const int followers = synced.intersect(peer.membership.voters).size();
+    const int observers = synced.intersect(peer.membership.observers).size();
     out.put("learners", synced.size());
     out.put("synced_followers", followers);
     out.put("synced_observers", observers);
     out.put("synced_non_voting_followers", synced.size() - followers - observers);
-    out.put("pending_syncs", ctx.leaderProcessor.pendingSyncCount());
-    out.put("leader_uptime", (ctx.now - ctx.leaderProcessor.startedAt()).ms());
+    out.put("pending_syncs", peer.pendingSyncCount);
+    out.put("leader_uptime", (ctx.now - peer.leadingSince).ms());
     out.put("proposal_size", s.proposalSizes);
     return out.take();
 }
 
-std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& config, const zab::Core& core) {
+std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& config, const ReplicationStatus& status) {
     const zab::Config& zab = config.zab;
     Lines out("", "=");
     out.put("clientPort", environment.clientPort);
@@ -317,12 +315,12 @@ std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& con
     out.put("electionAlg", 3);  // fast leader election
     out.put("electionPort", environment.electionPort);
     out.put("quorumPort", environment.quorumPort);
-    out.put("peerType", core.isObserver() ? 1 : 0);
+    out.put("peerType", status.membership.observers.contains(zab.self) ? 1 : 0);
     std::string text = out.take() + "membership: \n";
-    if (core.ensemble()) return text + core.ensemble()->text;
+    if (!status.configText.empty()) return text + status.configText;
     // A simulated ensemble has no configuration text, so list only the ids and roles.
-    for (const NodeId n : core.membership().allMembers().nodes())
-        text += fmt::format("server.{}={}\n", n, core.membership().observers.contains(n) ? "observer" : "participant");
+    for (const NodeId n : status.membership.allMembers().nodes())
+        text += fmt::format("server.{}={}\n", n, status.membership.observers.contains(n) ? "observer" : "participant");
     return text + "version=0";
 }
 
@@ -383,8 +381,8 @@ std::string AdminCommands::execute(const ClientConnection& c, std::string_view w
 }
 
 std::string AdminCommands::formatEnvironmentResponse(std::string_view word, const ProcessEnvironment& environment,
-                                                     const ReplicaConfig& config, const zab::Core& core) {
-    if (word == "conf") return conf(environment, config, core);
+                                                     const ReplicaConfig& config, const ReplicationStatus& status) {
+    if (word == "conf") return conf(environment, config, status);
     if (word == "dirs") {
         Lines out("", ": ");
         out.put("datadir_size", environment.dataDirBytes);

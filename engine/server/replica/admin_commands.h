@@ -9,7 +9,7 @@
 #include <list>
 
 #include "engine/server/replica/process_environment.h"
-#include "engine/server/replica/step_context.h"
+#include "engine/server/replica/replication.h"
 
 namespace qs::node {
 
@@ -21,7 +21,7 @@ public:
     void handle(ClientConnection& c, StepContext& ctx);
     /// Returns the response to a four-letter word that needs information about the process.
     static std::string formatEnvironmentResponse(std::string_view word, const ProcessEnvironment& environment,
-                                                 const ReplicaConfig& config, const zab::Core& core);
+                                                 const ReplicaConfig& config, const ReplicationStatus& status);
 
     /// Updates the metrics from a trace event of the peer.
     void observe(const trace::EmittedEvent& emitted, VirtualTime now, ServerStatistics& statistics);

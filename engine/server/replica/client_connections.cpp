@@ -172,7 +172,7 @@ void ClientConnections::enqueue(ClientConnection& c, codec::DecodedRequest&& fra
                                 StepContext& ctx) {
     const ConnectionId id = c.id;
     ctx.sessions.touch(c, ctx);
-    auto op = forwardedOp(frame);
+    auto op = machine::forwardedOp(frame);
     const bool isTraced = shouldTrace(ctx.config.traceLevel, frame.request, op.has_value());
     if (isTraced) {
         ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},

@@ -67,7 +67,7 @@ struct ClientConnection {
     std::size_t lastLongReadWork = 0;
     std::size_t writesInFlight = 0;  ///< number of writes in `queue` that have been forwarded to the leader
     /// Writes and syncs that wait for earlier reads; see ClientConnections::processQueue()
-    std::list<zab::Request> heldRequests;
+    std::list<machine::Request> heldRequests;
     bool hasWritten = false;
     /// Writes from the session's earlier connections may still be in flight; see WritePath.
     bool awaitsSyncBarrier = false;

@@ -1,4 +1,4 @@
-// The leader's request processing. Validates writes against the speculative tree and proposes them as transactions,
+// The ZAB leader's request processing. Validates writes against the speculative tree and proposes them as transactions,
 // answers syncs, closes expired sessions, and deletes expired containers and TTL znodes. Source: ZooKeeper 3.8.6
 // PrepRequestProcessor, ProposalRequestProcessor, Leader.processSync, ContainerManager.
 #pragma once
@@ -11,30 +11,33 @@
 
 namespace qs::node {
 
+class ZabReplication;
+
+/// The context of a step in a replica that runs ZAB.
+struct ZabContext : StepContext {
+    ZabReplication& zab;
+};
+
 class LeaderProcessor {
 public:
-    void start(StepContext& ctx);
+    void start(ZabContext& ctx);
     void stop() { *this = {}; }
 
     /// Handles a write or sync from server `from`. The request is queued if an earlier write is still being prepared
     /// over several time slices.
-    void onRequest(NodeId from, zab::Request&& request, StepContext& ctx);
+    void onRequest(NodeId from, zab::Request&& request, ZabContext& ctx);
+    /// Handles a REVALIDATE request from server `from`, which may be queued in the same way.
+    void onRevalidate(NodeId from, const zab::Revalidate& m, ZabContext& ctx);
     bool hasLongWrite() const { return m_longWrite.isInProgress(); }
-    bool mustQueueRequests() const { return hasLongWrite() || !m_queue.empty(); }
-    void enqueue(NodeId from, LeaderRequestQueue::Packet packet, StepContext& ctx);
     void dropQueuedWrites(NodeId from, SessionId session) { m_queue.dropWrites(from, session); }
     /// Proposes closeSession for each of the expired sessions, now or as deferred work.
-    void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx);
-    void onContainerTick(StepContext& ctx);
+    void closeSessions(const std::vector<SessionId>& expired, ZabContext& ctx);
+    void onContainerTick(ZabContext& ctx);
     bool hasDeferredWork() const { return mustQueueRequests() || !m_expired.empty() || m_scan; }
-    void runDeferredWork(StepContext& ctx);
+    void runDeferredWork(ZabContext& ctx);
 
-    /// Answers the syncs whose preceding transactions have all been delivered.
-    void completeSyncs(StepContext& ctx);
-    /// Call this after each delivered transaction. Applying a transaction to both the speculative and the committed
-    /// tree stores its znodes twice. This function occasionally rebuilds the speculative tree so that the two trees
-    /// share memory again.
-    void compactSpeculativeTree(const Replication& replication);
+    /// Answers the syncs whose preceding transactions have all been delivered. Call this after each transaction.
+    void onDelivered(ZabContext& ctx);
 
     std::size_t pendingSyncCount() const { return m_pendingSyncs.size(); }
     VirtualTime startedAt() const { return m_startedAt; }
@@ -51,17 +54,21 @@ private:
         std::size_t deletionsLeft = 0;
     };
 
-    void process(NodeId from, zab::Request&& request, StepContext& ctx);
-    tree::TxnBody prepare(const zab::Request& request, const tree::WriteRequest& write, const StepContext& ctx) const;
+    bool mustQueueRequests() const { return hasLongWrite() || !m_queue.empty(); }
+    void enqueue(NodeId from, LeaderRequestQueue::Packet packet, ZabContext& ctx);
+    static void revalidate(NodeId from, const zab::Revalidate& m, ZabContext& ctx);
+    void compactSpeculativeTree(const ZabReplication& replication);
+    void process(NodeId from, zab::Request&& request, ZabContext& ctx);
+    tree::TxnBody prepare(const zab::Request& request, const tree::WriteRequest& write, const ZabContext& ctx) const;
     tree::TxnBody prepareClose(SessionId session, std::size_t maxTxnBytes) const;
-    void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, StepContext& ctx);
+    void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, ZabContext& ctx);
     void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::ApplyOutcome& outcome,
-                   StepContext& ctx);
-    static void completeSync(const PendingSync& sync, StepContext& ctx);
-    void continueLongWrite(StepContext& ctx);
-    void continueScan(StepContext& ctx);
-    void drainExpired(StepContext& ctx);
-    void drainQueue(StepContext& ctx);
+                   ZabContext& ctx);
+    static void completeSync(const PendingSync& sync, ZabContext& ctx);
+    void continueLongWrite(ZabContext& ctx);
+    void continueScan(ZabContext& ctx);
+    void drainExpired(ZabContext& ctx);
+    void drainQueue(ZabContext& ctx);
 
     tree::Tree m_speculative;  ///< the tree with all proposals applied, committed or not
     std::size_t m_sinceCompaction = 0;

@@ -6,7 +6,6 @@
 #include "engine/base/phrases.h"
 #include "engine/server/replica/access_control.h"
 #include "engine/server/replica/client_connections.h"
-#include "engine/server/replica/leader_processor.h"
 #include "engine/server/replica/watch_manager.h"
 
 namespace qs::node {
@@ -208,8 +207,8 @@ bool ReadPath::serveListing(ClientConnection& c, StepContext& ctx) {
 
 void ReadPath::runLongReads(StepContext& ctx) {
     while (hasLongReads()) {
-        const bool writesWait = ctx.leaderProcessor.hasLongWrite() || ctx.watches.hasPendingEvents() ||
-                                ctx.replication.mustApplyAhead(ctx.budget);
+        const bool writesWait = ctx.replication.isPreparingProposal() || ctx.watches.hasPendingEvents() ||
+                                ctx.replication.isPreparingCommit(ctx.budget);
         const std::size_t slice =
             writesWait && !isBlockingCommits() ? ctx.budget.sliceWorkUnits() : ctx.budget.maxReadWorkUnits();
         const std::size_t before = ctx.budget.usedWorkUnits();

@@ -15,7 +15,7 @@ Replica::Replica(const ReplicaConfig& config, const zab::DurableState& durable, 
 
 StepContext Replica::context(Effects& out) {
     return {m_config,   m_now,    out,     m_budget, m_statistics, m_replication, m_connections,
-            m_sessions, m_access, m_reads, m_writes, m_watches,    m_leader,      m_admin};
+            m_sessions, m_access, m_reads, m_writes, m_watches,    m_admin};
 }
 
 void Replica::start(Effects& out) {
@@ -32,7 +32,7 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
     StepContext ctx = context(out);
     std::visit(
         overload{
-            [&](const zab::Input& m) { onPeerInput(m, ctx); },
+            [&](const zab::Input& m) { m_replication.step(m, ctx); },
             [&](const ClientOpened& m) { m_connections.open(m, ctx); },
             [&](const ClientReceived& m) { m_connections.receive(m.connection, m.bytes, ctx); },
             [&](const ClientClosed& m) { m_connections.remove(m.connection, makeText<Phrase::ClientClosed>(), ctx); },
@@ -44,17 +44,8 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
         input);
 }
 
-void Replica::onPeerInput(const zab::Input& input, StepContext& ctx) {
-    if (const auto* fired = std::get_if<zab::TimerFired>(&input)) {
-        if (fired->timer == trace::TimerKind::SessionTick) return m_sessions.onTick(ctx);
-        if (fired->timer == trace::TimerKind::ContainerTick) return m_leader.onContainerTick(ctx);
-        if (fired->timer == trace::TimerKind::ReadOnlyWait) return m_replication.enterReadOnly(ctx);
-    }
-    std::holds_alternative<zab::Received>(input) ? m_replication.receive(input, ctx) : m_replication.feed(input, ctx);
-}
-
 bool Replica::hasDeferredWork() const {
-    return m_leader.hasDeferredWork() || !m_watches.table().hasNoStaleWatches() || isPreparingCommit() ||
+    return m_replication.hasDeferredWork() || !m_watches.table().hasNoStaleWatches() || isPreparingCommit() ||
            m_reads.hasLongReads() || m_writes.canAdmitDelayedWrite(m_budget);
 }
 
@@ -64,8 +55,7 @@ void Replica::runDeferredWork(StepContext& ctx) {
     m_budget.reset();  // Give the remaining work a full time slice of its own.
     if (m_writes.canAdmitDelayedWrite(m_budget)) return m_writes.admitNextDelayedWrite(ctx);
     if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(EventSendMode::Sliced, ctx);
-    if (m_replication.mustApplyAhead(m_budget)) return m_replication.applyAhead(ctx);
-    m_leader.runDeferredWork(ctx);
+    m_replication.runDeferredWork(ctx);
 }
 
 bool Replica::awaitsLeader(ConnectionId connection) const {

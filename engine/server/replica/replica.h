@@ -3,20 +3,18 @@
 // zookeeper-protocol.md 2, 7 and 8.
 //
 // Replica dispatches each input to one of its components. ClientConnections decodes a request and passes it to ReadPath
-// or WritePath. WritePath forwards a write to the leader, whose LeaderProcessor turns it into a transaction.
-// Replication runs ZAB and delivers the committed transaction to WatchManager, SessionManager and WritePath.
-// ClientConnections then sends the replies in request order.
+// or WritePath. WritePath submits a write to Replication, which runs the protocol and delivers the resulting
+// transaction to WatchManager, SessionManager and WritePath. ClientConnections then sends the replies in request order.
 #pragma once
 
 #include "engine/server/replica/access_control.h"
 #include "engine/server/replica/admin_commands.h"
 #include "engine/server/replica/client_connections.h"
-#include "engine/server/replica/leader_processor.h"
 #include "engine/server/replica/read_path.h"
-#include "engine/server/replica/replication.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
 #include "engine/server/replica/write_path.h"
+#include "engine/server/replica/zab_replication.h"
 
 namespace qs::node {
 
@@ -39,7 +37,7 @@ public:
     const zab::Peer& peer() const { return m_replication.peer(); }
     const tree::Tree& tree() const { return m_replication.tree(); }
     bool acceptsLearners() const { return peer().acceptsLearners(); }
-    bool serving() const { return peer().serving(); }
+    bool serving() const { return m_replication.isServing(); }
     /// The number of client requests that have no reply yet.
     std::size_t outstandingRequestCount() const { return m_connections.outstandingRequestCount(); }
     /// The memory that the outstanding requests may occupy, here and on other servers.
@@ -63,10 +61,10 @@ public:
     /// cause a commit. Otherwise, the commit would have to do all the deferred work in one step, or would add to the
     /// buffered watch events.
     bool isPreparingCommit() const {
-        return m_watches.hasPendingEvents() || m_replication.mustApplyAhead(m_budget) || m_reads.isBlockingCommits();
+        return m_watches.hasPendingEvents() || m_replication.isPreparingCommit(m_budget) || m_reads.isBlockingCommits();
     }
     /// Returns true if the writes of all clients are waiting for deferred work.
-    bool areWritesDelayed() const { return m_leader.hasLongWrite() || isPreparingCommit(); }
+    bool areWritesDelayed() const { return m_replication.isPreparingProposal() || isPreparingCommit(); }
     /// Returns the session's connection to this server, or a null id if there is none.
     ConnectionId connectionOf(SessionId session) const { return m_sessions.connectionOf(session); }
     /// Returns the session timeout of the connection, or SessionlessTimeout if it has no session.
@@ -74,26 +72,24 @@ public:
     /// Returns the response to the four-letter word in an EnvironmentRequest. For mntr, returns only the process
     /// metrics.
     std::string formatAdminResponse(std::string_view word, const ProcessEnvironment& environment) const {
-        return AdminCommands::formatEnvironmentResponse(word, environment, m_config, peer().core());
+        return AdminCommands::formatEnvironmentResponse(word, environment, m_config, m_replication.status());
     }
 
 private:
     StepContext context(Effects& out);
-    void onPeerInput(const zab::Input& input, StepContext& ctx);
     void runDeferredWork(StepContext& ctx);
 
     ReplicaConfig m_config;
     VirtualTime m_now;
     WorkBudget m_budget;
     ServerStatistics m_statistics;
-    Replication m_replication;
+    ZabReplication m_replication;
     ClientConnections m_connections;
     SessionManager m_sessions;
     AccessControl m_access;
     ReadPath m_reads;
     WritePath m_writes;
     WatchManager m_watches;
-    LeaderProcessor m_leader;
     AdminCommands m_admin;
 };
 

@@ -1,10 +1,9 @@
-// Runs the ZAB peer, routes its upcalls to the other components, and decides which state of the tree clients see.
-//
-// In read-only mode, a server without a leader serves reads from everything it has logged, committed or not. Source:
-// ZooKeeper 3.8.6 ReadOnlyZooKeeperServer; zookeeper-protocol.md 9.15.
+// The interface between a replica and its replication protocol, and the delivery of transactions to the rest of the
+// replica. ZAB replicates the results that its leader computes, whereas other protocols replicate requests. The
+// interface therefore takes requests, and an implementation reports each result through deliver().
 #pragma once
 
-#include "engine/protocols/zab/peer.h"
+#include "engine/protocols/common/request.h"
 #include "engine/server/replica/step_context.h"
 
 namespace qs::node {
@@ -15,65 +14,78 @@ struct TreeView {
     Zxid zxid;
 };
 
+/// What the four-letter words report about the protocol.
+struct ReplicationStatus {
+    trace::Role role = trace::Role::Looking;
+    trace::Phase phase = trace::Phase::None;
+    Membership membership;
+    std::string configText;  ///< The contents of /zookeeper/config. Empty in a simulated ensemble.
+    // The remaining members are set only on a leader.
+    NodeSet learners;  ///< The other servers that are up to date.
+    std::size_t pendingSyncCount = 0;
+    VirtualTime leadingSince;
+};
+
 class Replication {
 public:
-    Replication(const zab::Config& config, const zab::DurableState& durable) : m_peer(config, durable) {}
+    virtual ~Replication() = default;
 
-    void start(StepContext& ctx);
-    /// Steps the peer and handles its effects.
-    void feed(const zab::Input& input, StepContext& ctx);
-    /// Like feed(), for a message from another server. `input` must hold a zab::Received.
-    void receive(const zab::Input& input, StepContext& ctx);
-    void send(NodeId to, zab::QuorumPacket packet, StepContext& ctx);
-    /// Passes a write or sync to the leader, which may be this server.
-    void submit(zab::Request&& request, StepContext& ctx);
-    /// Enters read-only mode if the peer is still looking for a leader.
-    void enterReadOnly(StepContext& ctx);
+    virtual void start(StepContext& ctx) = 0;
+    /// Passes a write or sync to the leader, which may be this server. The results reach WritePath in the order of
+    /// submission, unless the server stops serving first. Requires: isServing().
+    virtual void submit(machine::Request&& request, StepContext& ctx) = 0;
+    /// Makes this server the owner of the connection's session. The result reaches SessionManager::onResumed().
+    /// Requires: isServing().
+    virtual void resumeSession(ClientConnection& c, StepContext& ctx) = 0;
+    /// On the leader, closes sessions that have timed out.
+    virtual void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) = 0;
+    /// Discards the writes of a disconnected session that the protocol has not started to replicate, if it can.
+    virtual void dropQueuedWrites(SessionId) {}
 
-    const zab::Peer& peer() const { return m_peer; }
-    bool isReadOnly() const { return m_readOnly; }
+    virtual bool isServing() const = 0;
+    virtual bool isLeader() const = 0;
+    /// Whether this server is the leader and accepts requests.
+    virtual bool canPropose() const = 0;
+    /// Whether the server has no leader and serves only reads.
+    virtual bool isReadOnly() const { return false; }
+    virtual ReplicationStatus status() const = 0;
     /// Whether clients may open read-write sessions on this server.
     bool acceptsClients(const ReplicaConfig& config) const {
-        return m_peer.serving() && (config.leaderServesClients || config.isStandalone || !m_peer.leading());
+        return isServing() && (config.leaderServesClients || config.isStandalone || !isLeader());
     }
+
     /// The tree that clients see.
     const tree::Tree& tree() const;
-    Zxid appliedZxid() const { return m_view ? m_view->zxid : m_peer.core().appliedZxid(); }
-    /// The zxid reported to clients. While serving, it is at least (epoch, 0), even if the epoch has no transaction
-    /// yet.
-    Zxid servedZxid() const;
+    Zxid appliedZxid() const { return m_view ? m_view->zxid : latestZxid(); }
+    /// The zxid reported to clients.
+    virtual Zxid servedZxid() const { return appliedZxid(); }
 
-    /// Whether the transaction has more changes than fit into one time slice.
-    bool isLongTxn(const tree::Txn& txn, const WorkBudget& budget) const {
-        return m_peer.core().tree().exceedsBudget(txn, budget.changesPerSlice());
-    }
-    bool hasUnappliedLongTxn() const { return m_lastLongTxn > m_peer.core().appliedZxid(); }
-    /// Returns true if the next transaction to commit needs several time slices and applyAhead() has not finished
-    /// precomputing it.
-    bool mustApplyAhead(const WorkBudget& budget) const;
-    /// Applies one time slice of the next transaction to a copy of the tree, so that its commit is quick.
-    void applyAhead(StepContext& ctx);
+    // A protocol may spread a large write over several time slices. See Replica::hasDeferredWork().
+    virtual bool hasDeferredWork() const { return false; }
+    virtual void runDeferredWork(StepContext&) {}
+    /// Whether deferred work must finish before the next commit.
+    virtual bool isPreparingCommit(const WorkBudget&) const { return false; }
+    /// Whether deferred work must finish before the next proposal.
+    virtual bool isPreparingProposal() const { return false; }
 
-private:
-    void commitInformed(StepContext& ctx);
-    void checkRole(StepContext& ctx);
-    void leaveReadOnly(StepContext& ctx);
-    void handleEffects(zab::Effects& effects, StepContext& ctx);
-    void flushWatchEvents(StepContext& ctx);
-    void onDelivered(zab::Delivered& delivered, StepContext& ctx);
-    void onServiceUp(bool leading, StepContext& ctx);
-    void onServiceDown(StepContext& ctx);
+protected:
+    /// The protocol's tree and its last transaction. One step can apply several transactions before any is delivered.
+    virtual const tree::Tree& latestTree() const = 0;
+    virtual Zxid latestZxid() const = 0;
 
-    zab::Peer m_peer;
-    zab::Effects m_effects;  ///< an empty buffer whose capacity is reused
-    /// The tree that clients see instead of the peer's tree, if set. While a transaction is being delivered, this is
-    /// the state right after that transaction. In read-only mode, it contains everything logged.
+    /// Triggers the watches of an applied transaction and updates its session. `after` is the tree right after `txn`.
+    /// If `mayBeLocal` is true, also responds to the client that issued the write. Clients see `after` until
+    /// finishDelivery() is called.
+    void deliver(const tree::TxnPtr& txn, tree::ApplyOutcome&& outcome, tree::Tree&& after, bool mayBeLocal,
+                 StepContext& ctx);
+    void finishDelivery(StepContext& ctx);
+    /// Passes one of the protocol's trace events to the driver.
+    void passEvent(machine::Emit&& emitted, StepContext& ctx);
+    /// Closes all client connections and discards their requests.
+    static void stopServing(StepContext& ctx);
+
+    /// The tree that clients see instead of latestTree(), if set.
     std::optional<TreeView> m_view;
-    bool m_looking = false;   ///< the peer was LOOKING at the last checkRole(); always false without readOnlyMode
-    bool m_readOnly = false;  ///< Invariant: if true, m_view is set and the peer is not serving
-    /// On an observer, the postponed COMMIT for a long transaction that arrived in an INFORM. See receive().
-    std::optional<zab::Received> m_informed;
-    Zxid m_lastLongTxn;  ///< zxid of the last logged transaction that needs several time slices
 };
 
 }  // namespace qs::node

@@ -3,7 +3,6 @@
 #include "engine/base/mutant.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/client_connections.h"
-#include "engine/server/replica/leader_processor.h"
 #include "engine/server/replica/replication.h"
 #include "engine/server/replica/write_path.h"
 
@@ -64,16 +63,18 @@ void SessionManager::resume(ClientConnection& c, const codec::ConnectRequest& re
         ctx.connections.close(previous, makeText<Phrase::SessionReconnected>(), ctx);
     m_connections[c.session] = id;
     c.stage = Stage::Revalidating;
-    const zab::Revalidate packet{c.session, c.timeoutMs, std::nullopt};
-    const bool leading = ctx.replication.peer().leading();
-    const bool valid = leading && m_tracker.touch(c.session, c.timeoutMs, ctx.now);
-    if (valid) onRevalidate(ctx.config.zab.self, packet, ctx);
-    if (!leading) {
-        m_revalidations.insert(c.session);
-        ctx.replication.send(ctx.replication.peer().leader(), packet, ctx);
-    }
-    ctx.writePath.sendBarrier(c, ctx);
-    if (leading) finishHandshake(ctx.connections.at(id), valid, true, ctx);
+    m_resumptions.insert(c.session);
+    ctx.replication.resumeSession(c, ctx);
+}
+
+/// Only the result of the session's last resumption counts, whereas ZooKeeper accepts the first. If an earlier result
+/// admitted the client, the client could send a write and then move to another server. The last resumption would then
+/// take the session back, and the write queued behind it would be applied out of order.
+void SessionManager::onResumed(SessionId session, bool isValid, StepContext& ctx) {
+    m_resumptions.extract(session);
+    if (m_resumptions.contains(session)) return;
+    ClientConnection* c = ctx.connections.find(connectionOf(session));
+    if (c && c->stage == Stage::Revalidating) finishHandshake(*c, isValid, true, ctx);
 }
 
 /// Opens or resumes a local session. A global session cannot be resumed in read-only mode, because only a leader knows
@@ -119,7 +120,7 @@ void SessionManager::finishHandshake(ClientConnection& c, bool valid, bool resum
 
 void SessionManager::onSessionCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection,
                                       StepContext& ctx) {
-    if (ctx.replication.peer().leading()) {
+    if (ctx.replication.isLeader()) {
         m_tracker.add(session, timeoutMs, {}, ctx.now);
     } else {
         m_touched[session] = timeoutMs;
@@ -130,69 +131,31 @@ void SessionManager::onSessionCreated(SessionId session, std::int32_t timeoutMs,
 void SessionManager::onSessionClosed(SessionId session, ConnectionId connection, StepContext& ctx) {
     m_tracker.remove(session);
     m_touched.erase(session);
-    // A reconnecting client learns of the expiry from the response to its REVALIDATE.
+    // A reconnecting client learns of the expiry from onResumed().
     const ClientConnection* c = ctx.connections.find(connection);
     if (c && c->stage != Stage::Revalidating) ctx.connections.close(connection, makeText<Phrase::SessionEnded>(), ctx);
-}
-
-// --- Ownership -----------------------------------------------------------------------------------------------------
-
-void SessionManager::onRevalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx) {
-    if (!ctx.leaderProcessor.mustQueueRequests()) return revalidate(from, m, ctx);
-    m_tracker.touch(m.session, m.timeoutMs, ctx.now);
-    ctx.leaderProcessor.enqueue(from, m, ctx);
-}
-
-void SessionManager::revalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx) {
-    if (m.isSessionValid) {
-        // Only the response to the session's last REVALIDATE counts, whereas ZooKeeper accepts the first. If an earlier
-        // response admitted the client, the client could send a write and then move to another server. The last
-        // REVALIDATE would then take the session back, and the write queued behind that packet would be applied out of
-        // order.
-        m_revalidations.extract(m.session);
-        if (m_revalidations.contains(m.session)) return;
-        ClientConnection* c = ctx.connections.find(connectionOf(m.session));
-        if (c && c->stage == Stage::Revalidating) finishHandshake(*c, *m.isSessionValid, true, ctx);
-        return;
-    }
-    if (from == ctx.config.zab.self) return m_tracker.setOwner(m.session, from);  // resume() replies to the client
-    ++ctx.statistics.revalidationCount;
-    zab::Revalidate response = m;
-    response.isSessionValid = m_tracker.touch(m.session, m.timeoutMs, ctx.now);
-    if (*response.isSessionValid) m_tracker.setOwner(m.session, from);
-    ctx.replication.send(from, response, ctx);
-}
-
-tree::ErrorCode SessionManager::checkSession(SessionId session, NodeId from, bool closes) {
-    if (!m_tracker.isActive(session) && !QS_MUTANT(ClosedSessionWrites)) return tree::ErrorCode::SessionExpired;
-    const NodeId owner = m_tracker.owner(session);
-    if (owner && owner != from) return tree::ErrorCode::SessionMoved;
-    m_tracker.setOwner(session, from);
-    if (closes) m_tracker.setClosing(session);
-    return tree::ErrorCode::Ok;
 }
 
 // --- Expiry --------------------------------------------------------------------------------------------------------
 
 void SessionManager::touch(const ClientConnection& c, StepContext& ctx) {
-    if (ctx.replication.peer().leading() || ctx.replication.isReadOnly()) {
+    if (ctx.replication.isLeader() || ctx.replication.isReadOnly()) {
         m_tracker.touch(c.session, c.timeoutMs, ctx.now);
     } else {
         m_touched[c.session] = c.timeoutMs;
     }
 }
 
-void SessionManager::onPing(NodeId from, const zab::Ping& ping, StepContext& ctx) {
-    if (ctx.replication.peer().leading()) {
-        for (const auto& touched : ping.touchedSessions)
-            m_tracker.touch(touched.session, touched.timeoutMs, ctx.now);
-        return;
-    }
-    zab::Ping response{ping.zxid, {}};
-    for (const auto& [session, timeoutMs] : m_touched)
-        response.touchedSessions.push_back({session, timeoutMs});
-    m_touched.clear();
-    ctx.replication.send(from, std::move(response), ctx);
+std::vector<machine::SessionTouch> SessionManager::takeTouched() {
+    std::vector<machine::SessionTouch> out;
+    for (const auto& [session, timeoutMs] : std::exchange(m_touched, {}))
+        out.push_back({session, timeoutMs});
+    return out;
+}
+
+void SessionManager::touch(const std::vector<machine::SessionTouch>& touched, VirtualTime now) {
+    for (const machine::SessionTouch& each : touched)
+        m_tracker.touch(each.session, each.timeoutMs, now);
 }
 
 void SessionManager::startLeading(StepContext& ctx) {
@@ -208,24 +171,24 @@ void SessionManager::startTracking(StepContext& ctx) {
 
 void SessionManager::stopTracking(StepContext& ctx) {
     m_tracker.clear();
-    ctx.out.push_back(zab::CancelTimer{trace::TimerKind::SessionTick});
+    ctx.out.push_back(machine::CancelTimer{trace::TimerKind::SessionTick});
 }
 
 void SessionManager::stop() {
     m_tracker.clear();
     m_touched.clear();
-    m_revalidations.clear();
+    m_resumptions.clear();
 }
 
 void SessionManager::scheduleTick(StepContext& ctx) {
-    ctx.out.push_back(zab::SetTimer{trace::TimerKind::SessionTick, m_tracker.scheduleNextTick(ctx.now)});
+    ctx.out.push_back(machine::SetTimer{trace::TimerKind::SessionTick, m_tracker.scheduleNextTick(ctx.now)});
 }
 
 void SessionManager::onTick(StepContext& ctx) {
-    if (!ctx.replication.isReadOnly() && !ctx.replication.peer().canPropose()) return;
+    if (!ctx.replication.isReadOnly() && !ctx.replication.canPropose()) return;
     const std::vector<SessionId> expired = m_tracker.expireSessions(ctx.now);
     scheduleTick(ctx);
-    if (!ctx.replication.isReadOnly()) return ctx.leaderProcessor.closeSessions(expired, ctx);
+    if (!ctx.replication.isReadOnly()) return ctx.replication.closeSessions(expired, ctx);
     for (const SessionId session : expired) {
         m_tracker.remove(session);
         ctx.connections.close(connectionOf(session), makeText<Phrase::LocalSessionExpired>(), ctx);
@@ -235,7 +198,7 @@ void SessionManager::onTick(StepContext& ctx) {
 void SessionManager::expire(SessionId session, StepContext& ctx) {
     if (ctx.replication.isReadOnly() || !m_tracker.isActive(session)) return;
     m_tracker.setClosing(session);
-    ctx.leaderProcessor.closeSessions({session}, ctx);
+    ctx.replication.closeSessions({session}, ctx);
 }
 
 }  // namespace qs::node

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "engine/protocols/common/request.h"
 #include "engine/server/replica/session_tracker.h"
 #include "engine/server/replica/step_context.h"
 
@@ -23,21 +24,16 @@ public:
     ConnectionId connectionOf(SessionId session) const;
     /// Restarts the timeout of the connection's session.
     void touch(const ClientConnection& c, StepContext& ctx);
+    /// On a server that does not lead, returns the sessions that were touched since the last call.
+    std::vector<machine::SessionTouch> takeTouched();
+    /// On the leader, restarts the timeouts of the sessions that another server has reported.
+    void touch(const std::vector<machine::SessionTouch>& touched, VirtualTime now);
 
     /// Handles a committed createSession or closeSession. `connection` is the session's connection, or a null id.
     void onSessionCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx);
     void onSessionClosed(SessionId session, ConnectionId connection, StepContext& ctx);
-    void onPing(NodeId from, const zab::Ping& ping, StepContext& ctx);
-    /// Handles a REVALIDATE packet with revalidate(), or queues the packet if the leader is still preparing an earlier
-    /// write.
-    void onRevalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx);
-    /// On the leader, reports whether the session is alive. If so, restarts its timeout and makes `from` its owner. On
-    /// a learner, handles the leader's response.
-    void revalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx);
-    /// On the leader, checks the session of a write forwarded by server `from`. Returns SessionExpired, SessionMoved or
-    /// Ok. On success, `from` becomes the session's owner. If `closes` is true, the session then accepts no further
-    /// writes.
-    tree::ErrorCode checkSession(SessionId session, NodeId from, bool closes);
+    /// Completes the handshake after Replication::resumeSession(). `isValid` is false if the session has ended.
+    void onResumed(SessionId session, bool isValid, StepContext& ctx);
 
     /// Takes over all sessions of the ensemble. Each gets its full timeout.
     void startLeading(StepContext& ctx);
@@ -50,7 +46,7 @@ public:
     void onTick(StepContext& ctx);
     void expire(SessionId session, StepContext& ctx);
     void removeLocalSession(SessionId session) { m_tracker.remove(session); }
-    const SessionTracker& tracker() const { return m_tracker; }
+    SessionTracker& tracker() { return m_tracker; }
 
 private:
     SessionId nextId();
@@ -61,8 +57,8 @@ private:
 
     SessionTracker m_tracker;  ///< all sessions on the leader, and the local sessions in read-only mode
     std::map<SessionId, ConnectionId> m_connections;
-    std::map<SessionId, std::int32_t> m_touched;  ///< on a learner, the sessions and timeouts in ms for the next PING
-    std::multiset<SessionId> m_revalidations;     ///< on a learner, the session of each unanswered REVALIDATE
+    std::map<SessionId, std::int32_t> m_touched;  ///< the sessions and timeouts in ms to report to the leader
+    std::multiset<SessionId> m_resumptions;       ///< the session of each unanswered resumeSession()
     std::int64_t m_nextId = 0;
 };
 

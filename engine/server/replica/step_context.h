@@ -1,10 +1,10 @@
 // The inputs and effects of a replica, and the context in which its components handle one input.
 #pragma once
 
-#include <concepts>
 #include <variant>
 #include <vector>
 
+#include "engine/base/overload.h"
 #include "engine/server/replica/replica_config.h"
 #include "engine/server/replica/statistics.h"
 #include "engine/server/replica/work_budget.h"
@@ -35,19 +35,14 @@ struct EnvironmentRequest {
     ConnectionId connection;
     std::string adminCommand;
 };
-using Effect =
-    std::variant<zab::Send, zab::Persist, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::Emit,
-                 zab::RestartReplica, zab::EnsembleChanged, ClientSend, ClientClose, EnvironmentRequest>;
+using Effect = std::variant<zab::Send, zab::Persist, machine::SetTimer, machine::CancelTimer, machine::Dial,
+                            machine::CloseConnection, machine::Emit, zab::RestartReplica, zab::EnsembleChanged,
+                            ClientSend, ClientClose, EnvironmentRequest>;
 using Effects = std::vector<Effect>;
-
-/// Lets one overload of a visitor handle several alternatives without being a catch-all.
-template <class T, class... Alternatives>
-concept OneOf = (std::same_as<T, Alternatives> || ...);
 
 class AccessControl;
 class AdminCommands;
 class ClientConnections;
-class LeaderProcessor;
 class ReadPath;
 class Replication;
 class SessionManager;
@@ -74,12 +69,12 @@ struct StepContext {
     ReadPath& readPath;
     WritePath& writePath;
     WatchManager& watches;
-    LeaderProcessor& leaderProcessor;
     AdminCommands& adminCommands;
 
     std::int64_t wallMs() const { return config.clockOriginMs + now.ms(); }
     void emitEvent(trace::Event event, std::optional<Text> text = {}) const {
-        if (config.traceLevel != trace::TraceLevel::Off) out.push_back(zab::Emit{{event, nullptr, std::move(text)}});
+        if (config.traceLevel != trace::TraceLevel::Off)
+            out.push_back(machine::Emit{{event, nullptr, std::move(text)}});
     }
 };
 

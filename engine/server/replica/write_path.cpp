@@ -7,7 +7,6 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/client_connections.h"
-#include "engine/server/replica/leader_processor.h"
 #include "engine/server/replica/read_path.h"
 #include "engine/server/replica/replication.h"
 #include "engine/server/replica/session_manager.h"
@@ -41,33 +40,7 @@ std::size_t largeBytesOf(const PendingRequest& request) {
 
 }  // namespace
 
-std::optional<zab::ForwardedOp> forwardedOp(const codec::DecodedRequest& frame) {
-    using Out = std::optional<zab::ForwardedOp>;
-    const auto write = [](tree::WriteRequest r) { return Out(std::move(r)); };
-    return std::visit(
-        overload{
-            [&](const OneOf<tree::CreateRequest, tree::DeleteRequest, tree::SetDataRequest, tree::SetAclRequest,
-                            tree::MultiRequest, tree::CloseSessionRequest, tree::ReconfigRequest> auto& r) {
-                return write(r);
-            },
-            // Only the leader may issue deleteContainer. Like ZooKeeper 3.8, reject it with BadArguments if a client
-            // sends it.
-            [&](const tree::DeleteContainerRequest&) { return write(tree::RejectedRequest{ErrorCode::BadArguments}); },
-            [&](const codec::MalformedRequest&) {
-                return codec::isWriteOpcode(frame.opcode) ? write(tree::RejectedRequest{ErrorCode::MarshallingError})
-                                                          : Out();
-            },
-            [](const codec::SyncRequest&) { return Out(zab::SyncRequest{}); },
-            [](const OneOf<codec::ExistsRequest, codec::GetDataRequest, codec::GetAclRequest, codec::GetChildrenRequest,
-                           codec::MultiReadRequest, codec::PingRequest, codec::SetWatchesRequest,
-                           codec::AddWatchRequest, codec::CheckWatchesRequest, codec::RemoveWatchesRequest,
-                           codec::GetEphemeralsRequest, codec::GetAllChildrenNumberRequest, codec::WhoAmIRequest,
-                           codec::SaslRequest, codec::AuthRequest, codec::UnsupportedRequest> auto&) { return Out(); },
-        },
-        frame.request);
-}
-
-std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& identities) {
+std::size_t forwardingCost(const machine::ForwardedOp& op, const tree::Identities& identities) {
     const auto* write = std::get_if<tree::WriteRequest>(&op);
     std::size_t bytes = write ? tree::estimateExtraCost(*write, identities) : 0;
     for (const tree::Identity& each : identities)
@@ -105,7 +78,7 @@ void WritePath::countInFlight(ClientConnection& c, const PendingRequest& request
 
 std::size_t WritePath::onDisconnected(const ClientConnection& c, StepContext& ctx) {
     // Drop the closed connection's queued writes. Otherwise they would escape the per-connection limits.
-    if (c.writesInFlight > 0) ctx.leaderProcessor.dropQueuedWrites(ctx.config.zab.self, c.session);
+    if (c.writesInFlight > 0) ctx.replication.dropQueuedWrites(c.session);
     if (c.isParked) m_delayed.remove_if([&c](const auto& each) { return each.first == c.id; });
     std::size_t orphanedBytes = 0;
     for (const PendingRequest& request : c.queue) {
@@ -118,7 +91,7 @@ std::size_t WritePath::onDisconnected(const ClientConnection& c, StepContext& ct
 void WritePath::trackOrphanedWrites(SessionId session, std::size_t bytes, StepContext& ctx) {
     // If the closed connection left only small writes in flight, do not track them with a sync. They cost no more than
     // the connection itself did.
-    if (bytes <= ctx.budget.sliceWorkUnits() / 64 || !ctx.replication.peer().serving()) return;
+    if (bytes <= ctx.budget.sliceWorkUnits() / 64 || !ctx.replication.isServing()) return;
     m_orphanedBytes += bytes;
     sendSync(session, {{}, std::nullopt, 0, bytes}, ctx);
 }
@@ -130,13 +103,13 @@ void WritePath::stop() {
 
 // --- Forwarding ----------------------------------------------------------------------------------------------------
 
-void WritePath::forwardLastRequest(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize,
+void WritePath::forwardLastRequest(ClientConnection& c, machine::ForwardedOp&& op, std::size_t frameSize,
                                    StepContext& ctx) {
     PendingRequest& last = c.queue.back();
     c.hasWritten = c.hasWritten || last.isWrite();
     last.isLargeWrite = last.isWrite() && ctx.budget.isLargeFrame(frameSize);
     last.isHeld = !c.heldRequests.empty() || ctx.budget.exceedsReadWorkLimit(c.queuedReadWork);
-    zab::Request request{c.session, last.frame.xid, std::move(op), c.identities};
+    machine::Request request{c.session, last.frame.xid, std::move(op), c.identities};
     if (last.isHeld) return c.heldRequests.push_back(std::move(request));
     countInFlight(c, last);
     forward(c.id, std::move(request), ctx);
@@ -144,7 +117,7 @@ void WritePath::forwardLastRequest(ClientConnection& c, zab::ForwardedOp&& op, s
 
 void WritePath::forwardHeldRequests(ClientConnection& c, StepContext& ctx) {
     const ConnectionId id = c.id;
-    std::list<zab::Request> released;  // A separate list, because forwarding can reenter and change the connection.
+    std::list<machine::Request> released;  // A separate list, because forwarding can reenter and change the connection.
     std::size_t work = 0;
     for (auto it = c.queue.begin(); it != c.queue.end() && !ctx.budget.exceedsReadWorkLimit(work); ++it) {
         // Estimate the cost of each read again, because its znodes may have grown since it was queued.
@@ -155,18 +128,18 @@ void WritePath::forwardHeldRequests(ClientConnection& c, StepContext& ctx) {
         released.splice(released.end(), c.heldRequests, c.heldRequests.begin());
         countInFlight(c, *it);
     }
-    for (zab::Request& request : released)
+    for (machine::Request& request : released)
         if (ctx.connections.find(id)) forward(id, std::move(request), ctx);
 }
 
-void WritePath::forward(ConnectionId id, zab::Request&& request, StepContext& ctx) {
-    if (std::holds_alternative<zab::SyncRequest>(request.op)) m_syncs.push_back({id, request.cxid});
+void WritePath::forward(ConnectionId id, machine::Request&& request, StepContext& ctx) {
+    if (std::holds_alternative<machine::SyncRequest>(request.op)) m_syncs.push_back({id, request.cxid});
     ctx.replication.submit(std::move(request), ctx);
 }
 
 void WritePath::sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx) {
     m_syncs.push_back(sync);
-    ctx.replication.submit({session, 0, zab::SyncRequest{}, {}}, ctx);
+    ctx.replication.submit({session, 0, machine::SyncRequest{}, {}}, ctx);
 }
 
 void WritePath::sendBarrier(ClientConnection& c, StepContext& ctx) {

@@ -5,9 +5,9 @@
 // restart its xids on every connection. Requests are therefore matched by their order:
 // - The leader handles the requests of one server in order. The next transaction of a session thus belongs to the
 //   oldest unanswered write of its connection.
-// - An earlier connection of the session, on any server, may have left writes in flight. A resumed session therefore
-//   sends a sync, the barrier, after its REVALIDATE. Once this server owns the session, a late write from another
-//   server fails with SessionMoved. All earlier writes are delivered before the barrier returns. Until then, no
+// - An earlier connection of the session, on any server, may have left writes in flight. With ZAB, a resumed session
+//   therefore sends a sync, the barrier, after its REVALIDATE. Once this server owns the session, a late write from
+//   another server fails with SessionMoved. All earlier writes are delivered before the barrier returns. Until then, no
 //   transaction belongs to the new connection.
 // - A late SessionMoved can carry the xid of a newer write, so it is never used as a reply. See probe().
 // A connection whose session has moved to another server may still receive the outcome of a newer write with the same
@@ -16,14 +16,13 @@
 
 #include <list>
 
+#include "engine/protocols/common/request.h"
 #include "engine/server/replica/step_context.h"
 
 namespace qs::node {
 
-/// Returns the operation to forward to the leader, or nullopt if the server handles the request locally.
-std::optional<zab::ForwardedOp> forwardedOp(const codec::DecodedRequest& frame);
 /// Returns the bytes that the operation costs in addition to its frame, including the identities sent with it.
-std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& identities);
+std::size_t forwardingCost(const machine::ForwardedOp& op, const tree::Identities& identities);
 
 class WritePath {
 public:
@@ -35,7 +34,7 @@ public:
     void admitNextDelayedWrite(StepContext& ctx);
 
     /// Forwards the connection's last request, or holds it back if expensive reads precede it.
-    void forwardLastRequest(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
+    void forwardLastRequest(ClientConnection& c, machine::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
     /// Forwards the connection's postponed writes and syncs, as long as only cheap reads precede them. The first
     /// request in the queue must be a postponed one.
     void forwardHeldRequests(ClientConnection& c, StepContext& ctx);
@@ -71,7 +70,7 @@ private:
 
     bool isFull(const WorkBudget& budget) const { return budget.exceedsBacklogLimit(m_largeBytes + m_orphanedBytes); }
     void countInFlight(ClientConnection& c, const PendingRequest& request);
-    void forward(ConnectionId id, zab::Request&& request, StepContext& ctx);
+    void forward(ConnectionId id, machine::Request&& request, StepContext& ctx);
     void sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx);
     void probe(const ClientConnection& c, PendingRequest& write, StepContext& ctx);
 

@@ -4,8 +4,6 @@
 #include <utility>
 
 #include "engine/base/overload.h"
-#include "engine/server/replica/write_path.h"
-#include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/codec/txn_record.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
@@ -19,7 +17,6 @@ using codec::RawPacket;
 namespace {
 
 constexpr std::int32_t ProtocolVersion = 0x10000;
-constexpr std::int32_t CreateSessionType = -10;
 constexpr std::int64_t NoCandidate = std::numeric_limits<std::int64_t>::min();
 constexpr std::uint64_t NoZxid = ~std::uint64_t{0};
 
@@ -33,33 +30,6 @@ tree::Data dataOf(const zab::EnsembleId& id) {
     if (id.value == 0) return nullptr;
     writeEnsembleId(w, id);
     return dataOf(w);
-}
-
-/// Writes the type and body of a request, in the layout of a client's frame.
-void writeRequest(JuteWriter& w, const zab::Request& request) {
-    // The original bytes of a rejected request are gone, so send a substitute that the leader rejects for the same
-    // reason. A create without a body is malformed, and deleteContainer on the root is a bad argument.
-    constexpr std::int32_t WithoutBody = static_cast<std::int32_t>(codec::Opcode::Create);
-    const auto asClient = [&](const codec::Request& r) {
-        // The first 8 bytes are the length and the xid of the client's frame.
-        w.writeRaw(std::string_view(codec::encodeRequest(request.cxid, r)).substr(8));
-    };
-    const auto write = [&](const tree::WriteRequest& op) {
-        std::visit(overload{
-                       [&](const tree::CreateSessionRequest& r) {
-                           w.writeInt32(CreateSessionType);
-                           w.writeInt32(r.timeoutMs);
-                       },
-                       [&](const tree::RejectedRequest& r) {
-                           if (r.code == tree::ErrorCode::BadArguments)
-                               return asClient(tree::DeleteContainerRequest{"/"});
-                           w.writeInt32(WithoutBody);
-                       },
-                       [&](const auto& r) { asClient(r); },
-                   },
-                   op);
-    };
-    std::visit(overload{[&](const zab::SyncRequest&) { asClient(codec::SyncRequest{"/"}); }, write}, request.op);
 }
 
 RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
@@ -122,7 +92,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
         [&](const zab::Request& m) {
             w.writeInt64(m.session.value);
             w.writeInt32(m.cxid);
-            writeRequest(w, m);
+            machine::writeForwardedOp(w, m.op);
             return RawPacket{PacketType::ForwardedRequest, Zxid{NoZxid}, dataOf(w), m.identities};
         },
         [&](const zab::Ping& m) {
@@ -382,24 +352,10 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::request(const RawPacket& r
     out.session = SessionId{r.readInt64()};
     out.cxid = r.readInt32();
     out.identities = raw.authInfo;
-    JuteReader ahead = r;
-    const std::int32_t type = ahead.readInt32();
-    if (!ahead.ok()) return fail(ahead.error("REQUEST").message());
-    if (type == CreateSessionType) {
-        const tree::CreateSessionRequest create{ahead.readInt32()};
-        if (!ahead.ok()) return fail(ahead.error("REQUEST").message());
-        out.op = tree::WriteRequest{create};
-        return out;
-    }
-    // Rebuild the client's original frame (xid, type and body), so that the client request decoder can parse it.
-    JuteWriter frame;
-    frame.writeInt32(out.cxid);
-    frame.writeRaw(std::string_view(*raw.data).substr(r.offset()));
-    const auto decoded = codec::decodeRequest(frame.bytes());
-    if (!decoded) return fail("malformed REQUEST: " + decoded.error().message());
-    auto op = node::forwardedOp(*decoded);
-    if (!op) return fail("REQUEST that a learner must not forward: type " + std::to_string(type));
-    out.op = std::move(*op);
+    if (!r.ok()) return fail(r.error("REQUEST").message());
+    auto op = machine::decodeForwardedOp(std::string_view(*raw.data).substr(r.offset()));
+    if (!op) return fail("malformed REQUEST: " + op.error().message());
+    out.op = std::move(op).value();
     return out;
 }
 

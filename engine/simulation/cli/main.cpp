@@ -253,7 +253,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     if (!parseSeeds(args.seeds, args.options.firstSeed, args.options.lastSeed)) return BadInput;
     args.options.targetCheckId = killingInvariant(mutant);
     args.options.protocol = parseProtocol(args.protocol).value();
-    if (args.options.useRecipes && args.options.protocol != Protocol::Zab)
+    if (args.options.useRecipes && !traitsOf(args.options.protocol).hasLeader)
         return reportError("--recipes requires --protocol zab");
     const std::clock_t begin = std::clock();
     campaign::FuzzResult result = campaign::runFuzzCampaign(args.options);

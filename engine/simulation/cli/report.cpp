@@ -120,7 +120,7 @@ std::string describe(const FuzzResult& r, const std::string& replay) {
     for (const trace::CheckerStatus& c : allChecks(r))
         out += fmt::format("  {} {}: {} (evaluated {}, premise true {}, violations {})\n", c.id, c.name,
                            scenario::statusText(c), c.evaluationCount, c.exercisedCount, c.violationCount);
-    if (r.protocol == Protocol::Zab)
+    if (traitsOf(r.protocol).hasLeader)
         out += fmt::format("  register histories: {} checked, {} inconclusive\n", t.checkedRegisters,
                            t.undecidedRegisters);
     if (r.protocol != Protocol::Eventual) out += goalsText(t.goalCounts, r.replicaCount, r.protocol);

@@ -73,11 +73,11 @@ private:
         scenario::readEnsemble(in, out.config);
         if (in.error()) return;
         out.syncsBeforeReads = read && read->text == "read=sync";
-        if (out.config.protocol == Protocol::Paxos) {
+        if (!traitsOf(out.config.protocol).hasZnodes) {
             in.failAtNextToken("Paxos cannot be compared because it serves no clients; use zab or eventual");
         } else if (read && !out.syncsBeforeReads) {
             in.fail(*read, "expected read=sync, found " + command::quote(read->text));
-        } else if (out.syncsBeforeReads && out.config.protocol != Protocol::Zab) {
+        } else if (out.syncsBeforeReads && !traitsOf(out.config.protocol).hasLeader) {
             in.fail(*read, "read=sync is supported only by zab");
         }
     }

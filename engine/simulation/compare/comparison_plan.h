@@ -23,7 +23,7 @@ namespace qs::compare {
 /// The configuration and read mode of one system.
 struct SystemPlan {
     sim::SimulatorConfig config;
-    /// Readers send a sync before each read (`read=sync`). Only Protocol::Zab supports this.
+    /// Readers send a sync before each read (`read=sync`). Requires ProtocolTraits::hasLeader.
     bool syncsBeforeReads = false;
 };
 

@@ -23,7 +23,7 @@ struct SeedOptions {
     /// reported.
     std::string onlyCheckId = {};
     bool computeTraceHash = false;  ///< Compute SeedResult::traceHash.
-    bool useRecipes = false;        ///< Run recipe clients (see fuzzRecipesWithSeed()). Requires Protocol::Zab.
+    bool useRecipes = false;        ///< Run recipe clients (see fuzzRecipesWithSeed()). Requires a leader.
 };
 
 /// Totals for one seed or a whole campaign. The field comments describe ZAB runs. Some fields differ in other

@@ -296,7 +296,7 @@ private:
         const Known& known = all.at(protocol);
         const Token t = in.nextToken("a check ID such as Z-01");
         if (t.text == "agreement") return known.agreement;
-        if (t.text == "linearizable" && protocol == Protocol::Zab) return "S-01";
+        if (t.text == "linearizable" && traitsOf(protocol).hasLeader) return "S-01";
         const auto is = [&](const trace::CheckerStatus& c) { return c.id == t.text; };
         if (std::ranges::none_of(known.checks, is))
             in.failExpected(

@@ -46,7 +46,7 @@ SequenceGeometry::SequenceGeometry(const trace::EnsembleSettings& settings, QSiz
       left(scaled(76)),
       right(viewport.width() - (settings.protocol == Protocol::Eventual ? scaled(16) : scaled(156))) {
     std::vector<NodeId> lanes = settings.membership.allMembers().nodes();
-    if (settings.protocol != Protocol::Paxos) lanes.insert(lanes.begin(), NodeId{});
+    if (traitsOf(settings.protocol).hasZnodes) lanes.insert(lanes.begin(), NodeId{});
     // The outer lifelines need only enough space for their headings.
     const auto count = static_cast<qreal>(lanes.size());
     const qreal margin = std::min<qreal>(scaled(90), (right - left) / count / 2);

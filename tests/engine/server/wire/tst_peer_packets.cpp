@@ -259,7 +259,7 @@ private slots:
         row(true, "00000009 0000000000000001 ffffffff ffffffff", "COMMITANDACTIVATE without a leader");
         row(false, "00000001 ffffffffffffffff ffffffff ffffffff", "REQUEST without data");
         row(false, "00000001 ffffffffffffffff 00000017 0000000000000001 00000001 00000004 000000012f0000 ffffffff",
-            "REQUEST that a learner must not forward: type 4");
+            "malformed REQUEST: a server must not forward requests of type 4");
     }
     void rejectsInvalidPacket() {
         QFETCH(bool, fromLeader);

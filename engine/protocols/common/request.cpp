@@ -1,0 +1,77 @@
+#include "engine/protocols/common/request.h"
+
+#include "engine/base/overload.h"
+
+namespace qs::machine {
+
+namespace {
+
+constexpr std::int32_t CreateSessionType = -10;
+
+}  // namespace
+
+std::optional<ForwardedOp> forwardedOp(const codec::DecodedRequest& frame) {
+    using Out = std::optional<ForwardedOp>;
+    const auto write = [](tree::WriteRequest r) { return Out(std::move(r)); };
+    return std::visit(
+        overload{
+            [&](const OneOf<tree::CreateRequest, tree::DeleteRequest, tree::SetDataRequest, tree::SetAclRequest,
+                            tree::MultiRequest, tree::CloseSessionRequest, tree::ReconfigRequest> auto& r) {
+                return write(r);
+            },
+            // Only the leader may issue deleteContainer. Like ZooKeeper 3.8, reject it with BadArguments if a client
+            // sends it.
+            [&](const tree::DeleteContainerRequest&) {
+                return write(tree::RejectedRequest{tree::ErrorCode::BadArguments});
+            },
+            [&](const codec::MalformedRequest&) {
+                return codec::isWriteOpcode(frame.opcode)
+                           ? write(tree::RejectedRequest{tree::ErrorCode::MarshallingError})
+                           : Out();
+            },
+            [](const codec::SyncRequest&) { return Out(SyncRequest{}); },
+            [](const OneOf<codec::ExistsRequest, codec::GetDataRequest, codec::GetAclRequest, codec::GetChildrenRequest,
+                           codec::MultiReadRequest, codec::PingRequest, codec::SetWatchesRequest,
+                           codec::AddWatchRequest, codec::CheckWatchesRequest, codec::RemoveWatchesRequest,
+                           codec::GetEphemeralsRequest, codec::GetAllChildrenNumberRequest, codec::WhoAmIRequest,
+                           codec::SaslRequest, codec::AuthRequest, codec::UnsupportedRequest> auto&) { return Out(); },
+        },
+        frame.request);
+}
+
+void writeForwardedOp(codec::JuteWriter& w, const ForwardedOp& op) {
+    const auto asClient = [&w](const codec::Request& r) {
+        // The first 8 bytes are the length and the xid of the client's frame.
+        w.writeRaw(std::string_view(codec::encodeRequest(0, r)).substr(8));
+    };
+    const overload write{
+        [&](const tree::CreateSessionRequest& r) {
+            w.writeInt32(CreateSessionType);
+            w.writeInt32(r.timeoutMs);
+        },
+        // The original bytes of a rejected request are gone, so write a substitute that is rejected for the same
+        // reason. A create without a body is malformed, and deleteContainer on the root is a bad argument.
+        [&](const tree::RejectedRequest& r) {
+            if (r.code == tree::ErrorCode::BadArguments) return asClient(tree::DeleteContainerRequest{"/"});
+            w.writeInt32(static_cast<std::int32_t>(codec::Opcode::Create));
+        },
+        [&](const auto& r) { asClient(r); },
+    };
+    const auto* request = std::get_if<tree::WriteRequest>(&op);
+    request ? std::visit(write, *request) : asClient(codec::SyncRequest{"/"});
+}
+
+Result<ForwardedOp> decodeForwardedOp(std::string_view bytes) {
+    codec::JuteReader r(bytes);
+    const std::int32_t type = r.readInt32();
+    const tree::CreateSessionRequest create{type == CreateSessionType ? r.readInt32() : 0};
+    if (!r.ok()) return r.error("operation");
+    if (type == CreateSessionType) return ForwardedOp{tree::WriteRequest{create}};
+    // Prepend an xid, so that the decoder for a client's frame can parse the bytes.
+    const auto decoded = codec::decodeRequest(std::string(sizeof(std::int32_t), '\0').append(bytes));
+    if (!decoded) return decoded.error();
+    if (auto op = forwardedOp(*decoded)) return std::move(*op);
+    return Error{{}, "a server must not forward requests of type " + std::to_string(type)};
+}
+
+}  // namespace qs::machine

@@ -1,0 +1,71 @@
+// Replicates the tree with ZAB. Runs the peer, and routes its upcalls to the LeaderProcessor and the rest of the
+// replica.
+//
+// In read-only mode, a server without a leader serves reads from everything it has logged, committed or not. Source:
+// ZooKeeper 3.8.6 ReadOnlyZooKeeperServer; zookeeper-protocol.md 9.15.
+#pragma once
+
+#include "engine/protocols/zab/peer.h"
+#include "engine/server/replica/leader_processor.h"
+#include "engine/server/replica/replication.h"
+
+namespace qs::node {
+
+class ZabReplication final : public Replication {
+public:
+    ZabReplication(const zab::Config& config, const zab::DurableState& durable) : m_peer(config, durable) {}
+
+    /// Handles an input from the driver.
+    void step(const zab::Input& input, StepContext& ctx);
+    /// Steps the peer and handles its effects.
+    void feed(const zab::Input& input, StepContext& ctx);
+    void send(NodeId to, zab::QuorumPacket packet, StepContext& ctx);
+
+    const zab::Peer& peer() const { return m_peer; }
+    /// Whether the transaction has more changes than fit into one time slice.
+    bool isLongTxn(const tree::Txn& txn, const WorkBudget& budget) const {
+        return m_peer.core().tree().exceedsBudget(txn, budget.changesPerSlice());
+    }
+    bool hasUnappliedLongTxn() const { return m_lastLongTxn > m_peer.core().appliedZxid(); }
+
+    void start(StepContext& ctx) override;
+    void submit(machine::Request&& request, StepContext& ctx) override;
+    void resumeSession(ClientConnection& c, StepContext& ctx) override;
+    void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) override;
+    void dropQueuedWrites(SessionId session) override { m_leader.dropQueuedWrites(m_peer.core().config.self, session); }
+    bool isServing() const override { return m_peer.serving(); }
+    bool isLeader() const override { return m_peer.leading(); }
+    bool canPropose() const override { return m_peer.canPropose(); }
+    bool isReadOnly() const override { return m_readOnly; }
+    ReplicationStatus status() const override;
+    /// While serving, the zxid is at least (epoch, 0), even if the epoch has no transaction yet.
+    Zxid servedZxid() const override;
+    bool hasDeferredWork() const override { return m_leader.hasDeferredWork(); }
+    void runDeferredWork(StepContext& ctx) override;
+    /// True if the next transaction needs several time slices, and has not been applied to a copy of the tree yet.
+    bool isPreparingCommit(const WorkBudget& budget) const override;
+    bool isPreparingProposal() const override { return m_leader.hasLongWrite(); }
+
+private:
+    const tree::Tree& latestTree() const override { return m_peer.core().tree(); }
+    Zxid latestZxid() const override { return m_peer.core().appliedZxid(); }
+    void receive(const zab::Input& input, StepContext& ctx);
+    void commitInformed(StepContext& ctx);
+    void handleEffects(zab::Effects& effects, StepContext& ctx);
+    void onPacket(NodeId from, zab::QuorumPacket&& packet, ZabContext& ctx);
+    void checkRole(StepContext& ctx);
+    void enterReadOnly(StepContext& ctx);
+    void leaveReadOnly(StepContext& ctx);
+
+    zab::Peer m_peer;
+    LeaderProcessor m_leader;
+    zab::Effects m_effects;  ///< an empty buffer whose capacity is reused
+    bool m_looking = false;  ///< the peer was LOOKING at the last checkRole(); always false without readOnlyMode
+    /// Invariant: if true, m_view contains everything logged, and the peer is not serving.
+    bool m_readOnly = false;
+    /// On an observer, the postponed COMMIT for a long transaction that arrived in an INFORM. See receive().
+    std::optional<zab::Received> m_informed;
+    Zxid m_lastLongTxn;  ///< zxid of the last logged transaction that needs several time slices
+};
+
+}  // namespace qs::node
