@@ -63,10 +63,10 @@ qs_module(invariants USES base zookeeper/tree trace/record)
 qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
 qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)
 
-qs_module(protocols/common USES base zookeeper/codec trace/record)
+qs_module(protocols/common USES base zookeeper/codec trace/record trace/stream)
 qs_module(protocols/zab USES base zookeeper/tree zookeeper/config trace/record protocols/common)
 qs_module(protocols/paxos USES base trace/record trace/stream protocols/common)
-qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/record trace/stream protocols/common)
+qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
 
 qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/common
           protocols/zab)

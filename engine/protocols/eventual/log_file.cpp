@@ -2,9 +2,8 @@
 
 #include <optional>
 
-#include "engine/base/format.h"
 #include "engine/base/little_endian.h"
-#include "engine/trace/stream/encoding.h"
+#include "engine/protocols/common/record_log.h"
 #include "engine/zookeeper/codec/txn_record.h"
 
 namespace qs::eventual {
@@ -42,23 +41,6 @@ void appendStamp(std::string& out, const Timestamp& stamp) {
     appendLittleEndian(out, stamp.timeMs);
     appendLittleEndian(out, stamp.counter);
     appendLittleEndian(out, stamp.node.value);
-}
-
-std::string record(const std::string& content) {
-    std::string out;
-    appendLittleEndian(out, static_cast<std::uint32_t>(content.size()));
-    return out + content;
-}
-
-constexpr std::size_t WriteHeaderBytes = 8;  ///< size of a write's header, which holds its length and checksum
-
-/// Returns the records of the write at offset `at`, or an empty view if the write is missing or corrupt.
-std::string_view writeAt(std::string_view bytes, std::size_t at) {
-    ByteReader in{bytes.substr(at)};
-    const auto length = in.number<std::uint32_t>();
-    const auto checksum = in.number<std::uint32_t>();
-    const std::string_view records = in.take(length);
-    return in.ok && !records.empty() && trace::sectionChecksum(records) == checksum ? records : std::string_view();
 }
 
 /// Decodes a set of siblings. Returns nullopt if it is malformed.
@@ -114,21 +96,12 @@ bool applyRecord(std::string_view content, Durable& state) {
     }
 }
 
-bool applyRecords(std::string_view records, Durable& state) {
-    ByteReader in{records};
-    while (!in.remaining.empty()) {
-        const std::string_view content = in.take(in.number<std::uint32_t>());
-        if (!in.ok || !applyRecord(content, state)) return false;
-    }
-    return true;
-}
-
 }  // namespace
 
 std::string encodeRecord(const DurableOp& op) {
     if (const auto* saved = std::get_if<SaveVersions>(&op)) {
         const VersionSet& known = saved->versionSet;
-        if (known.versionVector.empty()) return record('V' + codec::encodeTxn(*known.newest()));
+        if (known.versionVector.empty()) return machine::encodeRecord('V' + codec::encodeTxn(*known.newest()));
         std::string content = "B";
         appendLittleEndian(content, static_cast<std::uint16_t>(known.versionVector.size()));
         for (const auto& [server, counter] : known.versionVector) {
@@ -136,21 +109,14 @@ std::string encodeRecord(const DurableOp& op) {
             appendLittleEndian(content, counter);
         }
         for (const tree::TxnPtr& version : known.versions)
-            content += record(codec::encodeTxn(*version));
-        return record(content);
+            content += machine::encodeRecord(codec::encodeTxn(*version));
+        return machine::encodeRecord(content);
     }
     const auto& forget = std::get<PurgeTombstones>(op);
     std::string content = "F";
     appendStamp(content, forget.cutoff);
     appendLittleEndian(content, static_cast<std::uint8_t>(forget.isFullyReplicated ? 1 : 0));
-    return record(content);
-}
-
-std::string encodeRecordBatch(const std::string& records) {
-    std::string out;
-    appendLittleEndian(out, static_cast<std::uint32_t>(records.size()));
-    appendLittleEndian(out, trace::sectionChecksum(records));
-    return out + records;
+    return machine::encodeRecord(content);
 }
 
 std::string encodeState(const Durable& state) {
@@ -158,27 +124,18 @@ std::string encodeState(const Durable& state) {
     appendStamp(stamps, state.stableUpTo);
     appendStamp(stamps, state.newestTimestamp);
     appendLittleEndian(stamps, state.maxCounter);
-    std::string records = record(stamps);
+    std::string records = machine::encodeRecord(stamps);
     state.versions.forEach([&](const VersionSet& known) { records += encodeRecord(SaveVersions{known}); });
-    return std::string(LogMagic) + encodeRecordBatch(records);
+    return std::string(LogMagic) + machine::encodeRecordBatch(records);
 }
 
 Result<DecodedLog> decodeLog(std::string_view bytes) {
     if (!bytes.starts_with(LogMagic)) return Error{StoreFileName, "not an AP store log file"};
     DecodedLog out;
-    out.validBytes = LogMagic.size();
-    bool isCorrupt = false;
-    for (std::string_view records = writeAt(bytes, out.validBytes); !records.empty();
-         records = writeAt(bytes, out.validBytes)) {
-        isCorrupt = !applyRecords(records, out.state);
-        if (isCorrupt) break;
-        out.validBytes += WriteHeaderBytes + records.size();
-    }
-    isCorrupt = isCorrupt || out.validBytes == LogMagic.size();
-    for (std::size_t at = out.validBytes + 1; at < bytes.size() && !isCorrupt; ++at)
-        isCorrupt = !writeAt(bytes, at).empty();
-    if (isCorrupt)
-        return Error{fmt::format("{}, byte {}", StoreFileName, out.validBytes), "corrupt record (not a torn write)"};
+    const auto apply = [&out](std::string_view content) { return applyRecord(content, out.state); };
+    const auto validBytes = machine::readRecordLog(bytes, LogMagic.size(), StoreFileName, apply);
+    if (!validBytes) return validBytes.error();
+    out.validBytes = *validBytes;
     return out;
 }
 

@@ -1,8 +1,6 @@
 // The on-disk log of an AP store server. The log is compacted periodically.
+// It has the magic "QSSTORE1" and the layout of common/record_log.h.
 //
-//   file    = "QSSTORE1" write+
-//   write   = u32 length of the records, u32 CRC-32 of the records, record+
-//   record  = u32 length of the content, content
 //   content = 'V' entry                                        a version, encoded as in codec/txn_record.h
 //           | 'B' u16 count, seen, (u32 length, entry)+        siblings; see version_set.h
 //             seen = (u16 node, u32 counter) for each count
@@ -10,9 +8,7 @@
 //           | 'S' stamp stamp u32                              Durable::stableUpTo, newestTimestamp and maxCounter
 //   stamp   = i64 ms, u32 counter, u16 node                    node 256 means none
 //
-// All numbers are little-endian. The first write holds the complete state and replaces the file atomically. A crash can
-// tear the last appended write. That write was never acknowledged, so recovery discards it. Any other damage is treated
-// as corruption.
+// All numbers are little-endian.
 #pragma once
 
 #include <string>
@@ -26,8 +22,6 @@ namespace qs::eventual {
 inline constexpr const char* StoreFileName = "store.log";
 
 std::string encodeRecord(const DurableOp& op);
-/// Encodes `records` as a single append. There must be at least one record.
-std::string encodeRecordBatch(const std::string& records);
 /// Encodes a complete log file that contains `state`.
 std::string encodeState(const Durable& state);
 

@@ -4,6 +4,7 @@
 
 #include "engine/base/mutant.h"
 #include "engine/base/phrases.h"
+#include "engine/protocols/common/record_log.h"
 #include "engine/server/storage/names.h"
 
 namespace qs::sim {
@@ -236,7 +237,7 @@ storage::FileSteps EventualStorage::write(const Journal&) {
         records += eventual::encodeRecord(persist.op);
         ++m_recordsSinceCompaction;
     });
-    return {{storage::Append{eventual::StoreFileName, eventual::encodeRecordBatch(records)}},
+    return {{storage::Append{eventual::StoreFileName, machine::encodeRecordBatch(records)}},
             {storage::Fsync{eventual::StoreFileName}, lastQueuedId()}};
 }
 

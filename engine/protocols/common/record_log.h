@@ -1,0 +1,30 @@
+// An append-only file of checksummed records, for protocols that do not use ZooKeeper's file formats.
+//
+//   file    = magic write+
+//   write   = u32 length of the records, u32 CRC-32 of the records, record+
+//   record  = u32 length of the content, content
+//
+// The numbers are little-endian. The first write holds the complete state and replaces the file atomically. A crash can
+// tear the last appended write. That write was never acknowledged, so recovery discards it. Any other damage is treated
+// as corruption.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "engine/base/result.h"
+
+namespace qs::machine {
+
+std::string encodeRecord(std::string_view content);
+/// Encodes `records` as a single write. There must be at least one record.
+std::string encodeRecordBatch(std::string_view records);
+
+/// Calls `apply` with the content of each record in `file`, starting at byte `offset`, which follows the magic.
+/// Returns the length of the file without its torn write, if any. Fails with an error that names `fileName` and the
+/// byte offset if the file is corrupt or `apply` returns false.
+Result<std::size_t> readRecordLog(std::string_view file, std::size_t offset, std::string_view fileName,
+                                  const std::function<bool(std::string_view)>& apply);
+
+}  // namespace qs::machine
