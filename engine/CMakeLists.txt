@@ -66,10 +66,11 @@ qs_module(client/recipes USES base zookeeper/tree trace/command trace/record cli
 qs_module(protocols/common USES base zookeeper/codec trace/record trace/stream)
 qs_module(protocols/zab USES base zookeeper/tree zookeeper/config trace/record protocols/common)
 qs_module(protocols/paxos USES base trace/record trace/stream protocols/common)
+qs_module(protocols/multipaxos USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
 qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
 
 qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/common
-          protocols/zab)
+          protocols/zab protocols/multipaxos)
 qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/zab)
 qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab)
 qs_module(server/files USES base base/io zookeeper/config protocols/zab server/replica server/storage)
@@ -82,9 +83,9 @@ qs_module(server/process USES base base/io zookeeper/codec zookeeper/config trac
           qs_allocator)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
-qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record client/session client/recipes
-          protocols/common protocols/zab protocols/paxos protocols/eventual server/replica server/storage
-          simulation/executor)
+qs_module(simulation/simulator USES base zookeeper/codec zookeeper/config trace/command trace/record client/session
+          client/recipes protocols/common protocols/zab protocols/paxos protocols/multipaxos protocols/eventual
+          server/replica server/storage simulation/executor)
 qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/record trace/stream trace/text invariants
           simulation/simulator)
 qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)

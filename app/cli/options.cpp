@@ -130,8 +130,9 @@ ArgumentParser::ArgumentParser() {
     auto* headless = addFlag("--headless", "Run without a GUI and read commands from standard input", out.headless);
     addOption("--backend", "BACKEND", "sim (the simulator, default) or local (a local cluster of server processes)",
               oneOf(m_backend, {u"sim"_s, u"local"_s}));
-    addOption("--protocol", "PROTOCOL", "zab (default), or eventual for a simulated AP store",
-              oneOf(m_protocol, {u"zab"_s, u"eventual"_s}));
+    addOption("--protocol", "PROTOCOL",
+              "zab (default); in the simulator also eventual (an AP store) or, with --headless, multipaxos",
+              oneOf(m_protocol, {u"zab"_s, u"multipaxos"_s, u"eventual"_s}));
     addOption("--replicas", "N", "Number of voters, 1 to 9 (default: taken from --data-dir, or 3)",
               integer(out.voterCount, sim::bounds::VoterCountRange));
     addOption("--observers", "K", "Number of observers, 0 to 9 (default: taken from --data-dir, or 0)",
@@ -267,11 +268,11 @@ void ArgumentParser::checkBackend() {
         forbid({"--data-dir", "--replicas", "--observers", "--client-port", "--listen", "FILE", "--scenario"},
                u"--configs, whose files define the ensemble"_s);
     }
-    if (m_protocol == u"eventual") {
-        out.protocol = Protocol::Eventual;
-        requireThat(m_backend == u"sim", u"--protocol eventual requires --backend sim"_s);
-        forbid({"--observers"}, u"--protocol eventual, which has no observers"_s);
-    }
+    out.protocol = parseProtocol(m_protocol.toStdString()).value_or(Protocol::Zab);
+    const ProtocolTraits traits = traitsOf(out.protocol);
+    requireThat(traits.hasServers || m_backend == u"sim", u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
+    requireThat(traits.hasViews || out.headless, u"--protocol %1 requires --headless"_s.arg(m_protocol));
+    if (!traits.hasLeader) forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
     const int port = out.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
     const int nodes = out.voterCount + out.observerCount;
     requireThat(port + nodes - 1 <= MaxPort,

@@ -16,7 +16,7 @@ namespace qs::app {
 
 struct CommandLineOptions {
     bool headless = false;
-    /// The replication protocol; Protocol::Eventual is available only in the simulator.
+    /// The replication protocol; ProtocolTraits tells where it can run.
     Protocol protocol = Protocol::Zab;
     int voterCount = 3;     ///< number of voters, 1..9
     int observerCount = 0;  ///< number of observers, 0..9

@@ -19,6 +19,7 @@
 #include "app/shell/theme_manager.h"
 #include "app/workspaces/data_directory/data_directory_window.h"
 #include "app/workspaces/remote/remote_ensemble_window.h"
+#include "engine/base/phrases.h"
 
 namespace qs::app {
 
@@ -68,6 +69,8 @@ int runGuiApplication(const CommandLineOptions& options) {
     } else if (!options.scenarioPath.isEmpty()) {
         const auto branches = readBranches(options.scenarioPath);
         if (!branches) return failWith(branches.error().message());
+        if (!traitsOf(branches->front().config.protocol).hasViews)
+            return failWith(makeText<Phrase::ProtocolHasNoViews>().english);
         simulator.scenario = branches->front();
         simulator.branchCount = branches->size();
         simulator.lessonPage = isLesson(*simulator.scenario) ? 1 : 0;

@@ -25,6 +25,7 @@
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/learn/worksheet.h"
 #include "engine/base/io/standard_streams.h"
+#include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
 namespace {
@@ -138,6 +139,8 @@ int printWorksheet(const CommandLineOptions& options) {
     applyTheme(lightTheme());
     const auto scenario = readScenario(options.scenarioPath, qs::io::PipePolicy::Allow);
     if (!scenario) return failWith(scenario.error().message());
+    if (!traitsOf(scenario->config.protocol).hasViews)
+        return failWith(qs::makeText<qs::Phrase::ProtocolHasNoViews>().english);
     if (!isLesson(*scenario))
         return failWith(options.scenarioPath.toStdString() +
                         ": cannot create a worksheet because the scenario has no questions");

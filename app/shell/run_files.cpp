@@ -23,6 +23,7 @@
 #include "app/ui/widgets/second_click.h"
 #include "app/workspaces/data_directory/data_directory_window.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
+#include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
 namespace qs::app {
@@ -368,6 +369,9 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
             QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
+        if (!traitsOf(scenario->config.protocol).hasViews)
+            return void(QMessageBox::warning(&m_window, tr("Cannot play file"),
+                                             translated(Error{{}, makeText<Phrase::ProtocolHasNoViews>()})));
         promptForBranch(*scenario, m_window, [this, replay, page](const scenario::Scenario& branch) {
             confirmEndRun([this, what = ScenarioFile{branch, replay, page}] { emit openRequested(what); });
         });

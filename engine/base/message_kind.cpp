@@ -9,7 +9,8 @@ std::string_view toString(MessageKind v) {
         "NOTIFICATION", "FOLLOWERINFO", "OBSERVERINFO", "LEADERINFO", "ACKEPOCH", "DIFF",   "TRUNC",   "SNAP",
         "NEWLEADER",    "ACK",          "UPTODATE",     "PROPOSAL",   "COMMIT",   "INFORM", "REQUEST", "PING",
         "REVALIDATE",   "SYNC",         "SNAPDATA",     "PREPARE",    "PROMISE",  "REJECT", "ACCEPT",  "ACCEPTED",
-        "CHOSEN",       "ASK",          "END",          "WRITE",      "KEPT",     "READ",   "DIGEST",  "LIST"};
+        "CHOSEN",       "ASK",          "END",          "WRITE",      "KEPT",     "READ",   "DIGEST",  "LIST",
+        "PREVOTE",      "FORWARD",      "HEARTBEAT",    "ENTRIES",    "SNAPSHOT"};
     return enumName(v, Names);
 }
 

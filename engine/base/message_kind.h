@@ -1,6 +1,6 @@
 // The kinds of messages that nodes exchange: ZAB packets, named as in ZooKeeper 3.8 (Leader.java,
-// FastLeaderElection.java), Paxos messages (engine/protocols/paxos/messages.h) and AP store messages
-// (engine/protocols/eventual/messages.h). They are defined in base because both commands and traces refer to them.
+// FastLeaderElection.java), and the messages of the other protocols in engine/protocols.
+// They are defined in base because both commands and traces refer to them.
 #pragma once
 
 #include <cstdint>
@@ -43,8 +43,14 @@ enum class MessageKind : std::uint8_t {
     Read,
     Digest,
     List,
+    // Multi-Paxos also uses the Paxos messages.
+    PreVote,
+    Forward,
+    Heartbeat,
+    Entries,
+    Snapshot,
 };
-inline constexpr MessageKind LastMessageKind = MessageKind::List;
+inline constexpr MessageKind LastMessageKind = MessageKind::Snapshot;
 
 /// Whether messages of this kind carry a transaction, and therefore a znode path.
 constexpr bool carriesPath(MessageKind kind) {

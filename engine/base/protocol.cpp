@@ -12,6 +12,8 @@ std::string_view toString(Protocol v) {
             return "paxos";
         case Protocol::Eventual:
             return "eventual";
+        case Protocol::MultiPaxos:
+            return "multipaxos";
     }
     return "?";
 }
@@ -24,6 +26,8 @@ ProtocolTraits traitsOf(Protocol protocol) {
             return {};
         case Protocol::Eventual:
             return {.hasZnodes = true};
+        case Protocol::MultiPaxos:
+            return {.hasZnodes = true, .hasLeader = true, .hasViews = false};
     }
     return {};
 }
@@ -52,7 +56,7 @@ bool supportsVariant(Protocol protocol, ProtocolVariant variant) {
 }
 
 std::optional<Protocol> parseProtocol(std::string_view text) {
-    for (const Protocol v : {Protocol::Zab, Protocol::Paxos, Protocol::Eventual})
+    for (const Protocol v : AllProtocols)
         if (toString(v) == text) return v;
     return std::nullopt;
 }

@@ -14,9 +14,12 @@ enum class Protocol : std::uint8_t {
     /// The leaderless, eventually consistent (AP) store. Each server responds independently, and the servers converge
     /// later.
     Eventual = 3,
+    MultiPaxos = 4,  ///< The znode tree on a log of Paxos instances.
 };
 
-std::string_view toString(Protocol v);  ///< Returns "zab", "paxos" or "eventual".
+inline constexpr Protocol AllProtocols[] = {Protocol::Zab, Protocol::Paxos, Protocol::MultiPaxos, Protocol::Eventual};
+
+std::string_view toString(Protocol v);  ///< Returns "zab", "paxos", "eventual" or "multipaxos".
 /// Parses a protocol name. Returns nullopt if the name is unknown.
 std::optional<Protocol> parseProtocol(std::string_view text);
 
@@ -28,6 +31,8 @@ struct ProtocolTraits {
     bool hasLeader = false;
     /// Whether quorumscope-replica runs the protocol. Otherwise, it exists only in the simulator.
     bool hasServers = false;
+    /// Whether the window can show the protocol. Otherwise, it runs only headless.
+    bool hasViews = true;
 };
 ProtocolTraits traitsOf(Protocol protocol);
 

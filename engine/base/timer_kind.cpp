@@ -5,9 +5,10 @@
 namespace qs {
 
 std::string_view toString(TimerKind v) {
-    static constexpr std::string_view Names[] = {
-        "notification", "finalizeWait", "initLimit", "leaderTick", "syncLimit", "redial", "sessionTick",
-        "containers",   "readOnlyWait", "repeat",    "backoff",    "ask",       "compare"};
+    static constexpr std::string_view Names[] = {"notification", "finalizeWait", "initLimit",   "leaderTick",
+                                                 "syncLimit",    "redial",       "sessionTick", "containers",
+                                                 "readOnlyWait", "repeat",       "backoff",     "ask",
+                                                 "compare",      "heartbeat",    "election"};
     return enumName(v, Names);
 }
 

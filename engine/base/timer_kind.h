@@ -19,11 +19,13 @@ enum class TimerKind : std::uint8_t {
     ContainerTick,  ///< leader: delete empty containers and expired TTL znodes
     ReadOnlyWait,   ///< server without a leader: enter read-only mode
     Retransmit,     ///< proposer or AP store: retransmit unacknowledged messages
-    Backoff,        ///< proposer: start the next ballot after a REJECT
+    Backoff,        ///< proposer: start the next ballot after a REJECT or a quorum of pre-votes
     Ask,            ///< Paxos learner: query the chosen value, or send that value to lagging nodes
     AntiEntropy,    ///< AP store: send a digest of the local znodes to the other servers
+    Heartbeat,      ///< Multi-Paxos: send heartbeats or pre-votes, and retransmit
+    Election,       ///< Multi-Paxos: give up on the current leader or candidate
 };
-inline constexpr TimerKind LastTimerKind = TimerKind::AntiEntropy;
+inline constexpr TimerKind LastTimerKind = TimerKind::Election;
 
 std::string_view toString(TimerKind v);  ///< Returns the timer's name, such as "finalizeWait" or "initLimit".
 /// Parses a timer name. Returns nullopt if the name is unknown.

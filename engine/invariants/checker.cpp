@@ -6,6 +6,7 @@
 #include "engine/invariants/committed_tree.h"
 #include "engine/invariants/durable_logs.h"
 #include "engine/invariants/properties.h"
+#include "engine/invariants/slot_history.h"
 
 namespace qs::check {
 
@@ -21,12 +22,15 @@ std::string txnName(trace::TxnRef txn, const trace::Tables& tables) {
 }
 
 SharedGhostState::SharedGhostState(const trace::EnsembleSettings& settings)
-    : tree(makeCommittedTree(settings.firstSequenceNumber)), logs(std::make_shared<DurableLogs>()) {}
+    : tree(makeCommittedTree(settings.firstSequenceNumber)),
+      logs(std::make_shared<DurableLogs>()),
+      slotHistory(std::make_shared<SlotHistory>(settings.membership)) {}
 
 SharedGhostState SharedGhostState::copy() const {
     SharedGhostState out = *this;
     out.tree = std::make_shared<CommittedTree>(*tree);
     out.logs = std::make_shared<DurableLogs>(*logs);
+    out.slotHistory = std::make_shared<SlotHistory>(*slotHistory);
     return out;
 }
 
@@ -130,6 +134,9 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
     switch (settings.protocol) {
         case Protocol::Zab:
             addZabCheckers(settings, out);
+            break;
+        case Protocol::MultiPaxos:
+            out = makeMultiPaxosCheckers(settings);
             break;
         case Protocol::Paxos:
             addPaxosCheckers(settings, out);

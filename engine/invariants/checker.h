@@ -17,6 +17,7 @@ namespace qs::check {
 
 class CommittedTree;
 class DurableLogs;
+class SlotHistory;
 
 /// Ghost state that is shared by the checkers of one CheckerSuite, because it is expensive to build.
 struct SharedGhostState {
@@ -25,6 +26,7 @@ struct SharedGhostState {
 
     std::shared_ptr<CommittedTree> tree;
     std::shared_ptr<DurableLogs> logs;
+    std::shared_ptr<SlotHistory> slotHistory;
 };
 
 /// Describes a transaction for a violation message, using untranslated protocol names such as "create /a", "setData /a"

@@ -9,7 +9,8 @@ const std::vector<trace::TxnRef>& CommittedOrder::advance(const trace::Record& r
     trace::TxnRef end;
     if (const auto* committed = trace::as<trace::Committed>(record)) end = committed->txn;
     if (const auto* established = trace::as<trace::EpochEstablished>(record)) end = established->txn;
-    if (!end) return m_newlyCommitted;
+    // A Multi-Paxos leader commits again what its predecessors may have committed.
+    if (!end || (m_tail && tables.zxid(end) <= tables.zxid(m_tail))) return m_newlyCommitted;
     for (trace::TxnRef at = end; at != m_tail; at = tables.previous(at)) {
         if (!at) {  // The history does not extend the committed order.
             m_newlyCommitted.clear();

@@ -20,8 +20,8 @@ namespace {
 /// immediately. Nothing is guaranteed if messages or disks are too slow for initLimit or syncLimit.
 class Liveness : public Checker {
 public:
-    Liveness(const Membership& membership, const TimeLimits& limits)
-        : Checker("Z-23", "Liveness",
+    Liveness(const Membership& membership, const TimeLimits& limits, std::string_view id)
+        : Checker(id, "Liveness",
                   "Once a quorum is free of faults and of interference from other nodes, it elects a leader in bounded "
                   "time. The quorum's members converge, and every request gets a response."),
           m_faults(membership),
@@ -63,6 +63,8 @@ private:
             m_nodes[r.node].applied = reset->txn;
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             m_nodes[r.node].leads = role->role == trace::Role::Leading;
+            // A Multi-Paxos replica keeps serving while its leader changes.
+            if (role->phase >= trace::Phase::PreVote) m_nodes[r.node].epoch = role->epoch;
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
             m_nodes[r.node].serving = true;
             m_nodes[r.node].epoch = serving->epoch;
@@ -88,7 +90,7 @@ private:
     /// Measures message latency within the core, sampling one message at a time.
     void measureLatency(const trace::Record& r) {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
-            if (m_measured != 0 || sent->channel != trace::Channel::Quorum || r.at < m_faults.lastFaultTime()) return;
+            if (m_measured != 0 || sent->channel == trace::Channel::Election || r.at < m_faults.lastFaultTime()) return;
             if (!m_core.contains(r.node) || !m_core.contains(sent->to)) return;
             m_measured = r.seq;
             m_sentAt = r.at;
@@ -105,7 +107,9 @@ private:
     void measureDisk(const trace::Record& r) {
         m_times.resize(TimeBufferSize);
         m_times[r.seq % TimeBufferSize] = r.at;
-        if (!trace::as<trace::Persisted>(r) || r.cause == 0 || !m_core.contains(r.node)) return;
+        const bool isWrite =
+            trace::as<trace::Persisted>(r) || trace::as<trace::SlotAccepted>(r) || trace::as<trace::BallotPromised>(r);
+        if (!isWrite || r.cause == 0 || !m_core.contains(r.node)) return;
         const VirtualTime begun = m_times[(r.seq - r.cause < TimeBufferSize ? r.cause : r.seq + 1) % TimeBufferSize];
         if (begun >= m_faults.lastFaultTime()) m_maxWriteLatency = std::max(m_maxWriteLatency, r.at - begun);
     }
@@ -241,8 +245,9 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeLivenessChecker(const Membership& membership, const TimeLimits& limits) {
-    return makeChecker<Liveness>(membership, limits);
+std::unique_ptr<Checker> makeLivenessChecker(const Membership& membership, const TimeLimits& limits,
+                                             std::string_view id) {
+    return makeChecker<Liveness>(membership, limits, id);
 }
 
 }  // namespace qs::check

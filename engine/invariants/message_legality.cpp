@@ -73,6 +73,11 @@ public:
             case MessageKind::Read:
             case MessageKind::Digest:
             case MessageKind::List:
+            case MessageKind::PreVote:
+            case MessageKind::Forward:
+            case MessageKind::Heartbeat:
+            case MessageKind::Entries:
+            case MessageKind::Snapshot:
                 return false;
         }
         return false;

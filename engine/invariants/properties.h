@@ -96,8 +96,9 @@ std::unique_ptr<Checker> makeMessageLegalityChecker(const Membership& membership
 /// Z-22: a quorum connection delivers a prefix of the messages sent on it, in order.
 std::unique_ptr<Checker> makeFifoChecker();
 /// Z-23: once a quorum is free of faults, it elects a leader in bounded time, its nodes converge, and every client
-/// request gets a response.
-std::unique_ptr<Checker> makeLivenessChecker(const Membership& membership, const TimeLimits& limits);
+/// request gets a response. Multi-Paxos has this invariant under another `id`, which must be a string literal.
+std::unique_ptr<Checker> makeLivenessChecker(const Membership& membership, const TimeLimits& limits,
+                                             std::string_view id = "Z-23");
 
 // --- Paxos ---------------------------------------------------------------------------------------------------------
 
@@ -122,6 +123,11 @@ std::unique_ptr<Checker> makeLearnerSafetyChecker(const PaxosRules& rules);
 std::unique_ptr<Checker> makeStateLossChecker(const PaxosRules& rules);
 /// P-13: a sole, fault-free proposer reaches a decision in bounded time.
 std::unique_ptr<Checker> makeSoleProposerProgressChecker(const trace::EnsembleSettings& settings);
+
+// --- Multi-Paxos ---------------------------------------------------------------------------------------------------
+
+/// P-01, P-03 to P-08, P-11 and P-13 to P-15. Call Checker::setSharedState() on each before use.
+std::vector<std::unique_ptr<Checker>> makeMultiPaxosCheckers(const trace::EnsembleSettings& settings);
 
 // --- The AP store --------------------------------------------------------------------------------------------------
 

@@ -2976,6 +2976,58 @@
         <source>Within an epoch, zxids increase by one and never wrap. No two transactions have the same zxid.</source>
         <translation>同一 epoch 内，zxid 每次加 1，不会回绕；不同事务的 zxid 互不相同。</translation>
     </message>
+    <message>
+        <source>At most one entry is ever chosen in each slot.</source>
+        <translation>每个槽位至多选定一个日志项。</translation>
+    </message>
+    <message>
+        <source>An acceptor&apos;s promise never decreases. It is on disk before the acceptor sends a PROMISE, and before a candidate sends its PREPARE.</source>
+        <translation>Acceptor 承诺的提案编号不会减小。Acceptor 发送 PROMISE 之前、候选者发送 PREPARE 之前，承诺都已写入磁盘。</translation>
+    </message>
+    <message>
+        <source>An acceptor never votes below its promise, and a vote is on disk before it is reported.</source>
+        <translation>Acceptor 不会接受编号低于其承诺的提案，且投票先写入磁盘再报告。</translation>
+    </message>
+    <message>
+        <source>A ballot has at most one entry for each slot.</source>
+        <translation>同一提案编号在每个槽位至多有一个日志项。</translation>
+    </message>
+    <message>
+        <source>A leader proposes an entry only if no lower ballot has chosen, or can still choose, a different one in that slot.</source>
+        <translation>只有当更低的提案编号在该槽位没有选定、也不可能再选定其他日志项时，Leader 才会提议一个日志项。</translation>
+    </message>
+    <message>
+        <source>A promise reports a vote in every slot in which the acceptor has ever voted, except for the slots that it reports as chosen.</source>
+        <translation>承诺会报告 Acceptor 投过票的每个槽位，已报告为选定的槽位除外。</translation>
+    </message>
+    <message>
+        <source>A replica executes only chosen entries, in slot order and without gaps.</source>
+        <translation>副本只执行已选定的日志项，并按槽位顺序执行，不留空洞。</translation>
+    </message>
+    <message>
+        <source>Forwarded requests</source>
+        <translation>转发的请求</translation>
+    </message>
+    <message>
+        <source>The requests that a server forwards take effect at most once, in order and without gaps.</source>
+        <translation>服务器转发的请求至多生效一次，按顺序生效且没有遗漏。</translation>
+    </message>
+    <message>
+        <source>Decisions of old leaders</source>
+        <translation>旧 Leader 的决定</translation>
+    </message>
+    <message>
+        <source>Once a leader has taken over, no earlier leader&apos;s decision to expire a session or to delete a container or TTL znode takes effect.</source>
+        <translation>新 Leader 接管后，先前 Leader 作出的使会话过期、删除容器节点或 TTL 节点的决定不再生效。</translation>
+    </message>
+    <message>
+        <source>Same results everywhere</source>
+        <translation>各副本结果一致</translation>
+    </message>
+    <message>
+        <source>Every replica computes the same transaction for a slot, and skips no slot while it serves clients.</source>
+        <translation>每个副本对同一槽位计算出相同的事务，且在服务客户端期间不跳过任何槽位。</translation>
+    </message>
 </context>
 <context>
     <name>ChoiceButton</name>
@@ -10925,6 +10977,66 @@ token (czxid) %4</source>
         <source>only gzip compression is supported</source>
         <translation>只支持 gzip 压缩</translation>
     </message>
+    <message>
+        <source>in slot %1, ballot %2 chose a different entry than ballot %3</source>
+        <translation>在槽位 %1，提案编号 %2 选定的日志项与提案编号 %3 不同</translation>
+    </message>
+    <message>
+        <source>ballot %1 has two entries for slot %2</source>
+        <translation>提案编号 %1 在槽位 %2 有两个日志项</translation>
+    </message>
+    <message>
+        <source>node %1 proposed slot %2 although no quorum had promised ballot %3</source>
+        <translation>节点 %1 提议了槽位 %2，但提案编号 %3 尚未得到多数派的承诺</translation>
+    </message>
+    <message>
+        <source>node %1 proposed slot %2 in ballot %3, but ballot %4 may have chosen a different entry</source>
+        <translation>节点 %1 以提案编号 %3 提议了槽位 %2，但提案编号 %4 可能已选定其他日志项</translation>
+    </message>
+    <message>
+        <source>node %1 reported a vote in slot %2 and ballot %3 before persisting that vote</source>
+        <translation>节点 %1 在持久化之前就报告了槽位 %2、提案编号 %3 的投票</translation>
+    </message>
+    <message>
+        <source>node %1 reported %2 votes from slot %3 on, but had voted in %4 of these slots</source>
+        <translation>节点 %1 报告了自槽位 %3 起的 %2 次投票，但它曾在其中 %4 个槽位投票</translation>
+    </message>
+    <message>
+        <source>node %1 reported no votes before slot %2, but the slot before it is not chosen</source>
+        <translation>节点 %1 未报告槽位 %2 之前的投票，但前一个槽位尚未选定</translation>
+    </message>
+    <message>
+        <source>node %1 executed an entry in slot %2 that was not chosen</source>
+        <translation>节点 %1 在槽位 %2 执行了未被选定的日志项</translation>
+    </message>
+    <message>
+        <source>node %1 executed slot %2 after slot %3</source>
+        <translation>节点 %1 在槽位 %3 之后执行了槽位 %2</translation>
+    </message>
+    <message>
+        <source>slot %1 executed request %2 of node %3 (boot %4) after its request %5 (boot %6)</source>
+        <translation>槽位 %1 在节点 %3 的请求 %5（第 %6 次启动）之后执行了它的请求 %2（第 %4 次启动）</translation>
+    </message>
+    <message>
+        <source>slot %1 executed a decision of ballot %2 after ballot %3 had taken over</source>
+        <translation>提案编号 %3 接管之后，槽位 %1 仍执行了提案编号 %2 的决定</translation>
+    </message>
+    <message>
+        <source>slot %1 has a different result on node %2 than on the leader</source>
+        <translation>槽位 %1 在节点 %2 上的结果与 Leader 上的不同</translation>
+    </message>
+    <message>
+        <source>node %1 skipped to slot %2 while it was serving clients</source>
+        <translation>节点 %1 在服务客户端期间跳到了槽位 %2</translation>
+    </message>
+    <message>
+        <source>the window cannot show Multi-Paxos yet; use --headless or quorumscope-sim</source>
+        <translation>窗口暂时无法显示 Multi-Paxos，请使用 --headless 或 quorumscope-sim</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1、%2</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -14797,6 +14909,14 @@ token (czxid) %4</source>
         <source>&lt;1 s</source>
         <translation>&lt;1 秒</translation>
     </message>
+    <message>
+        <source>sends heartbeats and resends unanswered messages</source>
+        <translation>发送心跳并重发未得到响应的消息</translation>
+    </message>
+    <message>
+        <source>gives up on the current ballot</source>
+        <translation>放弃当前的提案编号</translation>
+    </message>
 </context>
 <context>
     <name>Trace</name>
@@ -15587,6 +15707,90 @@ token (czxid) %4</source>
         <translation>
             <numerusform>节点 %1 恢复可达，需补发 %n 个 znode 的写入（Hinted Handoff）</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation>无变更</translation>
+    </message>
+    <message>
+        <source>%1 for slot %2: %3</source>
+        <translation>%1，槽位 %2：%3</translation>
+    </message>
+    <message>
+        <source>%1 for slot %2</source>
+        <translation>%1，槽位 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 with %n vote(s) from slot %2 on</source>
+        <translation>
+            <numerusform>%1，自槽位 %2 起有 %n 次投票</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 for %n slot(s) from slot %2 on</source>
+        <translation>
+            <numerusform>%1，自槽位 %2 起的 %n 个槽位</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 from slot %2 on</source>
+        <translation>%1，自槽位 %2 起</translation>
+    </message>
+    <message>
+        <source>%1 up to slot %2</source>
+        <translation>%1，截至槽位 %2</translation>
+    </message>
+    <message>
+        <source>hears no leader</source>
+        <translation>收不到任何 Leader 的消息</translation>
+    </message>
+    <message>
+        <source>is in phase 1 of ballot %1</source>
+        <translation>处于提案编号 %1 的第一阶段</translation>
+    </message>
+    <message>
+        <source>has a quorum of promises for ballot %1, and recovers the open slots</source>
+        <translation>已得到多数派对提案编号 %1 的承诺，开始恢复未决的槽位</translation>
+    </message>
+    <message>
+        <source>is leading ballot %1</source>
+        <translation>成为提案编号 %1 的 Leader</translation>
+    </message>
+    <message>
+        <source>is observing %1 in ballot %2</source>
+        <translation>在提案编号 %2 中成为节点 %1 的 Observer</translation>
+    </message>
+    <message>
+        <source>is following %1 in ballot %2</source>
+        <translation>在提案编号 %2 中成为节点 %1 的 Follower</translation>
+    </message>
+    <message>
+        <source>proposed slot %1 again in ballot %2, as accepted in ballot %3: %4</source>
+        <translation>以提案编号 %2 重新提议槽位 %1，沿用提案编号 %3 中已接受的内容：%4</translation>
+    </message>
+    <message>
+        <source>proposed slot %1 in ballot %2: %3</source>
+        <translation>以提案编号 %2 提议槽位 %1：%3</translation>
+    </message>
+    <message>
+        <source>accepted slot %1 in ballot %2: %3</source>
+        <translation>在提案编号 %2 中接受槽位 %1：%3</translation>
+    </message>
+    <message>
+        <source>executed slot %1</source>
+        <translation>执行了槽位 %1</translation>
+    </message>
+    <message>
+        <source>skipped slot %1, whose request is a duplicate or out of order</source>
+        <translation>跳过槽位 %1，其中的请求重复或乱序</translation>
+    </message>
+    <message>
+        <source>skipped slot %1, whose entry from ballot %2 is out of date</source>
+        <translation>跳过槽位 %1，其中来自提案编号 %2 的日志项已过时</translation>
+    </message>
+    <message>
+        <source>slot %1 holds request %2 of node %3 (boot %4)</source>
+        <translation>槽位 %1 中是节点 %3 的请求 %2（第 %4 次启动）</translation>
     </message>
 </context>
 <context>

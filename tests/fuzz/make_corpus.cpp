@@ -123,8 +123,8 @@ void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
 /// Adds server inputs: connections, packets from peers and clients, completed disk writes and timers.
 void addInputs(Corpus& inputs, const std::vector<trace::TxnEntry>& txns) {
     replay::InputLogHeader header;
-    header.config.zab.self = NodeId{1};
-    header.config.zab.membership = Membership::ofSize(3, 1);
+    header.config.peer.self = NodeId{1};
+    header.config.peer.membership = Membership::ofSize(3, 1);
     header.config.fourLetterWordWhitelist = std::set<std::string, std::less<>>{"ruok", "srvr"};
     header.durableState.history.append(txns.front().txn);
     inputs.add("\2" + replay::encode(header).substr(4));

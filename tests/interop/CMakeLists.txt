@@ -42,6 +42,13 @@ qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig
                  expensive_requests kazoo_suite)
 qs_interop_tests("interop;full" inspect_external attach)
 
+# The client tests that do not depend on ZAB also run against a simulated Multi-Paxos ensemble.
+foreach(name kazoo c_client java_client)
+  qs_add_test(interop_${name}_multipaxos "interop;zookeeper" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
+              $<TARGET_FILE:quorumscope> ENVIRONMENT QS_FIRST_PORT=${port} QS_PROTOCOL=multipaxos)
+  math(EXPR port "${port} + 200")
+endforeach()
+
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
             $<TARGET_FILE:quorumscope-replica> nobody acl multi names children data --seconds 1)

@@ -92,6 +92,8 @@ class Headless:
         self.port = configured or free_block(self.nodes)
         ensemble_options = [] if configured else ["--replicas", str(replicas), "--observers", str(observers),
                                         "--client-port", str(self.port)]
+        if backend == "sim" and "QS_PROTOCOL" in os.environ:
+            ensemble_options += ["--protocol", os.environ["QS_PROTOCOL"]]
         self.process = subprocess.Popen(
             [PROGRAM, "--headless", "--backend", backend, *ensemble_options, *arguments],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)

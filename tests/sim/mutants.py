@@ -18,8 +18,8 @@ RARE = {"SnapInMemoryOnly": 1000, "StaleServerAccepts": 1000, "AnyReportWins": 5
 # Mutants that only the scenarios in tests/scenarios/mutants can kill. RotIsEndOfFile needs a corrupt log record
 # followed by a newer log file. StaleAckAfterTrunc needs an ack, a reset and a TRUNC while one proposal is outstanding.
 # SyncOutlivesLink needs a sync, a reset and another sync. VoteFileNotSynced needs a crash between two file operations,
-# followed by a power failure.
-SCENARIO_ONLY = {"RotIsEndOfFile", "StaleAckAfterTrunc", "SyncOutlivesLink", "VoteFileNotSynced"}
+# followed by a power failure. MultiPaxosOldExpiryCounts needs an expiry that one ballot misses and the next recovers.
+SCENARIO_ONLY = {"MultiPaxosOldExpiryCounts", "RotIsEndOfFile", "StaleAckAfterTrunc", "SyncOutlivesLink", "VoteFileNotSynced"}
 EQUIVALENT = re.compile(r"\(equivalent with (\d) voters, .*\)$")  # the mutant has no effect with this many voters
 SIZES = (3, 5)  # some mutants, such as ServesOnFirstAck, only change behavior in larger ensembles
 LARGER_FIRST = {"HistoryNotAdopted"}  # mutants that survive minutes of fuzzing with 3 voters
@@ -47,7 +47,9 @@ def kill(sim, name, check, sizes, folder):
     Writes the shrunk scenario to `folder`. An empty `folder` disables shrinking."""
     for replicas in sizes:
         campaign = ["fuzz-ops"] if check.startswith(FUZZ_OPS_PREFIX) else ["fuzz", "--replicas", str(replicas)]
-        if check[:2] in PROTOCOLS:
+        if name.startswith("MultiPaxos"):
+            campaign += ["--protocol", "multipaxos"]
+        elif check[:2] in PROTOCOLS:
             campaign += ["--protocol", PROTOCOLS[check[:2]]]
         command = [sim, *campaign, "--seeds", "1..%d" % RARE.get(name, SEEDS), "--json", "--mutant", name]
         done = subprocess.run(command + (["--out", folder] if folder else []), capture_output=True, text=True)
@@ -105,7 +107,8 @@ def main(sim, path):
     kills = [(name, check, references, description, check_mutant(sim, name, check, description, name in SHRUNK))
              for name, check, references, description in known if name not in SCENARIO_ONLY]
     survivors = [name for name, _, _, _, killed in kills if killed is None]
-    unused = sorted(set(checks(sim)) - {check for _, check, _, _, killed in kills if killed})
+    unused = sorted(set(checks(sim)) - {check for _, check, _, _, killed in kills if killed}
+                    - {check for name, check, _, _ in known if name in SCENARIO_ONLY})
     print("%d of %d mutants killed" % (len(kills) - len(survivors), len(kills)))
     for name in survivors:
         print("SURVIVED  %s" % name)

@@ -17,7 +17,7 @@ PLACEHOLDER = re.compile(r"%(?:L?\d+|n)")
 LITERAL = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'
 PHRASE = re.compile(r'PHRASE\(\w+,\s*' + LITERAL + r'\)')
 # The ID, name and invariant that a checker passes to its base class constructor.
-CHECK = re.compile(r'Checker\(\s*"[A-Z]-\d+",\s*' + LITERAL + r',\s*' + LITERAL)
+CHECK = re.compile(r'Checker\(\s*(?:"[A-Z]-\d+"|id),\s*' + LITERAL + r',\s*' + LITERAL)
 # A call to tr() or trPlural() (engine/trace/text/description.h), a comment for translators, or any other comment.
 PATTERN = re.compile(r'\btr(Plural)?\(\s*' + LITERAL + r'|(//:.*)|//.*')
 # lupdate options for each language. English needs only the plural forms.

@@ -33,15 +33,19 @@ bool isRecordedTrace(const QString& path) {
 Result<FileBackendOptions> readFileBackendOptions(const QString& path) {
     const auto start = readStartOf(path, trace::MaxRecordingHeaderBytes);
     if (!start) return start.error();
+    const auto ifViewable = [&path](FileBackendOptions options) -> Result<FileBackendOptions> {
+        if (traitsOf(options.header.settings.protocol).hasViews) return options;
+        return Error{path.toStdString(), makeText<Phrase::ProtocolHasNoViews>()};
+    };
     if (start->starts_with(StreamSignature)) {
         const auto reader = trace::StreamReader::open(*start);
         if (!reader) return errorInFile(path, reader.error());
-        return FileBackendOptions{path, FileBackendOptions::Format::TraceStream, {reader->settings()}};
+        return ifViewable({path, FileBackendOptions::Format::TraceStream, {reader->settings()}});
     }
     std::size_t headerBytes = 0;
     const auto header = trace::decodeRecordingHeader(*start, headerBytes);
     if (!header) return errorInFile(path, header.error());
-    return FileBackendOptions{path, FileBackendOptions::Format::Recording, *header};
+    return ifViewable({path, FileBackendOptions::Format::Recording, *header});
 }
 
 FileBackend::FileBackend(FileBackendOptions options)
@@ -60,7 +64,9 @@ std::optional<Error> FileBackend::openRecording() {
     auto opened = trace::Recording::open(*file, check::CheckerSuite(m_options.header.settings).statuses());
     if (!opened) return opened.error();
     const auto recording = std::make_shared<trace::Recording>(std::move(opened).value());
-    if (recording->header().settings.membership != m_options.header.settings.membership)
+    const trace::EnsembleSettings& settings = recording->header().settings;
+    if (settings.membership != m_options.header.settings.membership ||
+        settings.protocol != m_options.header.settings.protocol)
         return Error{"byte 0", "the file has changed since it was opened"};
     emit recordingOpened(recording);
     return std::nullopt;

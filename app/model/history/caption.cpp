@@ -194,6 +194,7 @@ public:
                 [&](const trace::ClientLinkChanged&) {
                     return isCausedByRename(m_r, m_context.records) ? none() : make(CaptionKind::RecipeStep);
                 },
+                [](const trace::InFamily<trace::SlotEvents> auto&) { return none(); },
                 [](const trace::InFamily<trace::StoreEvents> auto&) { return none(); },
                 [](const trace::InFamily<UncaptionedEvents> auto&) { return none(); },
                 [&](const trace::TimersHeld& e) {

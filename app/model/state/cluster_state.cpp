@@ -210,6 +210,7 @@ void ClusterState::apply(const trace::Record& r) {
                 replaceVersion(node, e.txn, e.replaced, true);
             },
             [&](const trace::TombstonePurged& e) { replaceVersion(node, e.txn, {}, false); },
+            [](const trace::InFamily<trace::SlotEvents> auto&) {},
             [](const trace::InFamily<trace::StoreEvents> auto&) {},
             [&](const trace::ClientLinkChanged& e) {
                 m_clientFaults.erase(tables.text(e.client));

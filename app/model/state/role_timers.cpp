@@ -26,7 +26,9 @@ bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
         case TimerKind::Backoff:
         case TimerKind::Ask:
         case TimerKind::AntiEntropy:
-            return true;  // Paxos and AP store nodes set these timers on demand
+        case TimerKind::Heartbeat:
+        case TimerKind::Election:
+            return true;  // The other protocols set these timers on demand
     }
     return false;
 }

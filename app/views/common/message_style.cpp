@@ -12,6 +12,7 @@ namespace qs::app {
 MessageCategory messageCategoryOf(MessageKind kind) {
     switch (kind) {
         case MessageKind::Notification:
+        case MessageKind::PreVote:
         case MessageKind::Prepare:
         case MessageKind::Promise:
         case MessageKind::Reject:
@@ -26,6 +27,8 @@ MessageCategory messageCategoryOf(MessageKind kind) {
         case MessageKind::SnapData:
         case MessageKind::NewLeader:
         case MessageKind::UpToDate:
+        case MessageKind::Entries:
+        case MessageKind::Snapshot:
             return MessageCategory::Sync;
         case MessageKind::Proposal:
         case MessageKind::Inform:
@@ -40,6 +43,7 @@ MessageCategory messageCategoryOf(MessageKind kind) {
         case MessageKind::Chosen:
             return MessageCategory::Commit;
         case MessageKind::Request:
+        case MessageKind::Forward:
         case MessageKind::Ask:
         case MessageKind::Revalidate:
         case MessageKind::End:
@@ -49,6 +53,7 @@ MessageCategory messageCategoryOf(MessageKind kind) {
             return MessageCategory::Request;
         case MessageKind::Digest:
         case MessageKind::Ping:
+        case MessageKind::Heartbeat:
             return MessageCategory::Heartbeat;
     }
     return MessageCategory::Request;

@@ -28,11 +28,13 @@ QColor colorOf(TimerKind kind, const Theme& theme) {
         case TimerKind::AntiEntropy:
             return theme.sync;
         case TimerKind::LeaderTick:
+        case TimerKind::Heartbeat:
         case TimerKind::ContainerTick:
             return theme.leaderNode;
         case TimerKind::SessionTick:
             return theme.request;
         case TimerKind::LeaderTimeout:
+        case TimerKind::Election:
             return theme.followerNode;
     }
     return theme.mutedText;

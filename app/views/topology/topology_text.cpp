@@ -143,6 +143,10 @@ QString TopologyText::describeTimer(TimerKind kind) {
             return tr("asks for the chosen value");
         case TimerKind::AntiEntropy:
             return tr("sends its digest to its peers (anti-entropy)");
+        case TimerKind::Heartbeat:
+            return tr("sends heartbeats and resends unanswered messages");
+        case TimerKind::Election:
+            return tr("gives up on the current ballot");
     }
     return {};
 }

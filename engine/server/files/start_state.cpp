@@ -12,30 +12,30 @@ namespace qs::host {
 
 node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs) {
     node::ReplicaConfig out;
-    out.zab.self = self;
-    out.zab.tickTime = config.tickTime;
-    out.zab.initLimit = std::max(config.initLimit, 1);
-    out.zab.syncLimit = std::max(config.syncLimit, 1);
-    out.zab.electionBackoffEnabled = true;
+    out.peer.self = self;
+    out.peer.tickTime = config.tickTime;
+    out.peer.initLimit = std::max(config.initLimit, 1);
+    out.peer.syncLimit = std::max(config.syncLimit, 1);
+    out.peer.electionBackoffEnabled = true;
     out.isStandalone = !config.isEnsemble();
     out.clockOriginMs = nowMs;
     if (out.isStandalone) {
-        out.zab.membership = Membership::ofSize(1, 0);
-        out.zab.finalizeWait = VirtualTime{};
+        out.peer.membership = Membership::ofSize(1, 0);
+        out.peer.finalizeWait = VirtualTime{};
     } else {
         if (config.finalizeWait) {
-            out.zab.finalizeWait = *config.finalizeWait;
+            out.peer.finalizeWait = *config.finalizeWait;
             // Keep the notification interval above finalizeWait, because a vote resent during that wait would restart
             // the wait.
             const VirtualTime minInterval{2 * config.finalizeWait->us};
-            out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, minInterval);
+            out.peer.minNotificationInterval = std::max(out.peer.minNotificationInterval, minInterval);
         }
         const zab::EnsemblePtr fallback = loadEnsembleFallback(config);
-        out.zab.ensemble = fallback ? fallback : std::make_shared<const zab::Ensemble>(config.ensemble);
-        out.zab.membership = out.zab.ensemble->membership;
-        out.zab.configMtimeMs = out.clockOriginMs;
+        out.peer.ensemble = fallback ? fallback : std::make_shared<const zab::Ensemble>(config.ensemble);
+        out.peer.membership = out.peer.ensemble->membership;
+        out.peer.configMtimeMs = out.clockOriginMs;
     }
-    out.zab.reconfigEnabled = config.reconfigEnabled;
+    out.peer.reconfigEnabled = config.reconfigEnabled;
     out.minVoters = config.standaloneEnabled ? 2 : 1;
     out.validationOptions.extendedTypes = config.extendedTypesEnabled;
     out.validationOptions.enforceQuota = config.enforceQuota;

@@ -71,10 +71,10 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     node::ReplicaConfig replica = makeReplicaConfig(config, self, wallMs());
     replica.traceLevel = supervisor.traceLevel;
     replica.sliceBudget = ClientConnectionManager::SliceBudget;
-    if (config.isEnsemble()) replica.zab.newEnsembleId = randomId();
+    if (config.isEnsemble()) replica.peer.newEnsembleId = randomId();
     std::unique_ptr<TraceRecorder> recorder;
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
-        recorder = std::make_unique<TraceRecorder>(self, settingOf(replica.zab));
+        recorder = std::make_unique<TraceRecorder>(self, settingOf(replica.peer));
         supervisor.onTrace(recorder->takeSections());  // send the trace now, because reading the disk can be slow
     }
     const storage::HistoryLimit recent{zab::Config{}.commitLogCount};
@@ -101,8 +101,8 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
       m_poller(ReadPoller::of(loop.get_executor())),
       m_config(config),
       m_begin(Clock::now()),
-      m_sender{replica.zab.self, replica.zab.ensemble ? replica.zab.ensemble->text : std::string()},
-      m_members(replica.zab.self, config.ensemble),
+      m_sender{replica.peer.self, replica.peer.ensemble ? replica.peer.ensemble->text : std::string()},
+      m_members(replica.peer.self, config.ensemble),
       m_replica(replica, found.state, VirtualTime{}),
       m_timers([this](TimerKind kind, VirtualTime time) { wakeAt(kind, time); }),
       m_clients(
@@ -238,7 +238,7 @@ void Server::begin(DataDirectory files, storage::Store store) {
     node::Effects effects;
     m_replica.start(effects);
     if (const auto inputLogHeader = std::exchange(m_inputLogHeader, nullptr)) {
-        inputLogHeader->effectsFingerprint = replay::fingerprintOf(effects, inputLogHeader->config.zab);
+        inputLogHeader->effectsFingerprint = replay::fingerprintOf(effects, inputLogHeader->config.peer);
         m_supervisor.onInputFrame(replay::encode(*inputLogHeader));
     }
     for (node::Effect& effect : effects)
@@ -333,6 +333,7 @@ void Server::execute(node::Effect& effect) {
                 m_restartRequest = e.source;
                 m_loop.stop();
             },
+            [](const node::MultiPaxosEffect auto&) { QS_CHECK(false); },
             [&](node::ClientSend& e) { m_clients.send(std::move(e)); },
             [&](node::ClientClose& e) { m_clients.close(e.connection); },
             [&](const node::EnvironmentRequest& e) { replyWithEnvironment(e); },

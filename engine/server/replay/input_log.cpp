@@ -47,7 +47,7 @@ template <class Config, class Visit>
 void forEachSetting(Config& config, Visit visit) {
     // These two settings are not logged, because only the simulator sets them. The trace level is not logged either,
     // because a replay writes no trace.
-    const std::set<const void*> omitted{&config.zab.acksBeforeFsync, &config.acceptsHashedAuth};
+    const std::set<const void*> omitted{&config.peer.acksBeforeFsync, &config.acceptsHashedAuth};
     const auto visitSetting = [&]<class T>(T& setting) {
         if constexpr (std::is_same_v<const T, const Membership> ||
                       std::is_same_v<const T, const tree::ValidationOptions>) {
@@ -57,7 +57,7 @@ void forEachSetting(Config& config, Visit visit) {
         }
     };
     forEachMember(config,
-                  overload{[&](decltype((config.zab)) zab) { forEachMember(zab, visitSetting); }, visitSetting});
+                  overload{[&](decltype((config.peer)) zab) { forEachMember(zab, visitSetting); }, visitSetting});
 }
 
 struct Put {
@@ -293,6 +293,7 @@ void put(JuteWriter& w, const node::Input& input) {
     };
     std::visit(overload{
                    [&](const zab::Input& e) { std::visit(putPeerInput, e); },
+                   [](const multipaxos::Input&) { QS_CHECK(false); },  // A server process runs only ZAB.
                    [&](const node::ClientOpened& e) {
                        client(Kind::ClientOpened, e.connection);
                        w.writeBool(e.isExternal);
@@ -426,6 +427,7 @@ void put(JuteWriter& w, const node::Effect& effect, const wire::SenderInfo& send
                        w.writeRaw(e.activeEnsemble->text);
                        if (e.proposedEnsemble) w.writeRaw(e.proposedEnsemble->text);
                    },
+                   [](const node::MultiPaxosEffect auto&) { QS_CHECK(false); },
                    [&](const node::ClientSend& e) {
                        client(e.connection);
                        w.writeRaw(e.bytes);
@@ -484,10 +486,10 @@ Result<InputLogHeader> decodeHeader(std::string_view frame) {
     if (r.readString() != Magic || !r.ok()) return Error{{}, "not an input log"};
     forEachSetting(out.config, Get{r});
     if (!r.ok()) return r.error("configuration");
-    const Text problem = out.config.zab.membership.validate();
+    const Text problem = out.config.peer.membership.validate();
     if (!problem.empty()) return Error{{}, "invalid configuration: " + problem.english};
-    const NodeId self = out.config.zab.self;
-    if (!out.config.zab.membership.allMembers().contains(self))
+    const NodeId self = out.config.peer.self;
+    if (!out.config.peer.membership.allMembers().contains(self))
         return Error{{}, "invalid configuration: the server is not a member of its ensemble"};
     out.config.traceLevel = trace::TraceLevel::Off;
     auto durable = readDurable(r, out.config.validationOptions.extendedTypes);

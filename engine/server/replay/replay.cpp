@@ -35,6 +35,7 @@ std::string toText(const node::Input& input) {
     };
     const overload describe{
         [&](const zab::Input& e) { return std::visit(describePeerInput, e); },
+        [](const multipaxos::Input&) { return std::string("a Multi-Paxos input"); },
         [&](const node::ClientOpened& e) { return on("a connect", e.connection); },
         [&](const node::ClientReceived& e) { return on(fmt::format("{} bytes", e.bytes.size()), e.connection); },
         [&](const node::ClientClosed& e) { return on("a disconnect", e.connection); },
@@ -59,6 +60,7 @@ std::string toText(const node::Effects& effects) {
         [](const zab::Emit&) {},
         [&](const zab::RestartReplica&) { add("requests a restart with a different history"); },
         [&](const zab::EnsembleChanged&) { add("changes the ensemble configuration"); },
+        [](const node::MultiPaxosEffect auto&) { QS_CHECK(false); },
         [&](const node::ClientSend& e) { add(fmt::format("sends {} bytes to a client", e.bytes.size())); },
         [&](const node::ClientClose&) { add("closes a client connection"); },
         [&](const node::EnvironmentRequest& e) { add("requests process information for " + e.adminCommand); },
@@ -80,11 +82,11 @@ Result<ReplayResult> replay(std::string_view log) {
     const auto begin = decodeHeader(*first);
     if (!begin) return at(*first, begin.error());
     ReplayResult out;
-    out.serverId = begin->config.zab.self;
+    out.serverId = begin->config.peer.self;
     node::Replica replica(begin->config, begin->durableState, VirtualTime{});
     node::Effects effects;
     replica.start(effects);
-    if (fingerprintOf(effects, begin->config.zab) != begin->effectsFingerprint) {
+    if (fingerprintOf(effects, begin->config.peer) != begin->effectsFingerprint) {
         out.divergence = "at startup, the replica now " + toText(effects);
         return out;
     }
@@ -94,7 +96,7 @@ Result<ReplayResult> replay(std::string_view log) {
         effects.clear();
         replica.setClockOrigin(step->clockOriginMs);
         replica.step(step->input, step->timestamp, effects);
-        if (fingerprintOf(effects, begin->config.zab) != step->effectsFingerprint) {
+        if (fingerprintOf(effects, begin->config.peer) != step->effectsFingerprint) {
             out.divergence = fmt::format("step {} at {}: after {}, the replica now {}", out.matchedStepCount + 1,
                                          step->timestamp, toText(step->input), toText(effects));
             return out;

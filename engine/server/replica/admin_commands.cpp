@@ -295,7 +295,7 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
 }
 
 std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& config, const ReplicationStatus& status) {
-    const zab::Config& zab = config.zab;
+    const zab::Config& zab = config.peer;
     Lines out("", "=");
     out.put("clientPort", environment.clientPort);
     out.put("secureClientPort", -1);

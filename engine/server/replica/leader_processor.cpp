@@ -62,7 +62,7 @@ void LeaderProcessor::onRevalidate(NodeId from, const zab::Revalidate& m, ZabCon
 void LeaderProcessor::revalidate(NodeId from, const zab::Revalidate& m, ZabContext& ctx) {
     SessionTracker& tracker = ctx.sessions.tracker();
     // For the leader's own clients, ZabReplication::resumeSession() replies.
-    if (from == ctx.config.zab.self) return tracker.setOwner(m.session, from);
+    if (from == ctx.config.peer.self) return tracker.setOwner(m.session, from);
     ++ctx.statistics.revalidationCount;
     const bool isValid = tracker.touch(m.session, m.timeoutMs, ctx.now);
     if (isValid) tracker.setOwner(m.session, from);
@@ -103,7 +103,7 @@ void LeaderProcessor::process(NodeId from, zab::Request&& request, ZabContext& c
 tree::TxnBody LeaderProcessor::prepare(const zab::Request& request, const tree::WriteRequest& write,
                                        const ZabContext& ctx) const {
     const auto* reconfig = std::get_if<tree::ReconfigRequest>(&write);
-    if (reconfig && ctx.config.zab.reconfigEnabled)
+    if (reconfig && ctx.config.peer.reconfigEnabled)
         return prepareReconfig(*reconfig, request.identities, m_speculative, ctx.zab.peer(), ctx.config);
     if (std::holds_alternative<tree::CloseSessionRequest>(write))
         return prepareClose(request.session, ctx.config.maxTxnBytes());
@@ -172,7 +172,7 @@ void LeaderProcessor::onDelivered(ZabContext& ctx) {
 /// Replies to a sync. The reply is dropped if the learner has reconnected, because it would complete a different sync
 /// on the new connection.
 void LeaderProcessor::completeSync(const PendingSync& sync, ZabContext& ctx) {
-    if (sync.from == ctx.config.zab.self) return ctx.writePath.onSyncReply(ctx);
+    if (sync.from == ctx.config.peer.self) return ctx.writePath.onSyncReply(ctx);
     const zab::Leader* leader = ctx.zab.peer().asLeader();
     const bool linked = leader && leader->connectionIdOf(sync.from) == sync.link;
     if (linked || QS_MUTANT(SyncOutlivesLink)) ctx.zab.send(sync.from, zab::Sync{}, ctx);

@@ -118,7 +118,7 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
     const Membership membership = wanted.list.membership();
     if (membership.voters.size() < config.minVoters) return reject(ErrorCode::BadArguments);
     NodeSet synced = peer.asLeader()->syncedFollowers();
-    synced.insert(config.zab.self);
+    synced.insert(config.peer.self);
     if (!membership.isQuorum(synced)) return reject(ErrorCode::NewConfigNoQuorum);
     const tree::Znode* znode = speculative.find(tree::ConfigZnodePath);
     const bool permitted = config.validationOptions.skipAcl ||

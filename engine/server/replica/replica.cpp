@@ -6,21 +6,33 @@
 namespace qs::node {
 
 Replica::Replica(const ReplicaConfig& config, const zab::DurableState& durable, VirtualTime now)
+    : Replica(config, ZabReplication(config.peer, durable), now) {}
+
+Replica::Replica(const ReplicaConfig& config, const multipaxos::DurableState& durable, VirtualTime now)
+    : Replica(config, MultiPaxosReplication(config, durable), now) {}
+
+Replica::Replica(const ReplicaConfig& config, AnyReplication&& replication, VirtualTime now)
     : m_config(config),
       m_now(now),
       m_budget(config.sliceBudget),
-      m_replication(config.zab, durable),
+      m_replication(std::move(replication)),
       m_sessions(config, now),
       m_admin(now) {}
 
+const multipaxos::Peer* Replica::multiPaxosPeer() const {
+    const auto* multiPaxos = std::get_if<MultiPaxosReplication>(&m_replication);
+    return multiPaxos ? &multiPaxos->peer() : nullptr;
+}
+
 StepContext Replica::context(Effects& out) {
-    return {m_config,   m_now,    out,     m_budget, m_statistics, m_replication, m_connections,
+    Replication& protocol = std::visit([](Replication& each) -> Replication& { return each; }, m_replication);
+    return {m_config,   m_now,    out,     m_budget, m_statistics, protocol, m_connections,
             m_sessions, m_access, m_reads, m_writes, m_watches,    m_admin};
 }
 
 void Replica::start(Effects& out) {
     StepContext ctx = context(out);
-    m_replication.start(ctx);
+    ctx.replication.start(ctx);
 }
 
 void Replica::step(const Input& input, VirtualTime now, Effects& out) {
@@ -32,7 +44,8 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
     StepContext ctx = context(out);
     std::visit(
         overload{
-            [&](const zab::Input& m) { m_replication.step(m, ctx); },
+            [&](const zab::Input& m) { std::get<ZabReplication>(m_replication).step(m, ctx); },
+            [&](const multipaxos::Input& m) { std::get<MultiPaxosReplication>(m_replication).step(m, ctx); },
             [&](const ClientOpened& m) { m_connections.open(m, ctx); },
             [&](const ClientReceived& m) { m_connections.receive(m.connection, m.bytes, ctx); },
             [&](const ClientClosed& m) { m_connections.remove(m.connection, makeText<Phrase::ClientClosed>(), ctx); },
@@ -45,7 +58,7 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
 }
 
 bool Replica::hasDeferredWork() const {
-    return m_replication.hasDeferredWork() || !m_watches.table().hasNoStaleWatches() || isPreparingCommit() ||
+    return replication().hasDeferredWork() || !m_watches.table().hasNoStaleWatches() || isPreparingCommit() ||
            m_reads.hasLongReads() || m_writes.canAdmitDelayedWrite(m_budget);
 }
 
@@ -55,7 +68,7 @@ void Replica::runDeferredWork(StepContext& ctx) {
     m_budget.reset();  // Give the remaining work a full time slice of its own.
     if (m_writes.canAdmitDelayedWrite(m_budget)) return m_writes.admitNextDelayedWrite(ctx);
     if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(EventSendMode::Sliced, ctx);
-    m_replication.runDeferredWork(ctx);
+    ctx.replication.runDeferredWork(ctx);
 }
 
 bool Replica::awaitsLeader(ConnectionId connection) const {

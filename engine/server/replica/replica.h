@@ -10,6 +10,7 @@
 #include "engine/server/replica/access_control.h"
 #include "engine/server/replica/admin_commands.h"
 #include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/multipaxos_replication.h"
 #include "engine/server/replica/read_path.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
@@ -20,8 +21,9 @@ namespace qs::node {
 
 class Replica {
 public:
-    /// `now` is the start time of the process.
+    /// The type of `durable` selects the protocol. `now` is the start time of the process.
     Replica(const ReplicaConfig& config, const zab::DurableState& durable, VirtualTime now);
+    Replica(const ReplicaConfig& config, const multipaxos::DurableState& durable, VirtualTime now);
 
     void start(Effects& out);
     void step(const Input& input, VirtualTime now, Effects& out);
@@ -34,10 +36,13 @@ public:
         if (m_config.traceLevel != Off) m_config.traceLevel = on ? Full : Protocol;
     }
 
-    const zab::Peer& peer() const { return m_replication.peer(); }
-    const tree::Tree& tree() const { return m_replication.tree(); }
-    bool acceptsLearners() const { return peer().acceptsLearners(); }
-    bool serving() const { return m_replication.isServing(); }
+    /// Requires: the replica runs ZAB.
+    const zab::Peer& peer() const { return std::get<ZabReplication>(m_replication).peer(); }
+    /// Returns null unless the replica runs Multi-Paxos.
+    const multipaxos::Peer* multiPaxosPeer() const;
+    const tree::Tree& tree() const { return replication().tree(); }
+    bool acceptsLearners() const { return !multiPaxosPeer() && peer().acceptsLearners(); }
+    bool serving() const { return replication().isServing(); }
     /// The number of client requests that have no reply yet.
     std::size_t outstandingRequestCount() const { return m_connections.outstandingRequestCount(); }
     /// The memory that the outstanding requests may occupy, here and on other servers.
@@ -55,16 +60,18 @@ public:
     /// includes long reads, delayed writes, long transactions, watch events, expired sessions, the container scan and
     /// freeing the watches of closed connections.
     bool hasDeferredWork() const;
-    /// Whether the transaction has more changes than fit into one time slice.
-    bool isLongTxn(const tree::Txn& txn) const { return m_replication.isLongTxn(txn, m_budget); }
+    /// Whether the transaction has more changes than fit into one time slice. Requires: the replica runs ZAB.
+    bool isLongTxn(const tree::Txn& txn) const {
+        return std::get<ZabReplication>(m_replication).isLongTxn(txn, m_budget);
+    }
     /// Returns true if deferred work should finish before the next commit. The driver then delays any input that could
     /// cause a commit. Otherwise, the commit would have to do all the deferred work in one step, or would add to the
     /// buffered watch events.
     bool isPreparingCommit() const {
-        return m_watches.hasPendingEvents() || m_replication.isPreparingCommit(m_budget) || m_reads.isBlockingCommits();
+        return m_watches.hasPendingEvents() || replication().isPreparingCommit(m_budget) || m_reads.isBlockingCommits();
     }
     /// Returns true if the writes of all clients are waiting for deferred work.
-    bool areWritesDelayed() const { return m_replication.isPreparingProposal() || isPreparingCommit(); }
+    bool areWritesDelayed() const { return replication().isPreparingProposal() || isPreparingCommit(); }
     /// Returns the session's connection to this server, or a null id if there is none.
     ConnectionId connectionOf(SessionId session) const { return m_sessions.connectionOf(session); }
     /// Returns the session timeout of the connection, or SessionlessTimeout if it has no session.
@@ -72,10 +79,16 @@ public:
     /// Returns the response to the four-letter word in an EnvironmentRequest. For mntr, returns only the process
     /// metrics.
     std::string formatAdminResponse(std::string_view word, const ProcessEnvironment& environment) const {
-        return AdminCommands::formatEnvironmentResponse(word, environment, m_config, m_replication.status());
+        return AdminCommands::formatEnvironmentResponse(word, environment, m_config, replication().status());
     }
 
 private:
+    using AnyReplication = std::variant<ZabReplication, MultiPaxosReplication>;
+
+    Replica(const ReplicaConfig& config, AnyReplication&& replication, VirtualTime now);
+    const Replication& replication() const {
+        return std::visit([](const Replication& each) -> const Replication& { return each; }, m_replication);
+    }
     StepContext context(Effects& out);
     void runDeferredWork(StepContext& ctx);
 
@@ -83,7 +96,7 @@ private:
     VirtualTime m_now;
     WorkBudget m_budget;
     ServerStatistics m_statistics;
-    ZabReplication m_replication;
+    AnyReplication m_replication;
     ClientConnections m_connections;
     SessionManager m_sessions;
     AccessControl m_access;

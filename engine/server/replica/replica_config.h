@@ -18,7 +18,8 @@ namespace qs::node {
 inline constexpr VirtualTime SessionlessTimeout = VirtualTime::ofMs(10000);
 
 struct ReplicaConfig {
-    zab::Config zab;
+    /// Multi-Paxos uses only `self`, `membership`, `tickTime`, `initLimit`, `syncLimit` and `commitLogCount`.
+    zab::Config peer;
     std::int64_t clockOriginMs = 0;  ///< wall clock at virtual time 0, in ms since 1970
     tree::ValidationOptions validationOptions;
     bool leaderServesClients = true;  ///< if false, the leader of an ensemble accepts no clients
@@ -47,7 +48,7 @@ struct ReplicaConfig {
 
     /// Returns the session timeout granted to a client that requests `wantedMs`.
     std::int32_t negotiateSessionTimeoutMs(std::int32_t wantedMs) const {
-        const auto ticks = [this](std::int64_t n) { return static_cast<std::int32_t>(zab.tickTime.ms() * n); };
+        const auto ticks = [this](std::int64_t n) { return static_cast<std::int32_t>(peer.tickTime.ms() * n); };
         return std::clamp(wantedMs, minSessionTimeoutMs.value_or(ticks(2)), maxSessionTimeoutMs.value_or(ticks(20)));
     }
     /// The maximum size of a transaction in bytes. ZooKeeper's learners reject larger ones.

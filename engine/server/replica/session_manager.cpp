@@ -10,10 +10,10 @@ namespace qs::node {
 
 using Stage = ClientConnection::Stage;
 
-SessionManager::SessionManager(const ReplicaConfig& config, VirtualTime now) : m_tracker(config.zab.tickTime) {
+SessionManager::SessionManager(const ReplicaConfig& config, VirtualTime now) : m_tracker(config.peer.tickTime) {
     // A session id has 8 bits of server id, 40 bits of start time and 16 bits of counter (zookeeper-protocol.md 7.1).
     const auto startMs = static_cast<std::uint64_t>(config.clockOriginMs + now.ms());
-    const auto id = (static_cast<std::uint64_t>(config.zab.self.value) << 56) | ((startMs << 24) >> 8);
+    const auto id = (static_cast<std::uint64_t>(config.peer.self.value) << 56) | ((startMs << 24) >> 8);
     m_nextId = static_cast<std::int64_t>(id);
 }
 
@@ -91,7 +91,7 @@ void SessionManager::openLocal(ClientConnection& c, const codec::ConnectRequest&
             ctx.connections.close(previous, makeText<Phrase::SessionReconnected>(), ctx);
     }
     c.session = resumed ? request.session : nextId();
-    if (!resumed) m_tracker.add(c.session, c.timeoutMs, ctx.config.zab.self, ctx.now);
+    if (!resumed) m_tracker.add(c.session, c.timeoutMs, ctx.config.peer.self, ctx.now);
     finishHandshake(c, true, resumed, ctx);
 }
 

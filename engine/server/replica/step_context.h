@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/base/overload.h"
+#include "engine/protocols/multipaxos/effects.h"
 #include "engine/server/replica/replica_config.h"
 #include "engine/server/replica/statistics.h"
 #include "engine/server/replica/work_budget.h"
@@ -24,7 +25,9 @@ struct ClientSlice {
 struct ExpireSession {
     SessionId session;
 };
-using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession>;
+/// A replica accepts the inputs of its own protocol only.
+using Input =
+    std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession, multipaxos::Input>;
 
 using machine::ClientClose;
 using machine::ClientSend;
@@ -37,8 +40,12 @@ struct EnvironmentRequest {
 };
 using Effect = std::variant<zab::Send, zab::Persist, machine::SetTimer, machine::CancelTimer, machine::Dial,
                             machine::CloseConnection, machine::Emit, zab::RestartReplica, zab::EnsembleChanged,
-                            ClientSend, ClientClose, EnvironmentRequest>;
+                            ClientSend, ClientClose, EnvironmentRequest, multipaxos::Send, multipaxos::Persist>;
 using Effects = std::vector<Effect>;
+
+/// The effects that a replica never has if it runs ZAB.
+template <class T>
+concept MultiPaxosEffect = OneOf<T, multipaxos::Send, multipaxos::Persist>;
 
 class AccessControl;
 class AdminCommands;

@@ -79,7 +79,7 @@ void ZabReplication::send(NodeId to, zab::QuorumPacket packet, StepContext& ctx)
 void ZabReplication::submit(zab::Request&& request, StepContext& ctx) {
     if (!m_peer.leading()) return send(m_peer.leader(), std::move(request), ctx);
     ZabContext zabContext{ctx, *this};
-    m_leader.onRequest(ctx.config.zab.self, std::move(request), zabContext);
+    m_leader.onRequest(ctx.config.peer.self, std::move(request), zabContext);
 }
 
 void ZabReplication::resumeSession(ClientConnection& c, StepContext& ctx) {
@@ -87,7 +87,7 @@ void ZabReplication::resumeSession(ClientConnection& c, StepContext& ctx) {
     const zab::Revalidate packet{c.session, c.timeoutMs, std::nullopt};
     const bool leading = m_peer.leading();
     const bool valid = leading && ctx.sessions.tracker().touch(c.session, c.timeoutMs, ctx.now);
-    if (valid) m_leader.onRevalidate(ctx.config.zab.self, packet, zabContext);
+    if (valid) m_leader.onRevalidate(ctx.config.peer.self, packet, zabContext);
     if (!leading) send(m_peer.leader(), packet, ctx);
     ctx.writePath.sendBarrier(c, ctx);
     if (leading) ctx.sessions.onResumed(packet.session, valid, ctx);
@@ -171,7 +171,7 @@ void ZabReplication::checkRole(StepContext& ctx) {
     const bool looking = m_peer.role() == trace::Role::Looking;
     if (std::exchange(m_looking, looking) == looking) return;
     if (looking) {
-        ctx.out.push_back(zab::SetTimer{trace::TimerKind::ReadOnlyWait, std::max(MinWait, ctx.config.zab.tickTime)});
+        ctx.out.push_back(zab::SetTimer{trace::TimerKind::ReadOnlyWait, std::max(MinWait, ctx.config.peer.tickTime)});
     } else {
         ctx.out.push_back(zab::CancelTimer{trace::TimerKind::ReadOnlyWait});
         if (m_readOnly) leaveReadOnly(ctx);

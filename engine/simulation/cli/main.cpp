@@ -254,7 +254,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     args.options.targetCheckId = killingInvariant(mutant);
     args.options.protocol = parseProtocol(args.protocol).value();
     if (args.options.useRecipes && !traitsOf(args.options.protocol).hasLeader)
-        return reportError("--recipes requires --protocol zab");
+        return reportError("--recipes requires --protocol zab or multipaxos");
     const std::clock_t begin = std::clock();
     campaign::FuzzResult result = campaign::runFuzzCampaign(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
@@ -387,10 +387,10 @@ int listScenarios(const std::string& chosen) {
 int list(const std::string& what, const std::string& folder) {
     if (what == "scenarios") return listScenarios(folder);
     if (what == "checks") {
-        auto checks = check::initialStatuses(Protocol::Zab);
-        for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual}) {
-            const auto more = check::initialStatuses(protocol);
-            checks.insert(checks.end(), more.begin(), more.end());
+        std::vector<trace::CheckerStatus> checks;
+        for (const Protocol protocol : AllProtocols) {
+            for (const trace::CheckerStatus& each : check::initialStatuses(protocol))
+                if (std::ranges::count(checks, each.id, &trace::CheckerStatus::id) == 0) checks.push_back(each);
         }
         const campaign::FuzzerSelfChecks meta;
         checks.insert(checks.end(), meta.statuses().begin(), meta.statuses().end());
@@ -444,7 +444,7 @@ int dispatch(int argc, char** argv) {
     replayCommand->add_option("FILE", inputs, "A file written by quorumscope-replica --record-inputs")->required();
 
     FuzzArguments fuzzArguments;
-    std::vector<std::string> protocols{"zab", "paxos", "eventual"};
+    std::vector<std::string> protocols{"zab", "paxos", "multipaxos", "eventual"};
     auto* fuzzCommand = app.add_subcommand("fuzz", "Inject random faults under client load, one run per seed");
     fuzzCommand->add_option("--seeds", fuzzArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
     fuzzCommand->add_option("--replicas", fuzzArguments.options.replicaCount, "Number of voters")

@@ -57,7 +57,7 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
     std::string reached;
     std::string missed;
     for (const CoverageGoal& goal : allCoverageGoals()) {
-        if (protocol == Protocol::Paxos && goal.protocol != protocol) continue;
+        if (protocol != Protocol::Zab && goal.protocol != protocol) continue;
         const std::uint64_t count = counts[static_cast<std::size_t>(goal.number - 1)];
         const std::string why = unreachableReason(goal, voters, protocol);
         if (count > 0) {
@@ -89,6 +89,13 @@ std::string totalsText(const FuzzTotals& t, Protocol protocol) {
             t.faultCommandCount, size);
     // Omit the total if it is 0, as in recipe runs, which do not count submitted requests.
     const std::string ofTotal = t.submittedOperations == 0 ? "" : fmt::format(" of {}", t.submittedOperations);
+    if (protocol == Protocol::MultiPaxos)
+        return fmt::format(
+            "  client writes: {}{} acknowledged, {} with unknown outcome\n"
+            "  slots committed: {}; {}\n"
+            "  faults: {}; ballot changes: {}; leader changes: {}; catch-ups: {} ENTRIES, {} SNAPSHOT\n",
+            t.acknowledgedOperations, ofTotal, t.connectionLosses, t.committedOperations, size, t.faultCommandCount,
+            t.epochChanges, t.leaderChanges, syncCount(t, trace::SyncMode::Diff), syncCount(t, trace::SyncMode::Snap));
     return fmt::format(
         "  client writes: {}{} acknowledged, {} with unknown outcome\n"
         "  transactions committed: {}; {}\n"

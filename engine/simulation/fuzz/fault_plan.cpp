@@ -95,6 +95,22 @@ std::string drawMessageFault(const Membership& membership, Rng& rng) {
     return fmt::format("clog {} {}ms", link, rng.uniformBetween(100, 4000));
 }
 
+std::string drawMultiPaxosMessageFault(const Membership& membership, Zxid lastExecuted, Rng& rng) {
+    static constexpr const char* Kinds[] = {"PREVOTE",  "PREPARE", "PROMISE",   "REJECT", "FORWARD", "ACCEPT",
+                                            "ACCEPTED", "CHOSEN",  "HEARTBEAT", "ASK",    "ENTRIES", "SNAPSHOT"};
+    const std::uint64_t roll = rng.uniformBelow(16);
+    if (roll < 3) return "release all";
+    if (roll < 4) return drawDelay(membership, rng);
+    if (roll < 7)
+        return fmt::format("hold ACCEPT leader->all zxid={}", Zxid{lastExecuted.value + 1 + rng.uniformBelow(8)});
+    const std::string link = rng.withProbability(1, 3) ? std::string("all->all") : randomLink(membership, rng);
+    if (roll < 10) return fmt::format("hold {} {}", Kinds[rng.uniformBelow(std::size(Kinds))], link);
+    if (roll < 13) return "drop " + link;
+    if (roll < 14) return "duplicate " + link;
+    if (roll < 15) return "deliver " + link;
+    return fmt::format("clog {} {}ms", link, rng.uniformBetween(100, 4000));
+}
+
 std::string drawMachineFault(const Membership& membership, Rng& rng) {
     const std::string node = rng.withProbability(1, 3) ? std::string("leader") : randomNode(membership, rng);
     const std::uint64_t roll = rng.uniformBelow(10);

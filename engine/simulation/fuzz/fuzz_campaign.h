@@ -30,6 +30,8 @@ struct SeedOptions {
 /// protocols:
 /// - Paxos: `submittedOperations` counts submitted values, `acknowledgedOperations` counts runs in which every learner
 ///   learned the result, `committedOperations` counts chosen values, and `epochChanges` counts ballots.
+/// - Multi-Paxos: `epochChanges` counts established ballots. `syncCountsByMode` counts ENTRIES as DIFF, and SNAPSHOT as
+///   SNAP.
 /// - AP store: `acknowledgedOperations` counts all responses, and `committedOperations` counts writes persisted by the
 ///   server that received them.
 struct FuzzTotals {

@@ -1,5 +1,7 @@
 #include "engine/simulation/fuzz/fuzz_run.h"
 
+#include "engine/simulation/fuzz/fault_plan.h"
+
 namespace qs::campaign {
 
 FuzzRun::FuzzRun(const SeedOptions& options, std::uint64_t salt, ConfigGenerator drawConfig)
@@ -35,6 +37,13 @@ bool FuzzRun::execute(const std::string& text) {
     if (!m_simulator.execute(*command, trace::CommandSource::Campaign)) return false;
     m_commands.emplace_back(at, text);
     return true;
+}
+
+std::string FuzzRun::drawPeerMessageFault() {
+    const Membership& membership = m_simulator.membership();
+    if (m_config.protocol == Protocol::Zab) return drawMessageFault(membership, m_rng);
+    const NodeId leader = m_simulator.leader();
+    return drawMultiPaxosMessageFault(membership, leader ? m_simulator.treeOf(leader)->lastZxid() : Zxid{}, m_rng);
 }
 
 void FuzzRun::advance(VirtualTime span) {

@@ -40,6 +40,8 @@ protected:
     void reportViolation(const std::string& what, const std::string& text);
     /// Executes a command. Returns false if the simulator rejects it, in which case nothing changes.
     bool execute(const std::string& text);
+    /// Returns a command that disturbs the messages of ZAB or Multi-Paxos.
+    std::string drawPeerMessageFault();
     void advance(VirtualTime span);
     void collectOutput();
     /// Calls `play` to perform the run and returns the run's result. A failed assertion ends the run and counts as a

@@ -59,7 +59,7 @@ const std::vector<CoverageGoal>& allCoverageGoals() {
         {40, "all nodes went down and only a minimal quorum came back", {}},
         {41, "two Paxos proposers dueled", {}, 0, Protocol::Paxos},
         {42, "a value was adopted from a lower ballot", {}, 0, Protocol::Paxos},
-        {43, "a gap was filled with a no-op", Other},
+        {43, "a gap was filled with a no-op", {}, 0, Protocol::MultiPaxos},
         {44, "siblings were created and merged", Other},
         {45, "tombstone collection raced with another operation", Other},
     };
@@ -68,6 +68,7 @@ const std::vector<CoverageGoal>& allCoverageGoals() {
 
 void GoalTracker::observe(const trace::Record& r, const trace::Tables& tables) {
     if (const auto* link = trace::as<trace::LinkChanged>(r)) onLink(*link);
+    if (const auto* e = trace::as<trace::SlotProposed>(r); e && e->kind == trace::EntryKind::Gap) hit(43);
     if (!r.node) return;
     Node& node = m_nodes[r.node];
     if (trace::as<trace::NodeStarted>(r)) onStarted(node);

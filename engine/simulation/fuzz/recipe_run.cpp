@@ -24,6 +24,7 @@ constexpr const char* ClientNames[] = {"ada",      "bob",      "cem", "web-1", "
 sim::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
     sim::SimulatorConfig c;
+    c.protocol = options.protocol;
     c.voterCount = options.replicaCount;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
@@ -52,7 +53,7 @@ private:
         for (const trace::TxnRef txn : m_order.advance(r, m_simulator.tables()))
             m_committed.apply(*m_simulator.tables().txn(txn));
         if (trace::as<trace::Committed>(r)) ++m_result.totals.committedOperations;
-        if (trace::as<trace::EpochEstablished>(r)) ++m_result.totals.epochChanges;
+        if (trace::establishesLeader(r)) ++m_result.totals.epochChanges;
         if (const auto* written = trace::as<trace::ResourceWritten>(r)) onWritten(*written);
         if (const auto* learned = trace::as<trace::ClientLearned>(r)) onLearned(*learned);
     }
@@ -115,7 +116,7 @@ private:
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
         if (m_rng.withProbability(1, 2)) return drawClientFault();
-        if (m_usesMessageFaults && m_rng.withProbability(1, 3)) return campaign::drawMessageFault(membership, m_rng);
+        if (m_usesMessageFaults && m_rng.withProbability(1, 3)) return drawPeerMessageFault();
         if (m_usesDiskFaults && m_rng.withProbability(1, 4)) return campaign::drawDiskFault(membership, m_rng);
         if (m_usesMachineFaults && m_rng.withProbability(1, 4)) return campaign::drawMachineFault(membership, m_rng);
         return campaign::drawFault(membership, m_rng);

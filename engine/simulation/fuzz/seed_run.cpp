@@ -1,5 +1,5 @@
-// One ZAB fuzz run: a fault phase under client load, a recovery phase in which all or some of the nodes must converge,
-// and a final verification.
+// One fuzz run of ZAB or Multi-Paxos: a fault phase under client load, a recovery phase in which all or some of the
+// nodes must converge, and a final verification.
 #include <algorithm>
 #include <optional>
 #include <set>
@@ -59,9 +59,11 @@ void drawUncommonSettings(sim::SimulatorConfig& c, Rng& rng) {
     if (c.voterCount >= 3 && rng.withProbability(1, 8)) drawWeights(c, rng);
     if (rng.withProbability(1, 12))
         c.initialSequenceNumber = INT32_MAX - static_cast<std::int32_t>(rng.uniformBetween(3, 60));
-    if (rng.withProbability(1, 12))
+    const bool isZab = c.protocol == Protocol::Zab;
+    if (isZab && rng.withProbability(1, 12))
         c.zxidCounterAtEpochStart = UINT32_MAX - static_cast<std::uint32_t>(rng.uniformBetween(40, 300));
     if (rng.withProbability(1, 4)) c.commitLogCount = static_cast<std::size_t>(rng.uniformBetween(5, 100));
+    if (!isZab) return;
     if (rng.withProbability(1, 6)) c.finalizeWait = VirtualTime::ofMs(FinalizeWaits[rng.uniformBelow(3)]);
     c.isReadOnlyModeEnabled = rng.withProbability(1, 6);
 }
@@ -70,6 +72,7 @@ sim::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20, 40};
     static constexpr std::int64_t Ticks[] = {200, 300, 500};
     sim::SimulatorConfig c;
+    c.protocol = options.protocol;
     c.voterCount = options.replicaCount;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(5)]);
@@ -114,7 +117,11 @@ private:
         FuzzTotals& t = m_result.totals;
         if (trace::as<trace::Committed>(r)) ++t.committedOperations;
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncCountsByMode[sync->mode];
-        if (trace::as<trace::EpochEstablished>(r)) {
+        if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+            if (received->kind == MessageKind::Entries) ++t.syncCountsByMode[trace::SyncMode::Diff];
+            if (received->kind == MessageKind::Snapshot) ++t.syncCountsByMode[trace::SyncMode::Snap];
+        }
+        if (trace::establishesLeader(r)) {
             if (m_leader) ++t.epochChanges;
             if (m_leader && m_leader != r.node) ++t.leaderChanges;
             m_leader = r.node;
@@ -196,7 +203,7 @@ private:
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
         if (m_diskFaults && m_rng.withProbability(1, 3)) return drawDiskFault(membership, m_rng);
-        if (m_messageFaults && m_rng.withProbability(1, 3)) return drawMessageFault(membership, m_rng);
+        if (m_messageFaults && m_rng.withProbability(1, 3)) return drawPeerMessageFault();
         if (m_machineFaults && m_rng.withProbability(1, 3)) return drawMachineFault(membership, m_rng);
         if (m_clientFaults && m_rng.withProbability(1, 4)) return drawClientReset();
         return drawFault(membership, m_rng);
@@ -437,7 +444,8 @@ private:
     const bool m_messageFaults = m_rng.withProbability(1, 2);
     const bool m_machineFaults = m_rng.withProbability(1, 2);
     const bool m_clientFaults = m_rng.withProbability(1, 2);
-    const bool m_allowCorruption = m_rng.withProbability(1, 3);
+    // Paxos is not safe if an acceptor loses its votes, whereas a ZAB follower can recover from its leader.
+    const bool m_allowCorruption = m_rng.withProbability(1, 3) && m_config.protocol == Protocol::Zab;
     const bool m_hostileClients = m_rng.withProbability(1, 4);
     const bool m_misbehavingClients;
     std::uint32_t m_lastMalformedConnection =

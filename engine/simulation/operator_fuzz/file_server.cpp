@@ -182,9 +182,9 @@ void FileServer::start(Mode mode) {
     if (m_fallbackConfigIsReadOnly) fs::create_directory(dataDirectory() / "zoo.cfg.kept.tmp");
 
     node::ReplicaConfig replica = host::makeReplicaConfig(*config, standalone ? NodeId{1} : m_id, WallMs);
-    replica.zab.commitLogCount = m_settings.commitLogCount;
-    replica.zab.maxNotificationInterval = VoteInterval;
-    if (!standalone) replica.zab.newEnsembleId = m_scheduler.rng().next() | 1U;
+    replica.peer.commitLogCount = m_settings.commitLogCount;
+    replica.peer.maxNotificationInterval = VoteInterval;
+    if (!standalone) replica.peer.newEnsembleId = m_scheduler.rng().next() | 1U;
     const storage::HistoryLimit keep =
         mode == Mode::WholeLog ? storage::HistoryLimit{} : storage::HistoryLimit{m_settings.commitLogCount};
     host::DataDirectory files = std::move(opened).value();
@@ -201,7 +201,7 @@ void FileServer::start(Mode mode) {
     };
     m_process.reset(new Process{mode, *config, std::move(files), std::move(found.store), found.txnsSinceSnapshot,
                                 node::Replica(replica, found.state, m_scheduler.now()), host::ReplicaTimers(wakeAt)});
-    if (!standalone) openElectionPort(replica.zab.ensemble);
+    if (!standalone) openElectionPort(replica.peer.ensemble);
     node::Effects effects;
     m_process->replica.start(effects);
     execute(effects);
@@ -263,6 +263,7 @@ void FileServer::execute(node::Effects& effects) {
         [&](const zab::Emit& e) { m_observer.onEvent(*this, e.event); },
         [&](const zab::RestartReplica& e) { exitAfterStep(e.source); },
         [&](const zab::EnsembleChanged& e) { saveConfiguration(e); },
+        [](const node::MultiPaxosEffect auto&) { QS_CHECK(false); },
         [&](const node::ClientSend& e) { onReply(e.bytes); },
         [&](const node::ClientClose&) { p.client = {}; },
         [](const node::EnvironmentRequest&) {},

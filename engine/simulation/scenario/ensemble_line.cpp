@@ -38,6 +38,7 @@ public:
     void readAll() {
         if (m_config.protocol == Protocol::Paxos) return readPaxos();
         if (m_config.protocol == Protocol::Eventual) return readEventual();
+        if (m_config.protocol == Protocol::MultiPaxos) return readMultiPaxos();
         readZab();
     }
 
@@ -53,30 +54,50 @@ private:
         return false;
     }
 
+    /// Handles the settings that ZAB and Multi-Paxos share.
+    bool replicaSetting() {
+        auto& c = m_config;
+        return number("replicas", c.voterCount, bounds::VoterCountRange) ||
+               number("observers", c.observerCount, bounds::ObserverCountRange) ||
+               number("initLimit", c.initLimit, bounds::LimitTicksRange) ||
+               number("syncLimit", c.syncLimit, bounds::LimitTicksRange) ||
+               number("snapCount", c.snapCount, bounds::TxnCountRange) ||
+               number("commitLogCount", c.commitLogCount, bounds::TxnCountRange) ||
+               number("firstSequence", c.initialSequenceNumber, bounds::InitialSequenceNumberRange) ||
+               boundedDuration("tick", c.tickTime, bounds::TickTimeRange) ||
+               list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
+               list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
+    }
+
+    void checkMembership() {
+        const std::string problem = m_config.membership().validate().english;
+        if (!problem.empty()) m_in.failAtNextToken("invalid weights or groups: " + problem);
+    }
+
     void readZab() {
         auto& c = m_config;
         while (nextSetting()) {
-            const bool known = number("replicas", c.voterCount, bounds::VoterCountRange) ||
-                               number("observers", c.observerCount, bounds::ObserverCountRange) ||
-                               number("initLimit", c.initLimit, bounds::LimitTicksRange) ||
-                               number("syncLimit", c.syncLimit, bounds::LimitTicksRange) ||
-                               number("snapCount", c.snapCount, bounds::TxnCountRange) ||
-                               number("commitLogCount", c.commitLogCount, bounds::TxnCountRange) ||
+            const bool known = replicaSetting() ||
                                number("startCounter", c.zxidCounterAtEpochStart, bounds::InitialZxidCounterRange) ||
-                               number("firstSequence", c.initialSequenceNumber, bounds::InitialSequenceNumberRange) ||
-                               boundedDuration("tick", c.tickTime, bounds::TickTimeRange) ||
                                boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWaitRange) ||
-                               flag("readonly", "on", "off", c.isReadOnlyModeEnabled) || zabVariant() ||
-                               list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
-                               list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
+                               flag("readonly", "on", "off", c.isReadOnlyModeEnabled) || zabVariant();
             if (known) continue;
             m_in.failExpected(m_token,
                               "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
                               "snapCount=, commitLogCount=, startCounter=, firstSequence=, finalizeWait=, readonly=, "
                               "variant=, weights= or groups=");
         }
-        const std::string problem = c.membership().validate().english;
-        if (!problem.empty()) m_in.failAtNextToken("invalid weights or groups: " + problem);
+        checkMembership();
+    }
+
+    void readMultiPaxos() {
+        while (nextSetting()) {
+            if (replicaSetting()) continue;
+            m_in.failExpected(m_token,
+                              "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
+                              "snapCount=, commitLogCount=, firstSequence=, weights= or groups=");
+        }
+        checkMembership();
     }
 
     void readPaxos() {
@@ -240,9 +261,9 @@ std::string formatGroups(const VoterGroups& groups) {
 }
 
 void readEnsemble(LineReader& in, sim::SimulatorConfig& config) {
-    const Token word = in.nextToken("zab, paxos or eventual");
+    const Token word = in.nextToken("zab, paxos, multipaxos or eventual");
     const std::optional<Protocol> protocol = parseProtocol(word.text);
-    if (!protocol) in.failExpected(word, "zab, paxos or eventual");
+    if (!protocol) in.failExpected(word, "zab, paxos, multipaxos or eventual");
     config.protocol = protocol.value_or(Protocol::Zab);
     EnsembleReader(in, config).readAll();
 }

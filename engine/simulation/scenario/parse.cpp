@@ -273,7 +273,7 @@ private:
     }
 
     static void parseTxnFilter(LineReader& in, WaitForEvent& out) {
-        if (in.nextHasKey("path") || in.nextHasKey("zxid"))
+        if (out.eventKind == WaitForEvent::EventKind::Sent && (in.nextHasKey("path") || in.nextHasKey("zxid")))
             in.expectSupported(command::KeywordKind::MessageFilter, in.peekToken());
         if (in.nextHasKey("path")) out.path = in.readValue("path");
         if (in.nextHasKey("zxid")) {
@@ -291,6 +291,7 @@ private:
         static const std::map<Protocol, Known> all{
             {Protocol::Zab, {check::initialStatuses(Protocol::Zab), "Z-03"}},
             {Protocol::Paxos, {check::initialStatuses(Protocol::Paxos), "P-01"}},
+            {Protocol::MultiPaxos, {check::initialStatuses(Protocol::MultiPaxos), "P-01"}},
             {Protocol::Eventual, {check::initialStatuses(Protocol::Eventual), "A-02"}}};
         const Protocol protocol = m_out.config.protocol;
         const Known& known = all.at(protocol);

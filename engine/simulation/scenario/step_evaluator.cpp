@@ -8,6 +8,7 @@
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/simulation/scenario/keywords.h"
+#include "engine/zookeeper/tree/path_pattern.h"
 
 namespace qs::scenario {
 
@@ -79,6 +80,16 @@ public:
             return affectsPath(s.path, txn) && (!s.zxid || m_probe.tables().zxid(txn) == *s.zxid);
         };
         if (s.eventKind > WaitForEvent::EventKind::Applied) return matchesOther(s, r, nodes);
+        // A Multi-Paxos entry is not a transaction until it is executed. Its label ends with its path, if it has one.
+        const auto aboutSlot = [&](WaitForEvent::EventKind what, std::uint64_t slot, trace::TextRef label) {
+            const std::string_view text = m_probe.tables().text(label);
+            return s.eventKind == what && std::ranges::count(nodes, r.node) > 0 && (!s.zxid || s.zxid->value == slot) &&
+                   (s.path.empty() || tree::matchesPattern(text.substr(text.find(' ') + 1), s.path));
+        };
+        if (const auto* e = trace::as<trace::SlotProposed>(r))
+            return aboutSlot(WaitForEvent::EventKind::Proposed, e->slot, e->label);
+        if (const auto* e = trace::as<trace::SlotAccepted>(r))
+            return aboutSlot(WaitForEvent::EventKind::Durable, e->slot, e->label);
         if (const auto* e = trace::as<trace::Proposed>(r))
             return about(WaitForEvent::EventKind::Proposed, r.node, e->txn);
         if (const auto* e = trace::as<trace::TxnLogged>(r))
@@ -122,9 +133,9 @@ public:
         }
         if (const auto* e = trace::as<trace::MessageReceived>(r))
             return s.eventKind == Received && (!s.messageKind || *s.messageKind == e->kind) && isPeer(e->from);
+        if (trace::establishesLeader(r)) return s.eventKind == Established;
         if (const auto* e = trace::as<trace::RoleChanged>(r))
             return s.eventKind == Looking && e->role == trace::Role::Looking;
-        if (trace::as<trace::EpochEstablished>(r)) return s.eventKind == Established;
         if (trace::as<trace::ServingStarted>(r)) return s.eventKind == Serving;
         if (trace::as<trace::NodeKilled>(r)) return s.eventKind == Died;
         if (trace::as<trace::SnapshotStarted>(r)) return s.eventKind == Snapshot;
@@ -146,6 +157,7 @@ public:
         const bool learns = s.eventKind == Learned;
         if (!learns && s.eventKind != Promised && s.eventKind != Accepted && s.eventKind != Chosen) return {};
         const PaxosRules& rules = m_probe.paxosRules();
+        if (rules.acceptors.empty()) return {};  // In Multi-Paxos, every voter has all roles.
         const NodeSet able = learns ? rules.proposers.unite(rules.learners) : rules.acceptors;
         const std::vector<NodeId> nodes = nodesOf(s.nodeSelector);
         if (nodes.empty() || std::ranges::any_of(nodes, [&](NodeId n) { return able.contains(n); })) return {};

@@ -35,13 +35,13 @@ const SimNode& NodeManager::operator[](NodeId id) const {
 
 NodeId NodeManager::leader() const {
     NodeId best;
-    Epoch epoch;
+    std::uint64_t term = 0;
     for (const auto& [id, node] : m_nodes) {
         const ProcessStatus status = node.process ? node.process->status() : ProcessStatus{};
-        // A deposed leader may still be serving, but its epoch is lower.
-        if (!status.serving || status.role != trace::Role::Leading || (best && status.epoch <= epoch)) continue;
+        // A deposed leader may still be serving, but its term is lower.
+        if (!status.serving || status.role != trace::Role::Leading || (best && status.term <= term)) continue;
         best = id;
-        epoch = status.epoch;
+        term = status.term;
     }
     return best;
 }
@@ -163,7 +163,7 @@ void NodeManager::apply(NodeId id, SimNode& node, EffectList& effects) {
         [&](machine::CloseConnection& e) { m_peers->close(id, e); },
         [&](machine::Emit& e) {
             m_clientNetwork->trackSessions(e.event);
-            m_journal->write(id, e.event, node.disk.lastQueuedTxn());
+            m_journal->write(id, e.event, node.disk.predecessorOf(e.event.txn, m_journal->tables()));
         },
         [&](machine::ClientSend& e) { m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, e.bytes); },
         [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },

@@ -1,6 +1,7 @@
 #include "engine/simulation/simulator/process.h"
 
 #include "engine/base/format.h"
+#include "engine/zookeeper/config/server_list.h"
 
 namespace qs::sim {
 
@@ -12,15 +13,15 @@ std::int64_t clockOrigin(const SimulatorConfig& config, VirtualTime wallClockOff
 
 node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset) {
     node::ReplicaConfig out;
-    out.zab.self = self;
-    out.zab.membership = config.membership();
-    out.zab.tickTime = config.tickTime;
-    out.zab.initLimit = config.initLimit;
-    out.zab.syncLimit = config.syncLimit;
-    out.zab.finalizeWait = config.finalizeWait;
-    out.zab.commitLogCount = config.commitLogCount;
-    out.zab.zxidCounterAtEpochStart = config.zxidCounterAtEpochStart;
-    if (config.variant == ProtocolVariant::EarlyAck) out.zab.acksBeforeFsync = true;
+    out.peer.self = self;
+    out.peer.membership = config.membership();
+    out.peer.tickTime = config.tickTime;
+    out.peer.initLimit = config.initLimit;
+    out.peer.syncLimit = config.syncLimit;
+    out.peer.finalizeWait = config.finalizeWait;
+    out.peer.commitLogCount = config.commitLogCount;
+    out.peer.zxidCounterAtEpochStart = config.zxidCounterAtEpochStart;
+    if (config.variant == ProtocolVariant::EarlyAck) out.peer.acksBeforeFsync = true;
     out.readOnlyMode = config.isReadOnlyModeEnabled;
     out.acceptsHashedAuth = true;
     out.clockOriginMs = clockOrigin(config, wallClockOffset);
@@ -49,7 +50,8 @@ ProtocolStateMachine makeMachine(const SimulatorConfig& config, NodeId self, Vir
     }
     if (config.protocol == Protocol::Eventual)
         return eventual::Store(storeConfigOf(config, self, wallClockOffset), std::get<eventual::Durable>(durable), now);
-    QS_CHECK(config.protocol == Protocol::Zab);
+    if (config.protocol == Protocol::MultiPaxos)
+        return node::Replica(configOf(config, self, wallClockOffset), std::get<multipaxos::DurableState>(durable), now);
     return node::Replica(configOf(config, self, wallClockOffset), std::get<zab::DurableState>(durable), now);
 }
 
@@ -83,6 +85,13 @@ Send EffectList::wrap(paxos::Send& send) {
         Message{std::get<trace::MessageSent>(record.event), nullptr, std::move(record.text), std::move(send.message)}};
 }
 
+Send EffectList::wrap(multipaxos::Send& send) {
+    trace::EmittedEvent record = multipaxos::describe(send.message);
+    return {
+        send.to, send.connection, send.afterPersistId,
+        Message{std::get<trace::MessageSent>(record.event), nullptr, std::move(record.text), std::move(send.message)}};
+}
+
 Send EffectList::wrap(eventual::Send& send) {
     trace::EmittedEvent record = eventual::describe(send.message);
     return {send.to, send.connection, send.afterPersistId,
@@ -111,6 +120,9 @@ void SimulatedProcess::step(machine::Received<Message>&& received, VirtualTime n
                    [&](paxos::Message& m) {
                        step(paxos::Received{received.from, 0, std::move(m)}, now, out);
                    },
+                   [&](multipaxos::Message& m) {
+                       step(multipaxos::Received{received.from, 0, std::move(m)}, now, out);
+                   },
                    [&](eventual::Message& m) {
                        step(eventual::Received{received.from, 0, std::move(m)}, now, out);
                    },
@@ -123,12 +135,13 @@ void SimulatedProcess::setClock(const SimulatorConfig& config, VirtualTime wallC
     if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
 }
 
-/// Only ZAB has roles. Every server of the AP store counts as a follower. A Paxos node counts as an observer, so that
-/// neither `leader` nor `followers` selects it.
+/// Only ZAB and Multi-Paxos have roles. Every server of the AP store counts as a follower. A Paxos node counts as an
+/// observer, so that neither `leader` nor `followers` selects it.
 ProcessStatus SimulatedProcess::status() const {
-    if (!replica()) return {store() ? trace::Role::Following : trace::Role::Observing, {}, {}, true};
+    if (!replica()) return {store() ? trace::Role::Following : trace::Role::Observing, {}, true};
+    if (const multipaxos::Peer* peer = multiPaxosPeer()) return {peer->role(), peer->ballot().value, serving()};
     const zab::Peer& peer = replica()->peer();
-    return {peer.role(), peer.epoch(), peer.core().history().lastZxid(), serving()};
+    return {peer.role(), peer.epoch().value, serving()};
 }
 
 std::string SimulatedProcess::describe(bool frozen) const {
@@ -136,9 +149,14 @@ std::string SimulatedProcess::describe(bool frozen) const {
     if (store())
         return fmt::format("{} serving {} versions{}", store()->config().self, store()->versions().size(), suffix);
     if (!replica()) return describePaxos(std::get<paxos::Node>(m_machine)) + suffix;
-    const ProcessStatus s = status();
-    return trace::formatNodeStatus(replica()->peer().core().config.self, s.role, s.epoch, s.lastZxid, s.serving,
-                                   frozen);
+    if (const multipaxos::Peer* peer = multiPaxosPeer()) {
+        return fmt::format("{} {} ballot {} slot {}{}{}", peer->config().self,
+                           config::toLowerAscii(trace::toString(peer->role())), peer->ballot(),
+                           peer->state().firstOpenSlot() - 1, serving() ? " serving" : "", suffix);
+    }
+    const zab::Peer& peer = replica()->peer();
+    return trace::formatNodeStatus(peer.core().config.self, peer.role(), peer.epoch(), peer.core().history().lastZxid(),
+                                   serving(), frozen);
 }
 
 const tree::Tree* SimulatedProcess::tree() const {
@@ -183,7 +201,9 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     out.initLimit = config.initLimit;
     out.syncLimit = config.syncLimit;
     out.finalizeWait = config.finalizeWait;
-    out.maxNotificationInterval = zab::Config{}.maxNotificationInterval;
+    // Multi-Paxos repeats its pre-votes without backing off.
+    out.maxNotificationInterval =
+        config.protocol == Protocol::MultiPaxos ? config.tickTime : zab::Config{}.maxNotificationInterval;
     // A connection attempt and its reply each take up to 120% of the latency.
     const VirtualTime dial = zab::Learner::RedialDelay + VirtualTime{config.latency.us * 240 / 100};
     // An upper bound on the consecutive fsyncs that a leader and its followers need.
@@ -197,11 +217,12 @@ bool isElectionMessage(trace::MessageKind kind) {
     using enum trace::MessageKind;
     const bool isDiscovery = kind == FollowerInfo || kind == ObserverInfo || kind == LeaderInfo || kind == AckEpoch;
     const bool isTransfer = kind == Diff || kind == Trunc || kind == Snap || kind == SnapData;
-    return kind == Notification || isDiscovery || isTransfer || kind == NewLeader || kind == UpToDate;
+    return kind == Notification || isDiscovery || isTransfer || kind == NewLeader || kind == UpToDate ||
+           kind == PreVote;
 }
 
 bool isRetransmitTimer(TimerKind timer) {
-    return timer == TimerKind::Notification || timer == TimerKind::Retransmit;
+    return timer == TimerKind::Notification || timer == TimerKind::Retransmit || timer == TimerKind::Heartbeat;
 }
 
 }  // namespace qs::sim

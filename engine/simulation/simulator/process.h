@@ -17,8 +17,9 @@ namespace qs::sim {
 
 /// MessageContent is a protocol-specific message. StartupState is the state that a process starts with, as recovered by
 /// the protocol's storage (storage.h).
-using MessageContent = std::variant<zab::PeerMessage, paxos::Message, eventual::Message>;
-using StartupState = std::variant<zab::DurableState, paxos::PaxosDurableState, eventual::Durable>;
+using MessageContent = std::variant<zab::PeerMessage, paxos::Message, multipaxos::Message, eventual::Message>;
+using StartupState =
+    std::variant<zab::DurableState, paxos::PaxosDurableState, multipaxos::DurableState, eventual::Durable>;
 
 /// A message between replicas. `content` is opaque to the network and the trace.
 struct Message {
@@ -48,6 +49,7 @@ public:
         for (node::Effect& effect : m_replicaEffects) {
             std::visit(overload{
                            [&](zab::Send& e) { send(e); },
+                           [&](multipaxos::Send& e) { send(e); },
                            [](zab::EnsembleChanged&) {},  // Simulated ensembles are never reconfigured.
                            // This effect never occurs, because a simulated replica always starts with its full history.
                            [](zab::RestartReplica&) {},
@@ -70,6 +72,7 @@ private:
     friend class SimulatedProcess;
     static Send wrap(zab::Send& send);
     static Send wrap(paxos::Send& send);
+    static Send wrap(multipaxos::Send& send);
     static Send wrap(eventual::Send& send);
     node::Effects m_replicaEffects;
     paxos::Effects m_paxosEffects;
@@ -79,8 +82,7 @@ private:
 /// The state of a process, as reported to commands and expectations.
 struct ProcessStatus {
     trace::Role role = trace::Role::Down;
-    Epoch epoch;
-    Zxid lastZxid;  ///< The zxid of the last logged transaction.
+    std::uint64_t term = 0;  ///< The epoch or ballot. Of two leaders, the newer one has the higher term.
     bool serving = false;
 };
 
@@ -108,6 +110,11 @@ public:
     template <class Input>
     void step(Input&& input, VirtualTime now, EffectList& out) {
         if (auto* server = std::get_if<node::Replica>(&m_machine)) {
+            if constexpr (std::is_constructible_v<multipaxos::Input, Input>) {
+                if (server->multiPaxosPeer())
+                    return server->step(node::Input(std::in_place_type<multipaxos::Input>, std::forward<Input>(input)),
+                                        now, out.m_replicaEffects);
+            }
             if constexpr (std::is_constructible_v<zab::Input, Input>)
                 server->step(node::Input(std::in_place_type<zab::Input>, std::forward<Input>(input)), now,
                              out.m_replicaEffects);
@@ -138,6 +145,8 @@ public:
     /// Returns a snapshot of the applied transactions, or null if the process is not serving or has applied a
     /// transaction after `zxid`. Requires ZAB.
     zab::SnapshotPtr snapshotUpTo(Zxid zxid) const;
+    /// Returns null unless the process runs Multi-Paxos.
+    const multipaxos::Peer* multiPaxosPeer() const { return replica() ? replica()->multiPaxosPeer() : nullptr; }
 
 private:
     const node::Replica* replica() const { return std::get_if<node::Replica>(&m_machine); }

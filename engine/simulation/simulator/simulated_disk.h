@@ -31,8 +31,10 @@ public:
     /// by applyFault().
     std::string startupError() const;
 
-    /// Returns the transaction that will end the log once all queued operations complete.
-    trace::TxnRef lastQueuedTxn() const { return m_storage->lastQueuedTxn(); }
+    /// See Storage::predecessorOf().
+    trace::TxnRef predecessorOf(const tree::TxnPtr& txn, const trace::Interner& known) const {
+        return m_storage->predecessorOf(txn, known);
+    }
     /// Queues a durable operation of the node's protocol; writes TxnLogged to the trace for a transaction.
     template <class Op>
     void enqueue(NodeId node, const machine::Persist<Op>& persist, Journal& journal) {

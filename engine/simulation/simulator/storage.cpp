@@ -9,6 +9,26 @@
 
 namespace qs::sim {
 
+namespace {
+
+storage::FileSteps stepsToReplace(const std::string& name, std::string bytes) {
+    storage::FileSteps out;
+    storage::replaceFile(name, std::move(bytes), 0, out);
+    return out;
+}
+
+/// Removes the torn write from a record log. The previous process may also have crashed before part of the log or its
+/// directory entry was synced, so both are synced before the server acts on what it has read.
+storage::FileSteps stepsToReopen(const std::string& name, std::size_t validBytes, std::size_t size) {
+    storage::FileSteps out;
+    if (validBytes < size) out.push_back({storage::Truncate{name, validBytes}});
+    out.push_back({storage::Fsync{name}});
+    out.push_back({storage::SyncDirectory{}});
+    return out;
+}
+
+}  // namespace
+
 // --- ZAB -----------------------------------------------------------------------------------------------------------
 
 Result<storage::FileSteps> ReplicaStorage::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
@@ -30,7 +50,7 @@ StartupState ReplicaStorage::open(NodeId node, bool damaged, Journal& journal) {
     journal.write(node, trace::DiskRead{snapshot, recovered.state.history.lastZxid(), recovered.logFileCount,
                                         recovered.hadTornTail, recovered.hadUnfinishedOperation});
     m_persistTrace.recordRecovery(node, recovered.state, damaged, journal);
-    m_lastWrittenZxid = journal.tables().zxid(lastQueuedTxn());
+    m_lastWrittenZxid = journal.tables().zxid(m_persistTrace.lastSubmittedTxn());
     m_sinceSnapshot = recovered.state.history.log().size();
     return std::move(recovered.state);
 }
@@ -63,7 +83,7 @@ bool ReplicaStorage::isWritingOnlySessions() const {
 storage::FileSteps ReplicaStorage::write(const Journal& journal) {
     std::vector<zab::Persist> persists;
     writeWaiting([&](const zab::Persist& persist) { persists.push_back(persist); });
-    m_lastWrittenZxid = journal.tables().zxid(lastQueuedTxn());
+    m_lastWrittenZxid = journal.tables().zxid(m_persistTrace.lastSubmittedTxn());
     return m_store->write(persists);
 }
 
@@ -168,28 +188,104 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
     journal.setCause(cause);
 }
 
+// --- Multi-Paxos ---------------------------------------------------------------------------------------------------
+
+Result<storage::FileSteps> MultiPaxosStorage::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
+    const auto file = files.find(multipaxos::LogFileName);
+    m_recovered = {{fresh}};
+    m_hasTornWrite = false;
+    if (file == files.end()) return stepsToReplace(multipaxos::LogFileName, multipaxos::encodeLog(m_recovered));
+    const auto recovered = multipaxos::decodeLog(file->second);
+    if (!recovered) return recovered.error();
+    m_recovered = recovered->state;
+    m_hasTornWrite = recovered->validBytes < file->second.size();
+    return stepsToReopen(file->first, recovered->validBytes, file->second.size());
+}
+
+std::string MultiPaxosStorage::validate(const storage::FileContentMap& files) const {
+    const auto file = files.find(multipaxos::LogFileName);
+    if (file == files.end()) return {};
+    const auto recovered = multipaxos::decodeLog(file->second);
+    return recovered ? std::string() : recovered.error().message();
+}
+
+/// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
+StartupState MultiPaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
+    reopen();
+    const auto ballotIn = [](const multipaxos::DurableState& state, multipaxos::Slot slot) {
+        const auto vote = state.votes.find(slot);
+        return vote == state.votes.end() ? Ballot{} : vote->second.ballot;
+    };
+    const Zxid snapshot = m_recovered.snapshot.tree.lastZxid();
+    const Zxid last = m_recovered.votes.empty() ? snapshot : Zxid{m_recovered.votes.rbegin()->first};
+    journal.write(node, trace::DiskRead{snapshot, last, 1, m_hasTornWrite, false});
+    const bool lacks =
+        m_recovered.promised < m_known.promised || m_recovered.boot < m_known.boot ||
+        std::ranges::any_of(m_known.votes, [&](const auto& known) {
+            return known.first > snapshot.value && ballotIn(m_recovered, known.first) < known.second.ballot;
+        });
+    if (damaged && lacks)
+        journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVotes>()});
+    std::vector<multipaxos::SaveVote> untraced;
+    for (const auto& [slot, vote] : m_recovered.votes)
+        if (slot >= m_known.snapshot.firstOpenSlot() && vote.ballot > ballotIn(m_known, slot))
+            untraced.push_back({slot, vote});
+    std::ranges::stable_sort(untraced, {}, [](const multipaxos::SaveVote& saved) { return saved.vote.ballot; });
+    for (const multipaxos::SaveVote& saved : untraced)
+        recordDurable(node, saved, journal);
+    if (m_recovered.promised > m_known.promised) journal.write(node, trace::BallotPromised{m_recovered.promised});
+    m_known = m_recovered;
+    return std::exchange(m_recovered, {});
+}
+
+trace::TxnRef MultiPaxosStorage::predecessorOf(const tree::TxnPtr& txn, const trace::Interner& known) const {
+    return txn ? known.find(Zxid{txn->zxid.value - 1}) : trace::TxnRef{};
+}
+
+storage::FileSteps MultiPaxosStorage::write(const Journal&) {
+    std::string records;
+    writeWaiting([&](const multipaxos::Persist& persist) { records += multipaxos::encodeRecord(persist.op); });
+    return {{storage::Append{multipaxos::LogFileName, machine::encodeRecordBatch(records)}},
+            {storage::Fsync{multipaxos::LogFileName}, lastQueuedId()}};
+}
+
+void MultiPaxosStorage::recordDurable(NodeId node, const multipaxos::DurableOp& op, Journal& journal) {
+    m_known.apply(op);
+    if (const auto* promise = std::get_if<multipaxos::SavePromise>(&op)) {
+        journal.write(node, trace::BallotPromised{promise->ballot});
+    } else if (const auto* saved = std::get_if<multipaxos::SaveVote>(&op)) {
+        const auto& [ballot, entry] = saved->vote;
+        journal.write(node, trace::EmittedEvent{trace::SlotAccepted{ballot, saved->slot, entry->fingerprint(), {}},
+                                                nullptr, entry->label()});
+    }
+}
+
+std::uint64_t MultiPaxosStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {
+    if (step == 0) return 0;
+    return finishUpTo(step, journal, [&](const multipaxos::DurableOp& op) { recordDurable(node, op, journal); });
+}
+
+std::uint64_t MultiPaxosStorage::snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount,
+                                               Journal& journal, std::deque<storage::FileStep>& out) {
+    const multipaxos::ReplicatedState& state = process.multiPaxosPeer()->state();
+    if (state.firstOpenSlot() < m_known.snapshot.firstOpenSlot() + snapCount) return 0;
+    m_known.compact(state);
+    const storage::FileSteps steps = stepsToReplace(multipaxos::LogFileName, multipaxos::encodeLog(m_known));
+    out.insert(out.end(), steps.begin(), steps.end());
+    return journal.write(node, trace::SnapshotStarted{state.tree.lastZxid()});
+}
+
 // --- The AP store --------------------------------------------------------------------------------------------------
 
-/// The previous process may have crashed before part of its log or the file's directory entry was synced. Sync both
-/// before the server acts on what it has read.
 Result<storage::FileSteps> EventualStorage::read(const storage::FileContentMap& files, const tree::Tree&) {
     const auto file = files.find(eventual::StoreFileName);
     m_recovered = {};
     m_recordsSinceCompaction = 0;
-    if (file == files.end()) {
-        storage::FileSteps steps;
-        storage::replaceFile(eventual::StoreFileName, eventual::encodeState({}), 0, steps);
-        return steps;
-    }
+    if (file == files.end()) return stepsToReplace(eventual::StoreFileName, eventual::encodeState({}));
     auto recovered = eventual::decodeLog(file->second);
     if (!recovered) return recovered.error();
     m_recovered = recovered->state;
-    storage::FileSteps repairs;
-    if (recovered->validBytes < file->second.size())
-        repairs.push_back({storage::Truncate{eventual::StoreFileName, recovered->validBytes}});
-    repairs.push_back({storage::Fsync{eventual::StoreFileName}});
-    repairs.push_back({storage::SyncDirectory{}});
-    return repairs;
+    return stepsToReopen(file->first, recovered->validBytes, file->second.size());
 }
 
 std::string EventualStorage::validate(const storage::FileContentMap& files) const {
@@ -278,8 +374,7 @@ std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const SimulatedProcess
                                              Journal& journal, std::deque<storage::FileStep>& out) {
     if (m_recordsSinceCompaction < std::max(snapCount, m_known.versions.size()) || m_inFlight > 0) return 0;
     m_recordsSinceCompaction = 0;
-    storage::FileSteps steps;
-    storage::replaceFile(eventual::StoreFileName, eventual::encodeState(m_known), 0, steps);
+    const storage::FileSteps steps = stepsToReplace(eventual::StoreFileName, eventual::encodeState(m_known));
     out.insert(out.end(), steps.begin(), steps.end());
     return journal.write(node, trace::SnapshotStarted{eventual::zxidOf(m_known.newestTimestamp)});
 }
@@ -288,11 +383,12 @@ std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const SimulatedProcess
 
 bool isLogFile(const std::string& name) {
     return storage::zxidFromName(name, storage::LogPrefix).has_value() || name == paxos::StateFileName ||
-           name == eventual::StoreFileName;
+           name == multipaxos::LogFileName || name == eventual::StoreFileName;
 }
 
 AnyStorage::AnyStorage(Protocol protocol) {
     if (protocol == Protocol::Paxos) m_storage.emplace<PaxosStorage>();
+    if (protocol == Protocol::MultiPaxos) m_storage.emplace<MultiPaxosStorage>();
     if (protocol == Protocol::Eventual) m_storage.emplace<EventualStorage>();
 }
 

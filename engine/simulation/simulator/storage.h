@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "engine/protocols/eventual/log_file.h"
+#include "engine/protocols/multipaxos/log_file.h"
 #include "engine/protocols/paxos/state_file.h"
 #include "engine/protocols/zab/persist_tracer.h"
 #include "engine/server/storage/recover.h"
@@ -42,9 +43,9 @@ public:
     /// Drops all operations that are not durable. Nothing is written until the storage is opened again.
     virtual void close() = 0;
 
-    /// Returns the transaction that will end the log once all queued operations complete, or 0 if the protocol has no
-    /// log.
-    virtual trace::TxnRef lastQueuedTxn() const { return {}; }
+    /// Returns the transaction that precedes `txn` in the node's history, assuming that `txn` is new to the trace.
+    /// Returns 0 if the protocol has no log. `txn` may be null.
+    virtual trace::TxnRef predecessorOf(const tree::TxnPtr& /*txn*/, const trace::Interner&) const { return {}; }
     /// Returns the ID of the last queued disk write that is not yet durable, or 0 if there is none.
     virtual std::uint64_t lastQueuedId() const = 0;
     /// Returns the sequence number of the trace record that caused the oldest write that has not started yet, or
@@ -124,7 +125,9 @@ public:
     void close() override;
 
     void queuePersist(NodeId node, const zab::Persist& persist, Journal& journal);
-    trace::TxnRef lastQueuedTxn() const override { return m_persistTrace.lastSubmittedTxn(); }
+    trace::TxnRef predecessorOf(const tree::TxnPtr&, const trace::Interner&) const override {
+        return m_persistTrace.lastSubmittedTxn();
+    }
     bool isWritingOnlySessions() const override;
     storage::FileSteps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
@@ -154,6 +157,29 @@ public:
 private:
     paxos::PaxosDurableState m_state;  ///< The state after all disk writes that write() has handled.
     paxos::PaxosDurableState m_known;  ///< The durable state according to the trace.
+};
+
+/// Stores a Multi-Paxos replica's snapshot, promise and votes in a log that is compacted periodically.
+class MultiPaxosStorage : public PersistQueue<multipaxos::Persist> {
+public:
+    Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
+    std::string validate(const storage::FileContentMap& files) const override;
+    StartupState open(NodeId node, bool damaged, Journal& journal) override;
+
+    trace::TxnRef predecessorOf(const tree::TxnPtr& txn, const trace::Interner& known) const override;
+    storage::FileSteps write(const Journal& journal) override;
+    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
+    /// Takes a snapshot when `snapCount` slots were executed since the last one.
+    std::uint64_t snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount, Journal& journal,
+                                std::deque<storage::FileStep>& out) override;
+
+private:
+    void recordDurable(NodeId node, const multipaxos::DurableOp& op, Journal& journal);
+
+    multipaxos::DurableState m_recovered;  ///< The result of read(), until open().
+    bool m_hasTornWrite = false;           ///< Whether read() discarded a write.
+    /// The durable state according to the trace. Its snapshot may still be on its way to the disk.
+    multipaxos::DurableState m_known;
 };
 
 /// Stores the versions of an AP store server in a log that is compacted periodically.
@@ -195,12 +221,15 @@ public:
     void queuePersist(NodeId, const paxos::Persist& persist, Journal& journal) {
         std::get<PaxosStorage>(m_storage).enqueue(persist, journal);
     }
+    void queuePersist(NodeId, const multipaxos::Persist& persist, Journal& journal) {
+        std::get<MultiPaxosStorage>(m_storage).enqueue(persist, journal);
+    }
     void queuePersist(NodeId, const eventual::Persist& persist, Journal& journal) {
         std::get<EventualStorage>(m_storage).enqueue(persist, journal);
     }
 
 private:
-    std::variant<ReplicaStorage, PaxosStorage, EventualStorage> m_storage;
+    std::variant<ReplicaStorage, PaxosStorage, MultiPaxosStorage, EventualStorage> m_storage;
 };
 
 /// Returns true if the file holds a node's votes or log. The `rot` fault targets these files.

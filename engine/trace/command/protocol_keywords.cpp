@@ -12,6 +12,7 @@ namespace {
 constexpr unsigned Zab = 1;
 constexpr unsigned Paxos = 2;
 constexpr unsigned Store = 4;  ///< The bit for Protocol::Eventual.
+constexpr unsigned Multi = 8;  ///< The bit for Protocol::MultiPaxos.
 
 struct Row {
     unsigned protocols;  ///< A bit mask of the protocols that support the keywords.
@@ -20,31 +21,40 @@ struct Row {
 };
 
 constexpr Row Table[] = {
-    {Zab, KeywordKind::CommandVerb, "recipe lock holder reset expire"},
-    {Zab | Store, KeywordKind::CommandVerb, "client conn name skew"},
+    {Zab, KeywordKind::CommandVerb, "reset"},
+    {Zab | Multi, KeywordKind::CommandVerb, "recipe lock holder expire"},
+    {Zab | Multi | Store, KeywordKind::CommandVerb, "client conn name skew"},
     {Paxos, KeywordKind::CommandVerb, "propose"},
-    {Zab, KeywordKind::NodeRoleSelector, "observers"},
-    {Zab | Store, KeywordKind::NodeRoleSelector, "leader follower followers"},
+    {Zab | Multi, KeywordKind::NodeRoleSelector, "observers"},
+    {Zab | Multi | Store, KeywordKind::NodeRoleSelector, "leader follower followers"},
     {Paxos, KeywordKind::NodeRoleSelector, "proposers acceptors learners"},
     {Zab, KeywordKind::Message,
      "NOTIFICATION FOLLOWERINFO OBSERVERINFO LEADERINFO ACKEPOCH DIFF TRUNC SNAP SNAPDATA NEWLEADER ACK UPTODATE "
      "PROPOSAL COMMIT INFORM REQUEST PING REVALIDATE SYNC END"},
-    {Paxos, KeywordKind::Message, "PREPARE PROMISE REJECT ACCEPT ACCEPTED CHOSEN ASK"},
+    {Paxos | Multi, KeywordKind::Message, "PREPARE PROMISE REJECT ACCEPT ACCEPTED CHOSEN ASK"},
+    {Multi, KeywordKind::Message, "PREVOTE FORWARD HEARTBEAT ENTRIES SNAPSHOT"},
     {Store, KeywordKind::Message, "WRITE KEPT READ DIGEST LIST"},
-    {Zab, KeywordKind::Timer,
-     "notification finalizeWait initLimit leaderTick syncLimit redial sessionTick containers readOnlyWait"},
-    {Paxos, KeywordKind::Timer, "backoff ask"},
+    {Zab, KeywordKind::Timer, "notification finalizeWait initLimit leaderTick syncLimit redial readOnlyWait"},
+    {Zab | Multi, KeywordKind::Timer, "sessionTick containers"},
+    {Paxos, KeywordKind::Timer, "ask"},
+    {Paxos | Multi, KeywordKind::Timer, "backoff"},
+    {Multi, KeywordKind::Timer, "heartbeat election"},
     {Paxos | Store, KeywordKind::Timer, "repeat"},
     {Store, KeywordKind::Timer, "compare"},
-    {Zab | Store, KeywordKind::MessageFilter, "zxid path"},
-    {Zab, KeywordKind::Event, "proposed logged durable acked committed applied looking established"},
-    {Zab | Store, KeywordKind::Event, "serving snapshot"},
-    {Paxos, KeywordKind::Event, "promised accepted chosen learned"},
-    {Zab, KeywordKind::Expectation, "leader committed epoch sync fired"},
-    {Zab | Store, KeywordKind::Expectation, "response responses present absent converged"},
-    {Paxos, KeywordKind::Expectation, "chosen learned ballots"},
-    {Zab, KeywordKind::Role, "looking leading observing"},
-    {Zab | Store, KeywordKind::Role, "following"},
+    {Zab | Store, KeywordKind::MessageFilter, "path"},
+    {Zab | Multi | Store, KeywordKind::MessageFilter, "zxid"},
+    {Zab, KeywordKind::Event, "logged acked"},
+    {Zab | Multi, KeywordKind::Event, "proposed durable committed applied looking established"},
+    {Zab | Multi | Store, KeywordKind::Event, "serving snapshot"},
+    {Paxos, KeywordKind::Event, "accepted chosen learned"},
+    {Paxos | Multi, KeywordKind::Event, "promised"},
+    {Zab, KeywordKind::Expectation, "epoch sync"},
+    {Zab | Multi, KeywordKind::Expectation, "leader committed fired"},
+    {Zab | Multi | Store, KeywordKind::Expectation, "response responses present absent converged"},
+    {Paxos, KeywordKind::Expectation, "chosen learned"},
+    {Paxos | Multi, KeywordKind::Expectation, "ballots"},
+    {Zab | Multi, KeywordKind::Role, "looking leading observing"},
+    {Zab | Multi | Store, KeywordKind::Role, "following"},
 };
 
 /// Returns the bit mask of protocols that support the keyword, or 0 if all do.
@@ -69,6 +79,8 @@ unsigned bitOf(Protocol protocol) {
             return Paxos;
         case Protocol::Eventual:
             return Store;
+        case Protocol::MultiPaxos:
+            return Multi;
     }
     return 0;
 }
@@ -76,9 +88,15 @@ unsigned bitOf(Protocol protocol) {
 Text namesOf(unsigned protocols) {
     Text out;
     const std::pair<unsigned, Text> names[] = {
-        {Zab, "ZAB"}, {Paxos, "Paxos"}, {Store, makeText<Phrase::ApStoreName>()}};
-    for (const auto& [bit, name] : names)
-        if ((protocols & bit) != 0) out = out.empty() ? name : makeText<Phrase::Conjunction>(out, name);
+        {Zab, "ZAB"}, {Paxos, "Paxos"}, {Multi, "Multi-Paxos"}, {Store, makeText<Phrase::ApStoreName>()}};
+    for (const auto& [bit, name] : names) {
+        if ((protocols & bit) == 0) continue;
+        const bool isLast = protocols == bit;
+        protocols &= ~bit;
+        out = out.empty() ? name
+              : isLast    ? makeText<Phrase::Conjunction>(out, name)
+                          : makeText<Phrase::Enumeration>(out, name);
+    }
     return out;
 }
 

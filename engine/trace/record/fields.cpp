@@ -62,13 +62,19 @@ void ensureContentMatchesKind(MessageSent& message) {
         case MessageKind::Accepted:
         case MessageKind::Chosen:
         case MessageKind::Ask:
-            return ensureContent(SentBallot{});
+            return message.slot() ? void() : ensureContent(SentBallot{});
         case MessageKind::Write:
         case MessageKind::Kept:
         case MessageKind::Read:
         case MessageKind::Digest:
         case MessageKind::List:
             return ensureContent(SentVersion{});
+        case MessageKind::PreVote:
+        case MessageKind::Forward:
+        case MessageKind::Heartbeat:
+        case MessageKind::Entries:
+        case MessageKind::Snapshot:
+            return ensureContent(SentSlot{});
     }
 }
 

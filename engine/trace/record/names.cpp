@@ -25,7 +25,13 @@ std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid,
 }
 
 std::string_view toString(Phase v) {
-    static constexpr std::string_view Names[] = {"none", "election", "discovery", "synchronization", "broadcast"};
+    static constexpr std::string_view Names[] = {"none",     "election", "discovery", "synchronization", "broadcast",
+                                                 "pre-vote", "prepare",  "recovery",  "accept"};
+    return enumName(v, Names);
+}
+
+std::string_view toString(EntryKind v) {
+    static constexpr std::string_view Names[] = {"gap", "leadership", "request", "expiry", "cleanup"};
     return enumName(v, Names);
 }
 
@@ -95,7 +101,13 @@ std::string_view toString(ClientProcessState v) {
 }
 
 bool isHeartbeat(MessageKind kind) {
-    return kind == MessageKind::Ping || kind == MessageKind::Digest;
+    return kind == MessageKind::Ping || kind == MessageKind::Digest || kind == MessageKind::Heartbeat;
+}
+
+bool establishesLeader(const Record& record) {
+    const auto* changed = as<RoleChanged>(record);
+    return as<EpochEstablished>(record) ||
+           (changed && changed->role == Role::Leading && changed->phase == Phase::Accept);
 }
 
 std::string opcodeName(std::int32_t opcode) {

@@ -23,6 +23,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/trace/record/field_list.h"
 #include "engine/trace/record/recipe_events.h"
+#include "engine/trace/record/slot_events.h"
 #include "engine/trace/record/store_events.h"
 #include "engine/zookeeper/tree/txn.h"
 #include "engine/zookeeper/tree/watch_table.h"
@@ -32,11 +33,23 @@ namespace qs::trace {
 /// The transport of a message, which determines the faults that can affect it.
 enum class Channel : std::uint8_t {
     Quorum,    ///< A FIFO connection. Messages are lost only if the connection breaks.
-    Election,  ///< Votes are ordered, but may be lost or duplicated.
+    Election,  ///< Votes and other periodic messages are ordered, but may be lost or duplicated.
     Datagram,  ///< Messages may be lost, duplicated or reordered.
 };
 enum class Role : std::uint8_t { Down, Looking, Following, Leading, Observing };
-enum class Phase : std::uint8_t { None, Election, Discovery, Synchronization, Broadcast };
+enum class Phase : std::uint8_t {
+    None,
+    // ZAB
+    Election,
+    Discovery,
+    Synchronization,
+    Broadcast,
+    // Multi-Paxos
+    PreVote,   ///< The replica knows of neither a leader nor a candidate.
+    Prepare,   ///< Phase 1, as the candidate or as an acceptor.
+    Recovery,  ///< The leader is proposing the entries of earlier ballots again.
+    Accept,    ///< Phase 2.
+};
 using qs::MessageKind;
 using qs::TimerKind;
 enum class PersistedKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
@@ -142,14 +155,16 @@ struct MessageSent {
     /// cut link or a `hold` command blocks the message, and for a vote that is waiting for a connection.
     VirtualTime expectedAt;
     /// The message payload. `kind` determines the alternative (see ensureContentMatchesKind()).
-    std::variant<SentVote, SentPacket, SentBallot, SentVersion> content;
+    std::variant<SentVote, SentPacket, SentBallot, SentVersion, SentSlot> content;
 
     const SentVote* vote() const { return std::get_if<SentVote>(&content); }
     const SentPacket* packet() const { return std::get_if<SentPacket>(&content); }
     const SentBallot* ballot() const { return std::get_if<SentBallot>(&content); }
     const SentVersion* version() const { return std::get_if<SentVersion>(&content); }
-    /// Returns the zxid of the vote, packet or version, or 0 if there is none.
+    const SentSlot* slot() const { return std::get_if<SentSlot>(&content); }
+    /// Returns the zxid of the vote, packet, version or slot, or 0 if there is none.
     Zxid zxid() const {
+        if (slot()) return Zxid{slot()->slot};
         return vote() ? vote()->zxid : packet() ? packet()->zxid : version() ? version()->zxid : Zxid{};
     }
     /// Returns the transaction in the message, or 0 if there is none.
@@ -157,6 +172,7 @@ struct MessageSent {
 };
 QS_FIELDS(MessageSent, to, channel, kind, opensSession, connection, expectedAt, content);
 /// Resets the content to an empty value of the type that matches the message's kind, unless it already has that type.
+/// A Paxos message keeps a SentSlot, because Multi-Paxos sends the same kinds.
 void ensureContentMatchesKind(MessageSent& message);
 /// A cut link or a `hold` command blocked an in-flight message. The message stays blocked until a MessageReleased or
 /// MessageDropped record refers to it.
@@ -230,6 +246,7 @@ QS_FIELDS(Persisted, what, epoch, txn, zxid);
 
 // --- Events emitted by the replicas --------------------------------------------------------------------------------
 
+/// In Multi-Paxos, `leader` and `epoch` are the proposer and the round of the replica's current ballot.
 struct RoleChanged {
     Role role;
     Phase phase;
@@ -618,6 +635,8 @@ using ZabEvents = EventFamily<RoleChanged, VoteChanged, EpochProposed, EpochEsta
                               PacketRejected, ReadOnlyChanged>;
 using PaxosEvents = EventFamily<ValueSubmitted, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised,
                                 ValueAccepted, ValueChosen, ValueLearned, VotesRead>;
+/// Multi-Paxos also emits RoleChanged, and the Paxos events for ballots.
+using SlotEvents = EventFamily<SlotProposed, SlotAccepted, SlotExecuted, RequestExecuted>;
 using RecipeEvents =
     EventFamily<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
 using StoreEvents = EventFamily<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
@@ -630,7 +649,7 @@ template <class... E>
 std::variant<E...> variantOf(EventFamily<E...>);
 /// Any event. To add one, also give it a number in engine/trace/stream/event_numbers.def.
 using Event = decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
-                                 RecipeEvents() + StoreEvents() + ClientFaultEvents()));
+                                 RecipeEvents() + StoreEvents() + ClientFaultEvents() + SlotEvents()));
 
 /// Matches any event type in the family F. A visitor overload that takes `const InFamily<F> auto&` serves as the
 /// default for that family. An event that matches no overload is still a compile error.
@@ -659,6 +678,7 @@ std::string_view toString(Channel v);
 std::string_view toString(Role v);  ///< Returns the uppercase name, such as "LOOKING" or "DOWN".
 std::string_view toString(Phase v);
 using qs::toString;  // Keeps the overloads for IDs, MessageKind and TimerKind visible in this namespace.
+std::string_view toString(EntryKind v);
 std::string_view toString(PersistedKind v);
 std::string_view toString(DiskState v);  ///< Returns the lowercase name, such as "ok" or "nofiles".
 std::string_view toString(SyncMode v);
@@ -679,9 +699,12 @@ constexpr bool isLossy(Channel channel) {
     return channel != Channel::Quorum;
 }
 
-/// Whether the message is a heartbeat (PING or DIGEST). The GUI does not show heartbeats individually or slow down
-/// playback for them.
+/// Whether the message is a heartbeat (PING, DIGEST or HEARTBEAT). The GUI does not show heartbeats individually or
+/// slow down playback for them.
 bool isHeartbeat(MessageKind kind);
+
+/// Whether the record shows that a ZAB or Multi-Paxos leader has completed its recovery.
+bool establishesLeader(const Record& record);
 
 /// Returns the name of a client opcode, such as "getData", or "opcode 77" if it is unknown.
 std::string opcodeName(std::int32_t opcode);

@@ -20,10 +20,11 @@ using NodeStateEvents =
 /// Events that set the state of a recipe client, so that only the latest one of each type and client matters.
 using ClientStateEvents = EventFamily<ClientLearned, ClientChanged, ClientLinkChanged>;
 /// Events that a checkpoint does not need, or whose effect is in its log positions.
-using TransientEvents = EventFamily<MessageDuplicated, ConnectionOpened, ConnectionClosed, DiskRead, DiskFailed, Notice,
-                                    SnapshotStarted, Applied, TreeReset, UnsupportedOpcode, Authenticated,
-                                    WatchRestored, ResponseReceived, RequestAbandoned, EpochProposed, EpochEstablished,
-                                    SyncChosen, PacketRejected, VersionsRead, HandoffChanged, RequestDeclined>;
+using TransientEvents =
+    EventFamily<MessageDuplicated, ConnectionOpened, ConnectionClosed, DiskRead, DiskFailed, Notice, SnapshotStarted,
+                Applied, TreeReset, UnsupportedOpcode, Authenticated, WatchRestored, ResponseReceived, RequestAbandoned,
+                EpochProposed, EpochEstablished, SyncChosen, PacketRejected, VersionsRead, HandoffChanged,
+                RequestDeclined, SlotProposed, SlotAccepted, SlotExecuted, RequestExecuted>;
 
 /// The number of committed proposals whose records are retained.
 constexpr std::size_t RetainedCommits = 4;

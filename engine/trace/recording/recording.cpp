@@ -132,7 +132,7 @@ Result<SegmentPtr> Recording::segment(std::size_t number) {
     if (m_lastRead && isWanted(m_lastRead->summary)) return m_lastRead;
     const auto bytes = entry.block.file->read(entry.block.offset, entry.block.size);
     if (!bytes) return bytes.error();
-    auto decoded = decodeBlock(*bytes, entry.block.offset, m_header.settings.membership.allMembers(), m_checkers);
+    auto decoded = decodeBlock(*bytes, entry.block.offset, m_header.settings, m_checkers);
     if (!decoded) return decoded.error();
     if (!isWanted(decoded->summary))
         return Error{fmt::format("byte {}", entry.block.offset), "the file has changed since it was opened"};

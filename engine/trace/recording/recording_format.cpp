@@ -155,8 +155,8 @@ Text decodeText(Decoder& in, int depth = 0) {
 
 class PayloadDecoder {
 public:
-    PayloadDecoder(std::string_view payload, NodeSet members, Segment& out)
-        : m_in(payload, 0), m_members(members), m_out(out) {}
+    PayloadDecoder(std::string_view payload, const EnsembleSettings& settings, Segment& out)
+        : m_in(payload, 0), m_members(settings.membership.allMembers()), m_protocol(settings.protocol), m_out(out) {}
 
     /// Returns the first error. Its location is an offset in the payload.
     std::optional<Error> decode(const std::vector<CheckerStatus>& checkers) {
@@ -226,7 +226,7 @@ private:
             const auto causeDistance = m_in.integer<std::uint64_t>();
             if (causeDistance >= record.seq) return m_in.fail("invalid cause");
             record.cause = causeDistance == 0 ? 0 : record.seq - causeDistance;
-            m_in.event(record, {m_members});
+            m_in.event(record, {m_members, m_protocol});
             visitFields(record.event, [this](const char*, const auto& field) { checkDefined(field); });
             out.push_back(record);
         });
@@ -265,6 +265,7 @@ private:
 
     Decoder m_in;
     const NodeSet m_members;
+    const Protocol m_protocol;
     Segment& m_out;
 };
 
@@ -368,7 +369,7 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
     return out;
 }
 
-Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, NodeSet members,
+Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
                             const std::vector<CheckerStatus>& checkers) {
     auto index = decodeBlockIndex(bytes, offset);
     if (!index) return index;
@@ -386,7 +387,7 @@ Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, NodeSe
     if (libdeflate_deflate_decompress(decompressor.get(), compressed.data(), compressed.size(), payload.data(),
                                       payload.size(), nullptr) != LIBDEFLATE_SUCCESS)
         return errorAt(payloadOffset, "invalid compressed data");
-    if (const auto error = PayloadDecoder(payload, members, out).decode(checkers))
+    if (const auto error = PayloadDecoder(payload, settings, out).decode(checkers))
         return errorAt(payloadOffset, fmt::format("{} (at {} of the uncompressed block)", error->text.english,
                                                   error->location.english));
     return out;

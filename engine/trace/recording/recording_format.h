@@ -49,7 +49,7 @@ Result<BlockLengths> decodeBlockLengths(std::string_view bytes, std::uint64_t of
 Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset);
 /// Returns the whole segment. `checkers` provides the names of the invariants. The statuses of other invariants are
 /// omitted.
-Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, NodeSet members,
+Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
                             const std::vector<CheckerStatus>& checkers);
 
 }  // namespace qs::trace

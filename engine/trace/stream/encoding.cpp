@@ -117,6 +117,7 @@ bool lacksTxn(const Event& event) {
                           [](const InFamily<ClientEvents> auto&) { return false; },
                           [](const InFamily<ZabEvents> auto&) { return false; },
                           [](const InFamily<PaxosEvents> auto&) { return false; },
+                          [](const InFamily<SlotEvents> auto&) { return false; },
                           [](const InFamily<RecipeEvents> auto&) { return false; },
                           [](const VersionStored& e) { return !e.txn; },
                           [](const TombstonePurged& e) { return !e.txn; },
@@ -303,6 +304,8 @@ void Decoder::event(Record& record, const FieldLimits& limits) {
     if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble");
     if (!emplaceByNumber(integer<std::uint8_t>(), record.event)) fail("unknown event type");
     if (!ok()) return;
+    auto* message = std::get_if<MessageSent>(&record.event);
+    if (message && limits.protocol == Protocol::MultiPaxos) message->content = SentSlot{};
     visitFields(record.event, reader);
     if (!record.node && !mayOmitNode(record)) fail("this event type requires a node", nodeAt);
     if (lacksTxn(record.event)) fail("this event type requires a transaction", nodeAt + 1);

@@ -91,7 +91,7 @@ Result<Batch> StreamReader::next(std::size_t limit) {
             c.verifyChecksum(m_at);
             if (c.ok()) batch.txns.back().treeAfterTxn = std::move(state);
         } else if (kind == 'R') {
-            const Record r = readRecord(c, {members, m_texts, m_txns}, m_last);
+            const Record r = readRecord(c, {members, m_settings.protocol, m_texts, m_txns}, m_last);
             c.verifyChecksum(m_at);
             if (c.ok()) batch.records.push_back(m_last = r);
         } else {

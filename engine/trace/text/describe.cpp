@@ -34,6 +34,7 @@ struct TxnDescriber {
     }
     Description operator()(const tree::CheckTxn& txn) const { return tr("check %1", txn.path); }
     Description operator()(const tree::MultiTxn& txn) const {
+        if (txn.parts.empty()) return tr("no change");
         Description list;
         for (const tree::TxnPart& part : txn.parts) {
             if (!list.arguments.empty()) list.arguments.push_back(tr("; "));
@@ -149,6 +150,20 @@ public:
     Description sent(MessageKind kind, const SentBallot& b, const std::string& to) const {
         return concat(ballotMessage(kind, b), " -> ", to);
     }
+    Description sent(MessageKind kind, const SentSlot& content, const std::string& to) const {
+        return concat(slotMessage(kind, content), " -> ", to);
+    }
+    Description slotMessage(MessageKind kind, const SentSlot& s) const {
+        using enum MessageKind;
+        const Description head = s.ballot && kind != PreVote ? concat(kind, " ", s.ballot) : concat(kind);
+        if (kind == Forward) return concat(head, " ", text(s.label));
+        if (kind == Accept) return tr("%1 for slot %2: %3", head, s.slot, text(s.label));
+        if (kind == Accepted) return tr("%1 for slot %2", head, s.slot);
+        if (kind == Promise) return trPlural("%1 with %n vote(s) from slot %2 on", s.count, head, s.slot);
+        if (kind == Entries) return trPlural("%1 for %n slot(s) from slot %2 on", s.count, head, s.slot);
+        if (kind == Prepare || kind == Ask) return tr("%1 from slot %2 on", head, s.slot);
+        return s.slot == 0 || kind == PreVote ? head : tr("%1 up to slot %2", head, s.slot);
+    }
     Description ballotMessage(MessageKind kind, const SentBallot& b) const {
         if (b.requestsBallot) return tr("%1 for a new ballot", kind);
         if (!b.ballot) return concat(kind);
@@ -237,6 +252,7 @@ public:
     // --- ZAB -------------------------------------------------------------------------------------------------------
 
     Description operator()(const RoleChanged& e) const {
+        if (e.phase >= Phase::PreVote) return multiPaxosRole(e);
         switch (e.role) {
             case Role::Down:
                 return tr("is down");
@@ -287,8 +303,36 @@ public:
         return e.on ? tr("has no leader and entered read-only mode at %1", e.zxid) : tr("left read-only mode");
     }
 
-    // --- Paxos -----------------------------------------------------------------------------------------------------
+    // --- Paxos and Multi-Paxos -------------------------------------------------------------------------------------
 
+    static Description multiPaxosRole(const RoleChanged& e) {
+        const Ballot ballot = Ballot::of(e.epoch.value, e.leader);
+        if (e.phase == Phase::PreVote) return tr("hears no leader");
+        if (e.phase == Phase::Prepare) return tr("is in phase 1 of ballot %1", ballot);
+        if (e.phase == Phase::Recovery)
+            return tr("has a quorum of promises for ballot %1, and recovers the open slots", ballot);
+        if (e.role == Role::Leading) return tr("is leading ballot %1", ballot);
+        return e.role == Role::Observing ? tr("is observing %1 in ballot %2", e.leader, ballot)
+                                         : tr("is following %1 in ballot %2", e.leader, ballot);
+    }
+    Description operator()(const SlotProposed& e) const {
+        if (e.from)
+            return tr("proposed slot %1 again in ballot %2, as accepted in ballot %3: %4", e.slot, e.ballot, e.from,
+                      text(e.label));
+        return tr("proposed slot %1 in ballot %2: %3", e.slot, e.ballot, text(e.label));
+    }
+    Description operator()(const SlotAccepted& e) const {
+        return tr("accepted slot %1 in ballot %2: %3", e.slot, e.ballot, text(e.label));
+    }
+    Description operator()(const SlotExecuted& e) const {
+        if (e.hasEffect) return tr("executed slot %1", e.slot);
+        if (e.kind == EntryKind::Request)
+            return tr("skipped slot %1, whose request is a duplicate or out of order", e.slot);
+        return tr("skipped slot %1, whose entry from ballot %2 is out of date", e.slot, e.origin);
+    }
+    Description operator()(const RequestExecuted& e) const {
+        return tr("slot %1 holds request %2 of node %3 (boot %4)", e.slot, e.number, e.server, e.boot);
+    }
     Description operator()(const ValueSubmitted& e) const { return tr("was asked to propose \"%1\"", text(e.value)); }
     Description operator()(const BallotStarted& e) const { return tr("started ballot %1", e.ballot); }
     Description operator()(const ValueProposed& e) const {

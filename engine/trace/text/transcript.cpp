@@ -16,11 +16,11 @@ bool isShownByDefault(const Record& record) {
                     ClientReturn, UnsupportedOpcode, WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired,
                     Notice, DiskFailed, DiskLost, DiskChanged, SnapshotStarted, HoldChanged, LinkDelayed, LinkClogged,
                     NodeSlowed, ClockChanged, ReadOnlyChanged, DiskDamaged, TimersHeld, MessageDuplicated,
-                    RequestAbandoned, ClientLockChanged, ClientLearned, ClientChanged, ClientLinkChanged>;
+                    RequestAbandoned, ClientLockChanged, ClientLearned, ClientChanged, ClientLinkChanged, SlotProposed>;
     using Never = EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped,
                               ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked,
                               Applied, TreeReset, ServingStarted, ServingStopped, ClientConnected, ResponseReceived,
-                              Authenticated, WatchRestored, SessionNamed, RecipeChanged>;
+                              Authenticated, WatchRestored, SessionNamed, RecipeChanged, SlotAccepted, RequestExecuted>;
     return std::visit(
         overload{
             [](const InFamily<Always> auto&) { return true; },
@@ -36,6 +36,7 @@ bool isShownByDefault(const Record& record) {
             // A lock holder writes repeatedly. Show only its first write, which reveals its token, and writes with a
             // stale token.
             [](const ResourceWritten& e) { return e.token != e.highest; },
+            [](const SlotExecuted& e) { return !e.hasEffect; },
             [](const VersionsRead& e) { return e.count > 0; },
         },
         record.event);

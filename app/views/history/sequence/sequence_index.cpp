@@ -150,6 +150,7 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
     using enum MessageKind;
     switch (message.kind) {
         case Notification:
+        case PreVote:
             return SequencePhase::Election;
         case FollowerInfo:
         case ObserverInfo:
@@ -180,13 +181,17 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
         case Prepare:
         case Promise:
             return SequencePhase::Prepare;
+        case Forward:
         case Accept:
         case Accepted:
             return SequencePhase::Accept;
         case Chosen:
         case Ask:
+        case Entries:
+        case Snapshot:
             return SequencePhase::Learn;
         case Ping:
+        case Heartbeat:
         case Reject:
         case End:
         case Write:

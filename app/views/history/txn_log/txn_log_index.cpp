@@ -140,6 +140,7 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
                           [&](const trace::ProposalAcked& e) { return proposalOf(r.node, e.zxid); },
                           [](const trace::InFamily<trace::ZabEvents> auto&) { return TxnRef{}; },
                           [](const trace::InFamily<trace::PaxosEvents> auto&) { return TxnRef{}; },
+                          [](const trace::InFamily<trace::SlotEvents> auto&) { return TxnRef{}; },
                           [](const trace::InFamily<trace::RecipeEvents> auto&) { return TxnRef{}; },
                           // Versions in the key-value store are not transaction log entries.
                           [](const trace::InFamily<trace::StoreEvents> auto&) { return TxnRef{}; },

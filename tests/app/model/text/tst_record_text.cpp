@@ -88,6 +88,7 @@ public:
         sessionsAndWatches();
         locks();
         ballots();
+        slotEvents();
         versions();
     }
     std::vector<trace::Event> events;
@@ -198,6 +199,19 @@ private:
         add(trace::VotesRead{first, {}, {}, false});
         add(trace::VotesRead{second, first, tea, false});
         add(trace::VotesRead{second, {}, {}, true});
+    }
+
+    void slotEvents() {
+        const Ballot ballot = Ballot::of(2, Two);
+        for (const auto kind : upTo(LastMessageKind))
+            add(trace::MessageSent{Two, {}, kind, false, 0, {}, trace::SentSlot{ballot, 5, 2, text("create /%1")}});
+        for (const Ballot from : {Ballot{}, Ballot::of(1, One)})
+            add(trace::SlotProposed{ballot, 5, 0, from, {}, text("no-op")});
+        add(trace::SlotAccepted{ballot, 5, 0, text("no-op")});
+        for (const bool hasEffect : {false, true})
+            for (const auto kind : upTo(trace::EntryKind::Cleanup))
+                add(trace::SlotExecuted{5, 0, ballot, kind, hasEffect});
+        add(trace::RequestExecuted{5, Two, 1, 7});
     }
 
     void versions() {

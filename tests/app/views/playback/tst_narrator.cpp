@@ -173,6 +173,7 @@ private slots:
         QVERIFY(in.open(QIODevice::ReadOnly));
         const auto parsed = scenario::parse(in.readAll().toStdString(), file.toStdString());
         QVERIFY(parsed.ok());
+        if (!traitsOf(parsed->config.protocol).hasViews) QSKIP("the GUI cannot show this protocol");
         if (parsed->config.protocol == Protocol::Eventual) QSKIP("the GUI does not play AP store scenarios");
         static const QRegularExpression Unfilled(u"%[0-9n]"_s);
         for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {

@@ -16,7 +16,7 @@ namespace {
 Numbers batchEnds(const Numbers& changes) {
     node::ReplicaConfig config = node::standalone();
     config.sliceBudget = 128 * 1024;
-    const node::Replica replica(config, {}, {});
+    const node::Replica replica(config, zab::DurableState{}, {});
     host::CommitBatcher batcher(config.sliceBudget);
     std::uint64_t id = 0;
     for (const std::uint64_t count : changes) {

@@ -22,7 +22,7 @@ public:
     Standalone() : m_begin(beginning()), m_replica(m_begin.config, m_begin.durableState, VirtualTime{}) {
         node::Effects effects;
         m_replica.start(effects);
-        m_begin.effectsFingerprint = replay::fingerprintOf(effects, m_begin.config.zab);
+        m_begin.effectsFingerprint = replay::fingerprintOf(effects, m_begin.config.peer);
         log = replay::encode(m_begin);
         execute(effects);
     }
@@ -33,7 +33,7 @@ public:
         m_replica.setClockOrigin(WallMs);
         m_replica.step(input, m_now, effects);
         log += replay::encode(
-            replay::InputLogStep{m_now, WallMs, input, replay::fingerprintOf(effects, m_begin.config.zab)});
+            replay::InputLogStep{m_now, WallMs, input, replay::fingerprintOf(effects, m_begin.config.peer)});
         ++steps;
         execute(effects);
     }
@@ -56,9 +56,9 @@ public:
 private:
     static replay::InputLogHeader beginning() {
         replay::InputLogHeader out;
-        out.config.zab.self = NodeId{1};
-        out.config.zab.membership = Membership::ofSize(1, 0);
-        out.config.zab.finalizeWait = {};
+        out.config.peer.self = NodeId{1};
+        out.config.peer.membership = Membership::ofSize(1, 0);
+        out.config.peer.finalizeWait = {};
         out.config.traceLevel = trace::TraceLevel::Off;
         out.config.isStandalone = true;
         return out;

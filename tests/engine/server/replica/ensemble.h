@@ -25,9 +25,9 @@ public:
         : m_leader{static_cast<std::uint8_t>(voters)} {
         for (int n = 1; n <= voters + observers; ++n) {
             ReplicaConfig config = memberOf(voters, observers);
-            config.zab.self = NodeId{static_cast<std::uint8_t>(n)};
+            config.peer.self = NodeId{static_cast<std::uint8_t>(n)};
             config.sliceBudget = budget;
-            m_servers.emplace(config.zab.self, Replica(config, {}, {}));
+            m_servers.emplace(config.peer.self, Replica(config, zab::DurableState{}, {}));
         }
         for (auto& [node, replica] : m_servers) {
             Effects out;

@@ -19,9 +19,9 @@ inline constexpr std::int64_t Midnight = 1795564800000;
 /// Returns the configuration of server 1 in an ensemble of the given size.
 inline ReplicaConfig memberOf(int voters, int observers = 0) {
     ReplicaConfig config;
-    config.zab.self = NodeId{1};
-    config.zab.membership = Membership::ofSize(voters, observers);
-    config.zab.finalizeWait = {};
+    config.peer.self = NodeId{1};
+    config.peer.membership = Membership::ofSize(voters, observers);
+    config.peer.finalizeWait = {};
     config.clockOriginMs = Midnight;
     return config;
 }

@@ -328,7 +328,7 @@ private slots:
         SAME(unlisted.substr(unlisted.find("membership")),
              "membership: \nserver.1=participant\nserver.2=observer\nversion=0");
         ReplicaConfig listed = memberOf(1);
-        listed.zab.ensemble = zab::parseEnsemble("server.1=h:2888:3888:participant\nversion=0");
+        listed.peer.ensemble = zab::parseEnsemble("server.1=h:2888:3888:participant\nversion=0");
         Server server(listed);
         server.environment.clientPort = 2181;
         server.environment.quorumPort = 2888;

@@ -46,9 +46,9 @@ private slots:
     void ephemeralsOfServer255EndWithTheirSession() {
         ReplicaConfig config = standalone();
         config.validationOptions.extendedTypes = false;
-        config.zab.self = NodeId{NodeId::Max};
-        config.zab.membership = {};
-        config.zab.membership.voters.insert(config.zab.self);
+        config.peer.self = NodeId{NodeId::Max};
+        config.peer.membership = {};
+        config.peer.membership.voters.insert(config.peer.self);
         Server server(config);
         const ConnectionId client = server.client(4000);
         server.sendRequest(client, 1, tree::CreateRequest{"/e", tree::Data("x"), *tree::openAcl(), 1});

@@ -13,19 +13,17 @@ class TestProtocolKeywords : public QObject {
 
     /// Returns true if the keyword is specific to some of the protocols.
     static bool isProtocolSpecific(KeywordKind kind, std::string_view word) {
-        return !supportsKeyword(Protocol::Zab, kind, word) || !supportsKeyword(Protocol::Paxos, kind, word) ||
-               !supportsKeyword(Protocol::Eventual, kind, word);
+        return std::ranges::any_of(AllProtocols, [&](Protocol each) { return !supportsKeyword(each, kind, word); });
     }
 
 private slots:
-    /// No two protocols share a message type. Every new type must be added to the table.
+    /// Only Paxos and Multi-Paxos share message types. Every new type must be added to the table.
     void everyMessageAndTimerHasItsProtocol() {
         for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i) {
             const std::string_view word = toString(static_cast<MessageKind>(i));
-            int owners = 0;
-            for (const Protocol protocol : {Protocol::Zab, Protocol::Paxos, Protocol::Eventual})
-                owners += supportsKeyword(protocol, KeywordKind::Message, word) ? 1 : 0;
-            QVERIFY2(owners == 1, word.data());
+            const auto isOwner = [&](Protocol each) { return supportsKeyword(each, KeywordKind::Message, word); };
+            const bool isShared = isOwner(Protocol::Paxos) && isOwner(Protocol::MultiPaxos);
+            QVERIFY2(std::ranges::count_if(AllProtocols, isOwner) == (isShared ? 2 : 1), word.data());
         }
         for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i) {
             const std::string_view word = toString(static_cast<TimerKind>(i));
@@ -55,6 +53,9 @@ private slots:
         row(Protocol::Paxos, "kill client a", "client");
         row(Protocol::Paxos, "skew A1 3s", "skew");
         row(Protocol::Paxos, "fire repeat P1", "");
+        row(Protocol::MultiPaxos, "hold PROPOSAL 1->2", "PROPOSAL");
+        row(Protocol::MultiPaxos, "reset 1<->2", "reset");
+        row(Protocol::MultiPaxos, "hold ACCEPT leader->all zxid=0:5", "");
         row(Protocol::Eventual, "hold PROPOSAL 1->2", "PROPOSAL");
         row(Protocol::Eventual, "recipe lock /l", "recipe");
         row(Protocol::Eventual, "kill holder", "holder");

@@ -1,0 +1,60 @@
+#include "engine/invariants/slot_history.h"
+
+#include <algorithm>
+
+namespace qs::check {
+
+void SlotHistory::advance(const trace::Record& record) {
+    if (record.seq <= m_seenSeq) return;
+    m_seenSeq = record.seq;
+    if (const auto* proposed = trace::as<trace::SlotProposed>(record)) {
+        findOrAdd(proposed->slot, proposed->ballot, proposed->entry);
+        if (m_slots.size() > RetainedSlots) m_slots.erase(m_firstSlot++);
+    } else if (const auto* accepted = trace::as<trace::SlotAccepted>(record)) {
+        if (Proposal* proposal = findOrAdd(accepted->slot, accepted->ballot, accepted->entry))
+            proposal->acceptors.insert(record.node);
+        m_promises[record.node] = std::max(promiseOf(record.node), accepted->ballot);
+    } else if (const auto* promised = trace::as<trace::BallotPromised>(record)) {
+        m_promises[record.node] = std::max(promiseOf(record.node), promised->ballot);
+    }
+}
+
+/// Returns null if the slot is no longer retained.
+SlotHistory::Proposal* SlotHistory::findOrAdd(std::uint64_t slot, Ballot ballot, std::uint64_t entry) {
+    if (!isRetained(slot)) return nullptr;
+    Proposals* proposals = m_slots.findForWrite(slot);
+    if (!proposals) proposals = &m_slots.insertNew(slot, {});
+    const auto known =
+        std::ranges::find_if(*proposals, [&](const Proposal& p) { return p.ballot == ballot && p.entry == entry; });
+    return known != proposals->end() ? &*known : &proposals->emplace_back(Proposal{ballot, entry});
+}
+
+const SlotHistory::Proposals& SlotHistory::proposalsIn(std::uint64_t slot) const {
+    static const Proposals none;
+    const Proposals* found = m_slots.find(slot);
+    return found ? *found : none;
+}
+
+Ballot SlotHistory::promiseOf(NodeId node) const {
+    const auto found = m_promises.find(node);
+    return found == m_promises.end() ? Ballot{} : found->second;
+}
+
+NodeSet SlotHistory::promisersOf(Ballot ballot) const {
+    NodeSet out;
+    for (const auto& [node, promised] : m_promises)
+        if (promised >= ballot) out.insert(node);
+    return out;
+}
+
+std::size_t SlotHistory::voteCountOf(NodeId node, std::uint64_t first, Ballot ballot) const {
+    std::size_t out = 0;
+    m_slots.forEachFrom(first, [&](std::uint64_t, const Proposals& proposals) {
+        const auto isVote = [&](const Proposal& p) { return p.ballot < ballot && p.acceptors.contains(node); };
+        if (std::ranges::any_of(proposals, isVote)) ++out;
+        return true;
+    });
+    return out;
+}
+
+}  // namespace qs::check

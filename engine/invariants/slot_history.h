@@ -1,0 +1,54 @@
+// Ghost state for Multi-Paxos: what every acceptor has on its disk, and which entry that makes chosen in each slot.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "engine/base/membership.h"
+#include "engine/base/persistent_map.h"
+#include "engine/trace/record/event_type_set.h"
+
+namespace qs::check {
+
+class SlotHistory {
+public:
+    /// One entry that was proposed in one ballot.
+    struct Proposal {
+        Ballot ballot;
+        std::uint64_t entry = 0;
+        NodeSet acceptors = {};  ///< The nodes that have persisted a vote for it.
+    };
+    using Proposals = std::vector<Proposal>;
+    /// The history of older slots is discarded, so events in them are not checked.
+    static constexpr std::uint64_t RetainedSlots = 65'536;
+
+    static trace::EventTypeSet eventTypes() {
+        return trace::EventTypeSet::of<trace::SlotProposed, trace::SlotAccepted, trace::BallotPromised>();
+    }
+
+    explicit SlotHistory(const Membership& membership) : m_membership(membership) {}
+    /// Repeated calls with the same record do nothing, so several checkers can share one history.
+    void advance(const trace::Record& record);
+
+    const Membership& membership() const { return m_membership; }
+    bool isRetained(std::uint64_t slot) const { return slot >= m_firstSlot; }
+    const Proposals& proposalsIn(std::uint64_t slot) const;
+    bool isChosen(const Proposal& proposal) const { return m_membership.isQuorum(proposal.acceptors); }
+    /// Returns the highest ballot that the node has durably promised or voted in.
+    Ballot promiseOf(NodeId node) const;
+    /// Returns the voters whose promiseOf() is at least `ballot`.
+    NodeSet promisersOf(Ballot ballot) const;
+    /// Returns the number of slots from `first` on in which the node has voted below `ballot`.
+    std::size_t voteCountOf(NodeId node, std::uint64_t first, Ballot ballot) const;
+
+private:
+    Proposal* findOrAdd(std::uint64_t slot, Ballot ballot, std::uint64_t entry);
+
+    Membership m_membership;
+    std::uint64_t m_seenSeq = 0;
+    std::uint64_t m_firstSlot = 1;
+    PersistentMap<std::uint64_t, Proposals> m_slots;
+    std::map<NodeId, Ballot> m_promises;
+};
+
+}  // namespace qs::check

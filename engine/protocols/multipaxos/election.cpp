@@ -1,0 +1,43 @@
+#include "engine/protocols/multipaxos/election.h"
+
+#include <utility>
+
+namespace qs::multipaxos {
+
+bool Election::hears(NodeId node, const Config& config, VirtualTime now) const {
+    const auto found = m_preVotes.find(node);
+    return found != m_preVotes.end() && (now - found->second.receivedAt).us <= 2 * config.heartbeatInterval().us;
+}
+
+NodeSet Election::supporters(const Config& config, VirtualTime now) const {
+    NodeSet out;
+    out.insert(config.self);
+    for (const auto& [voter, preVote] : m_preVotes)
+        if (preVote.hearsReceiver && hears(voter, config, now)) out.insert(voter);
+    return out.intersect(config.membership.voters);
+}
+
+void Election::update(const Config& config, const Step& step) {
+    if (m_isBackingOff || config.membership.weightOf(config.self) == 0) return;
+    if (!config.membership.isQuorum(supporters(config, step.now))) return;
+    m_isBackingOff = true;
+    step.out.push_back(machine::SetTimer{TimerKind::Backoff, VirtualTime{config.heartbeatInterval().us / 4}});
+}
+
+/// A voter waits one backoff for each better candidate, because that one may be unable to reach a quorum.
+bool Election::onBackoff(const Config& config, Slot firstOpen, VirtualTime now) {
+    m_isBackingOff = false;
+    const NodeSet voters = supporters(config, now);
+    m_backoffCount = config.membership.isQuorum(voters) ? m_backoffCount + 1 : 0;
+    return m_backoffCount > std::ranges::count_if(m_preVotes, [&](const auto& other) {
+               return voters.contains(other.first) && config.membership.weightOf(other.first) > 0 &&
+                      std::pair(other.second.firstOpen, other.first) > std::pair(firstOpen, config.self);
+           });
+}
+
+void Election::reset(const Step& step) {
+    if (m_isBackingOff) step.out.push_back(machine::CancelTimer{TimerKind::Backoff});
+    *this = {};
+}
+
+}  // namespace qs::multipaxos

@@ -1,0 +1,35 @@
+// Decides when a voter without a leader starts a ballot. Paxos is safe with any number of proposers, so this only
+// serves liveness: it waits until a quorum has no leader, and lets the best-informed voter go first. Source: the
+// pre-vote in Ongaro, "Consensus: Bridging Theory and Practice", section 9.6.
+#pragma once
+
+#include "engine/protocols/multipaxos/effects.h"
+
+namespace qs::multipaxos {
+
+class Election {
+public:
+    void onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) { m_preVotes[from] = {preVote, now}; }
+    /// Whether the node has recently reported that it has no leader.
+    bool hears(NodeId node, const Config& config, VirtualTime now) const;
+    /// Starts the backoff timer if a quorum has no leader. Call this only while this voter has none.
+    void update(const Config& config, const Step& step);
+    /// Handles the backoff timer. Returns true if this voter should start a ballot now.
+    bool onBackoff(const Config& config, Slot firstOpen, VirtualTime now);
+    /// Forgets all pre-votes, because a ballot has started.
+    void reset(const Step& step);
+
+private:
+    struct ReceivedPreVote : PreVote {
+        VirtualTime receivedAt;
+    };
+
+    /// Returns this voter, and the others that have no leader and exchange pre-votes with it.
+    NodeSet supporters(const Config& config, VirtualTime now) const;
+
+    std::map<NodeId, ReceivedPreVote> m_preVotes;
+    bool m_isBackingOff = false;
+    int m_backoffCount = 0;  ///< The number of consecutive backoffs that ended with a quorum of pre-votes.
+};
+
+}  // namespace qs::multipaxos

@@ -1,0 +1,52 @@
+#include "engine/protocols/multipaxos/learner.h"
+
+#include "engine/base/mutant.h"
+
+namespace qs::multipaxos {
+
+namespace {
+
+/// A large entry counts as several, which bounds the memory of the retained entries.
+std::size_t retentionCost(const Entry& entry) {
+    constexpr std::size_t BytesPerUnit = std::size_t{64} << 10U;
+    return 1 + entry.size() / BytesPerUnit;
+}
+
+}  // namespace
+
+Execution Learner::execute(const EntryPtr& entry, NodeSet acceptors, const Step& step) {
+    const Slot slot = firstOpenSlot();
+    Execution out = QS_MUTANT(MultiPaxosUsesOwnClock)
+                        ? multipaxos::execute(m_state, {entry->command, entry->origin, step.wallMs, entry->rules})
+                        : multipaxos::execute(m_state, *entry);
+    step.emitEvent(trace::SlotExecuted{slot, entry->fingerprint(), entry->origin, entry->kind(), out.hasEffect});
+    if (const ClientRequest* request = entry->request(); request && out.hasEffect)
+        step.emitEvent(trace::RequestExecuted{slot, request->id.server, request->id.boot, request->id.number});
+    if (!acceptors.empty()) step.emitEvent(trace::Committed{{}, out.txn->zxid, acceptors.bits()}, out.txn);
+    step.emitEvent(trace::Applied{{}, out.txn->zxid, m_state.tree.digest()}, out.txn);
+
+    m_retained.push_back(entry);
+    for (m_retainedCost += retentionCost(*entry); m_retainedCost > m_maxRetainedCost; m_retained.dropFront(1))
+        m_retainedCost -= retentionCost(*m_retained[0]);
+    return out;
+}
+
+void Learner::install(const ReplicatedState& snapshot, const Step& step) {
+    m_state = snapshot;
+    m_retained.clear();
+    m_retainedCost = 0;
+    step.emitEvent(trace::TreeReset{{}, m_state.tree.lastZxid()}, m_state.lastTxn);
+}
+
+Message Learner::respondTo(const Ask& ask) const {
+    constexpr std::size_t TargetBytes = std::size_t{256} << 10U;
+    const Slot missing = firstOpenSlot() - ask.firstOpen;
+    if (missing > m_retained.size()) return Snapshot{std::make_shared<const ReplicatedState>(m_state)};
+    Entries out{ask.firstOpen, {}};
+    std::size_t bytes = 0;
+    for (std::size_t i = m_retained.size() - missing; i < m_retained.size() && bytes < TargetBytes; ++i)
+        bytes += out.entries.emplace_back(m_retained[i])->size();
+    return out;
+}
+
+}  // namespace qs::multipaxos

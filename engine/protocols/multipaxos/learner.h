@@ -1,0 +1,34 @@
+// The learner of a Multi-Paxos peer. It executes the chosen entries in slot order, and retains the latest ones for
+// replicas that have fallen behind. Source: Chandra, Griesemer and Redstone, "Paxos Made Live", section 5.5.
+#pragma once
+
+#include "engine/base/persistent_vector.h"
+#include "engine/protocols/multipaxos/effects.h"
+
+namespace qs::multipaxos {
+
+class Learner {
+public:
+    Learner(ReplicatedState snapshot, std::size_t retainedEntryCount)
+        : m_state(std::move(snapshot)), m_maxRetainedCost(retainedEntryCount) {}
+
+    const ReplicatedState& state() const { return m_state; }
+    Slot firstOpenSlot() const { return m_state.firstOpenSlot(); }
+
+    /// Executes the chosen entry of the first open slot. `acceptors` is the quorum that this peer has counted as the
+    /// leader, or empty if the peer has learned the entry from another one.
+    Execution execute(const EntryPtr& entry, NodeSet acceptors, const Step& step);
+    /// Continues from another replica's state.
+    void install(const ReplicatedState& snapshot, const Step& step);
+    /// Returns Entries, or a Snapshot if the first entry is no longer retained. Requires: ask.firstOpen is below
+    /// firstOpenSlot().
+    Message respondTo(const Ask& ask) const;
+
+private:
+    ReplicatedState m_state;
+    PersistentVector<EntryPtr> m_retained;  ///< The entries of the slots just below firstOpenSlot().
+    std::size_t m_retainedCost = 0;
+    std::size_t m_maxRetainedCost;
+};
+
+}  // namespace qs::multipaxos

@@ -1,0 +1,92 @@
+// Messages between Multi-Paxos replicas. Any of them may be lost, duplicated or reordered.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "engine/protocols/multipaxos/replicated_state.h"
+#include "engine/trace/record/emitted_event.h"
+
+namespace qs::multipaxos {
+
+// --- Phase 1, once for all slots -----------------------------------------------------------------------------------
+
+/// The sender hears no leader. A replica raises the ballot only if a quorum says so, because an isolated replica would
+/// otherwise depose a working leader when it returns.
+struct PreVote {
+    Ballot highest;  ///< The highest ballot that the sender has seen.
+    Slot firstOpen = 0;
+    /// The sender has recently had a pre-vote from the receiver. A candidate that cannot reach its supporters would
+    /// start one ballot after another.
+    bool hearsReceiver = false;
+};
+struct Prepare {
+    Ballot ballot;
+    Slot firstOpen = 0;  ///< The candidate knows the entries of all earlier slots.
+};
+struct Promise {
+    Ballot ballot;
+    /// All earlier slots are chosen, and the sender no longer reports its votes in them. The candidate must fetch those
+    /// that it lacks.
+    Slot firstOpen = 0;
+    std::map<Slot, Vote> votes;  ///< The sender's latest vote in each slot from `firstOpen` on.
+};
+/// The sender has refused a message because it has seen a higher ballot.
+struct Reject {
+    Ballot highest;
+};
+
+// --- Phase 2, for each slot ----------------------------------------------------------------------------------------
+
+/// Passes a client's request to the leader.
+struct Forward {
+    RequestPtr request;
+};
+struct Accept {
+    Ballot ballot;
+    Slot slot = 0;
+    EntryPtr entry;
+};
+struct Accepted {
+    Ballot ballot;
+    Slot slot = 0;
+};
+/// All slots below `firstOpen` are chosen. Where the leader of `ballot` proposed an entry, that is the chosen one.
+struct Chosen {
+    Ballot ballot;
+    Slot firstOpen = 0;
+};
+struct Heartbeat {
+    Chosen progress;
+    /// The time since the leader last heard from a quorum. Unset if it has not heard from the receiver since its
+    /// previous heartbeat.
+    std::optional<VirtualTime> contactAge;
+};
+struct HeartbeatReply {
+    Ballot ballot;
+    std::vector<machine::SessionTouch> touchedSessions;
+};
+
+// --- Catching up ---------------------------------------------------------------------------------------------------
+
+/// Asks for the chosen entries from `firstOpen` on.
+struct Ask {
+    Slot firstOpen = 0;
+};
+/// The chosen entries of consecutive slots.
+struct Entries {
+    Slot first = 0;
+    std::vector<EntryPtr> entries;
+};
+/// The response to an Ask for entries that the sender no longer has.
+struct Snapshot {
+    std::shared_ptr<const ReplicatedState> state;
+};
+
+using Message = std::variant<PreVote, Prepare, Promise, Reject, Forward, Accept, Accepted, Chosen, Heartbeat,
+                             HeartbeatReply, Ask, Entries, Snapshot>;
+
+/// Returns the MessageSent event for `message`. The driver adds the receiver and the time.
+trace::EmittedEvent describe(const Message& message);
+
+}  // namespace qs::multipaxos

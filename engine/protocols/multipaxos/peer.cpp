@@ -1,0 +1,341 @@
+#include "engine/protocols/multipaxos/peer.h"
+
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+
+namespace qs::multipaxos {
+
+using trace::Phase;
+using trace::Role;
+
+Peer::Peer(const Config& config, const DurableState& durable)
+    : m_config(config),
+      m_acceptor(durable),
+      m_learner(durable.snapshot, config.retainedEntryCount),
+      m_highestBallot(m_acceptor.promisedBallot()),
+      m_lastRequest{config.self, durable.boot + 1} {}
+
+Role Peer::role() const {
+    if (isLeading()) return Role::Leading;
+    return !m_hasLeader ? Role::Looking : m_config.isVoter() ? Role::Following : Role::Observing;
+}
+
+Phase Peer::phase() const {
+    if (m_proposer) return m_proposer->phase();
+    return m_hasLeader ? Phase::Accept : m_ballot ? Phase::Prepare : Phase::PreVote;
+}
+
+void Peer::start(const Step& step) {
+    m_bootPersistId = m_acceptor.persist(SaveBootNumber{m_lastRequest.boot}, step);
+    step.emitEvent(trace::TreeReset{{}, state().tree.lastZxid()}, state().lastTxn);
+    while (QS_MUTANT(MultiPaxosReplaysVotes) && m_acceptor.voteIn(m_learner.firstOpenSlot()))
+        execute(m_acceptor.voteIn(m_learner.firstOpenSlot())->entry, {}, step);
+    onHeartbeatTimer(step);
+    afterStep(step);
+}
+
+void Peer::step(const Input& input, const Step& step) {
+    if (isLeading() && !hasContact(step.now)) setBallot({}, step);
+    std::visit(overload{
+                   [&](const Received& m) { std::visit([&](const auto& each) { on(m.from, each, step); }, m.message); },
+                   [&](const machine::TimerFired& fired) { onTimer(fired.timer, step); },
+                   [&](const machine::Persisted& persisted) { m_durablePersistId = persisted.id; },
+               },
+               input);
+    afterStep(step);
+}
+
+void Peer::afterStep(const Step& step) {
+    if (m_proposer) advanceAsProposer(step);
+    if (!isLeading()) advanceAsLearner(step);
+    if (!m_ballot && m_config.isVoter()) m_election.update(m_config, step);
+    m_acceptor.trim(m_learner.firstOpenSlot());
+    const trace::RoleChanged current{role(), phase(), m_ballot.proposer(), Epoch{m_ballot.round()},
+                                     state().tree.lastZxid()};
+    const auto key = [](const trace::RoleChanged& e) { return std::tuple(e.role, e.phase, e.leader, e.epoch); };
+    if (key(current) != key(std::exchange(m_tracedRole, current))) step.emitEvent(current);
+    updateServing(step);
+}
+
+// --- Ballots -------------------------------------------------------------------------------------------------------
+
+/// Returns false and rejects the message if its ballot is outdated. Otherwise, follows that ballot.
+bool Peer::admit(NodeId from, Ballot ballot, const Step& step) {
+    if (ballot < m_highestBallot) {
+        step.send(from, Reject{m_highestBallot});
+        return false;
+    }
+    if (ballot == m_ballot) return true;
+    if (m_proposer) step.emitEvent(trace::BallotAbandoned{m_ballot, ballot, from});
+    setBallot(ballot, step);
+    return true;
+}
+
+/// Leaves the current ballot, and follows `ballot` if it is set.
+void Peer::setBallot(Ballot ballot, const Step& step) {
+    if (m_proposer && m_proposer->phase() == Phase::Accept) step.out.push_back(LeadershipChanged{false});
+    m_proposer.reset();
+    m_hasLeader = false;
+    m_askedAt.reset();
+    m_responsive = m_heardSinceHeartbeat = m_heardSinceQuorum = {};
+    m_ballot = ballot;
+    m_highestBallot = std::max(m_highestBallot, ballot);
+    if (ballot) {
+        m_election.reset(step);
+        step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.electionTimeout()});
+    } else {
+        step.out.push_back(machine::CancelTimer{TimerKind::Election});
+        sendPreVotes(step);
+    }
+}
+
+void Peer::sendPreVote(NodeId to, const Step& step) const {
+    step.send(to, PreVote{m_highestBallot, m_learner.firstOpenSlot(), m_election.hears(to, m_config, step.now)});
+}
+
+void Peer::sendPreVotes(const Step& step) const {
+    for (const NodeId voter : m_config.membership.voters.nodes())
+        if (voter != m_config.self) sendPreVote(voter, step);
+}
+
+void Peer::on(NodeId from, const PreVote& m, const Step& step) {
+    if (isLeading()) return sendHeartbeat(from, step);
+    // The proposer has given up or restarted, so there is no need to wait for the timeout.
+    if (from == m_ballot.proposer() && m.highest >= m_ballot) setBallot({}, step);
+    m_highestRound = std::max(m_highestRound, m.highest.round());
+    const bool isNews = !m.hearsReceiver || !m_election.hears(from, m_config, step.now);
+    m_election.onPreVote(from, m, step.now);
+    if (isNews && !m_ballot && m_config.isVoter()) sendPreVote(from, step);
+}
+
+void Peer::on(NodeId from, const Reject& m, const Step& step) {
+    if (!m_proposer || m.highest <= m_ballot) return;
+    step.emitEvent(trace::BallotAbandoned{m_ballot, m.highest, from});
+    m_highestBallot = m.highest;
+    setBallot({}, step);
+}
+
+void Peer::onTimer(TimerKind timer, const Step& step) {
+    if (timer == TimerKind::Heartbeat) return onHeartbeatTimer(step);
+    if (timer == TimerKind::Election) return setBallot({}, step);
+    if (timer != TimerKind::Backoff || !m_election.onBackoff(m_config, m_learner.firstOpenSlot(), step.now)) return;
+    setBallot(Ballot::of(std::max(m_highestRound, m_highestBallot.round()) + 1, m_config.self), step);
+    step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.initTimeout});
+    step.emitEvent(trace::BallotStarted{m_ballot});
+    m_acceptor.promise(m_ballot, step);
+    m_proposer.emplace(m_config, m_ballot).prepare(m_learner.firstOpenSlot(), m_acceptor, step);
+}
+
+// --- Phase 1 -------------------------------------------------------------------------------------------------------
+
+void Peer::on(NodeId from, const Prepare& m, const Step& step) {
+    if (!m_config.isVoter() || !admit(from, m.ballot, step)) return;
+    step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.electionTimeout()});
+    m_acceptor.promise(m.ballot, step);
+    const Slot firstOpen = QS_MUTANT(MultiPaxosTrimmedSlotsAreEmpty) ? 0 : m_learner.firstOpenSlot();
+    step.send(from, m_acceptor.report(m.ballot, std::max(m.firstOpen, firstOpen)),
+              QS_MUTANT(MultiPaxosPromisesEarly) ? 0 : m_acceptor.lastPersistId());
+}
+
+void Peer::on(NodeId from, const Promise& m, const Step& step) {
+    if (phase() != Phase::Prepare || !m_proposer) return;
+    const bool hadQuorum = m_proposer->hasQuorum();
+    m_proposer->onPromise(from, m);
+    // The candidate may have to catch up first. It gives up if its source stops responding to the repeated PREPARE.
+    if (m_proposer->hasQuorum() && (!hadQuorum || from == m_proposer->catchUpSource()))
+        step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.syncTimeout});
+}
+
+void Peer::advanceAsProposer(const Step& step) {
+    Proposer& proposer = *m_proposer;
+    const Slot firstOpen = m_learner.firstOpenSlot();
+    if (proposer.phase() == Phase::Prepare) {
+        if (m_durablePersistId < m_acceptor.lastPersistId()) return;
+        if (proposer.promisers().empty()) on(m_config.self, m_acceptor.report(m_ballot, firstOpen), step);
+        if (!proposer.hasQuorum() || firstOpen < proposer.firstReportedSlot()) return;
+        step.out.push_back(machine::CancelTimer{TimerKind::Election});
+        m_lastContact = step.now;
+        m_responsive = proposer.promisers();
+        m_responsive.erase(m_config.self);
+        for (const NodeId member : m_config.membership.allMembers().nodes())
+            if (member != m_config.self) sendHeartbeat(member, step);
+        return proposer.recover(firstOpen, m_acceptor, step);
+    }
+    proposer.onPersisted(m_durablePersistId);
+    while (const auto chosen = proposer.takeChosen())
+        execute(chosen->entry, chosen->acceptors, step);
+    if (m_learner.firstOpenSlot() == firstOpen) return;
+    for (const NodeId member : m_config.membership.allMembers().nodes())
+        if (member != m_config.self) step.send(member, Chosen{m_ballot, m_learner.firstOpenSlot()});
+    if (proposer.phase() != Phase::Recovery || state().leader != m_ballot) return;
+    proposer.establish(state());
+    step.out.push_back(LeadershipChanged{true});
+}
+
+// --- Phase 2 -------------------------------------------------------------------------------------------------------
+
+void Peer::propose(Entry::Command command, const Step& step) {
+    if (m_proposer && m_proposer->phase() == Phase::Accept) m_proposer->propose(std::move(command), m_acceptor, step);
+}
+
+void Peer::on(NodeId, const Forward& m, const Step& step) {
+    if (m_proposer) m_proposer->onForward(m.request, m_acceptor, step);
+}
+
+void Peer::on(NodeId from, const Accept& m, const Step& step) {
+    const bool isAdmitted = admit(from, m.ballot, step);
+    if (!isAdmitted && !QS_MUTANT(MultiPaxosAcceptsBelowPromise)) return;
+    m_hasLeader = m_hasLeader || isAdmitted;
+    if (!m_config.isVoter()) return m_acceptor.remember(m);
+    m_acceptor.accept(m, step);
+    step.send(from, Accepted{m.ballot, m.slot}, QS_MUTANT(MultiPaxosAcceptsEarly) ? 0 : m_acceptor.lastPersistId());
+}
+
+void Peer::on(NodeId from, const Accepted& m, const Step&) {
+    if (m_proposer && m.ballot == m_ballot) m_proposer->onAccepted(from, m.slot);
+}
+
+void Peer::on(NodeId from, const Chosen& m, const Step& step) {
+    if (!admit(from, m.ballot, step)) return;
+    m_hasLeader = true;
+    if (m.ballot != m_chosen.ballot || m.firstOpen > m_chosen.firstOpen) m_chosen = m;
+}
+
+// --- Heartbeats ----------------------------------------------------------------------------------------------------
+
+void Peer::onHeartbeatTimer(const Step& step) {
+    step.out.push_back(machine::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
+    const std::uint64_t overdue = std::exchange(m_overdueNumber, m_lastRequest.number);
+    if (!m_ballot) return sendPreVotes(step);
+    for (const RequestPtr& request : m_unanswered)
+        if (request->id.number <= overdue) forward(request, step);
+    if (!m_proposer) return;
+    if (!isLeading()) return m_proposer->prepare(m_learner.firstOpenSlot(), m_acceptor, step);
+    on(m_config.self, HeartbeatReply{m_ballot, {}}, step);
+    m_responsive = std::exchange(m_heardSinceHeartbeat, {});
+    for (const NodeId member : m_config.membership.allMembers().nodes())
+        if (member != m_config.self) sendHeartbeat(member, step);
+    m_proposer->retransmit(step);
+}
+
+void Peer::sendHeartbeat(NodeId to, const Step& step) const {
+    const auto contactAge = m_responsive.contains(to) ? std::optional(step.now - m_lastContact.value()) : std::nullopt;
+    step.send(to, Heartbeat{{m_ballot, m_learner.firstOpenSlot()}, contactAge});
+}
+
+void Peer::on(NodeId from, const Heartbeat& m, const Step& step) {
+    on(from, m.progress, step);
+    if (m_ballot != m.progress.ballot) return;
+    step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.electionTimeout()});
+    if (m.contactAge) m_lastContact = std::max(m_lastContact, std::optional(step.now - *m.contactAge));
+    step.send(from, HeartbeatReply{m_ballot, {}});
+}
+
+void Peer::on(NodeId from, const HeartbeatReply& m, const Step& step) {
+    if (!isLeading() || m.ballot != m_ballot) return;
+    m_heardSinceQuorum.insert(from);
+    m_heardSinceQuorum.insert(m_config.self);
+    if (m_config.membership.isQuorum(m_heardSinceQuorum)) {
+        m_heardSinceQuorum = {};
+        m_lastContact = step.now;
+    }
+    if (from == m_config.self) return;
+    m_heardSinceHeartbeat.insert(from);
+    if (m_responsive.contains(from)) return;
+    m_responsive.insert(from);
+    sendHeartbeat(from, step);  // The replica needs this confirmation before it serves clients.
+}
+
+// --- Learning ------------------------------------------------------------------------------------------------------
+
+/// Executes the votes that are known to be chosen, and asks for the other chosen entries.
+void Peer::advanceAsLearner(const Step& step) {
+    while (m_learner.firstOpenSlot() < m_chosen.firstOpen) {
+        // A vote from another ballot may have been overruled without this acceptor.
+        const Vote* vote = m_acceptor.voteIn(m_learner.firstOpenSlot());
+        if (!vote || (vote->ballot != m_chosen.ballot && !QS_MUTANT(MultiPaxosExecutesAnyBallot))) break;
+        execute(vote->entry, {}, step);
+    }
+    const bool isCandidate = m_proposer && m_proposer->hasQuorum();
+    const Slot end = isCandidate ? m_proposer->firstReportedSlot() : m_hasLeader ? m_chosen.firstOpen : 0;
+    if (m_learner.firstOpenSlot() >= end) return m_askedAt.reset();
+    if (m_askedAt && step.now - *m_askedAt < m_config.electionTimeout()) return;
+    m_askedAt = step.now;
+    step.send(isCandidate ? m_proposer->catchUpSource() : m_ballot.proposer(), Ask{m_learner.firstOpenSlot()});
+}
+
+void Peer::execute(const EntryPtr& entry, NodeSet acceptors, const Step& step) {
+    Execution execution = m_learner.execute(entry, acceptors, step);
+    if (m_isServing) step.out.push_back(Executed{entry, std::move(execution), state().tree});
+}
+
+void Peer::on(NodeId from, const Ask& m, const Step& step) {
+    if (m.firstOpen < m_learner.firstOpenSlot()) step.send(from, m_learner.respondTo(m));
+}
+
+// A leader learns only from its own quorums. If it executed an entry that a higher ballot has chosen, its next Chosen
+// message would make others execute the entry that it had proposed in that slot.
+
+void Peer::on(NodeId, const Entries& m, const Step& step) {
+    const Slot firstOpen = m_learner.firstOpenSlot();
+    if (isLeading() || m.first > firstOpen || firstOpen - m.first >= m.entries.size()) return;
+    m_askedAt.reset();
+    for (std::size_t i = firstOpen - m.first; i < m.entries.size(); ++i)
+        execute(m.entries[i], {}, step);
+}
+
+void Peer::on(NodeId, const Snapshot& m, const Step& step) {
+    if (isLeading() || m.state->firstOpenSlot() <= m_learner.firstOpenSlot()) return;
+    m_askedAt.reset();
+    // The skipped slots trigger no watches. Clients find out what they have missed when they restore their watches.
+    if (!QS_MUTANT(MultiPaxosKeepsClientsAcrossSnapshot)) setServing(false, step);
+    m_learner.install(*m.state, step);
+}
+
+// --- Serving clients -----------------------------------------------------------------------------------------------
+
+void Peer::submit(ClientRequest request, const Step& step) {
+    ++m_lastRequest.number;
+    request.id = m_lastRequest;
+    forward(m_unanswered.emplace_back(makeRequest(std::move(request))), step);
+}
+
+void Peer::forward(const RequestPtr& request, const Step& step) {
+    if (!m_ballot || m_forwardedTo != m_ballot) return;
+    m_proposer ? m_proposer->onForward(request, m_acceptor, step) : step.send(m_ballot.proposer(), Forward{request});
+}
+
+void Peer::updateServing(const Step& step) {
+    const RequestId executed = state().lastRequestOf(m_config.self);
+    while (!m_unanswered.empty() && m_unanswered.front()->id <= executed)
+        m_unanswered.pop_front();
+    // If the disk was replaced, the log knows a boot number that this peer has forgotten.
+    if (m_lastRequest.number == 0 && executed.boot >= m_lastRequest.boot) {
+        m_lastRequest.boot = executed.boot + 1;
+        m_bootPersistId = m_acceptor.persist(SaveBootNumber{m_lastRequest.boot}, step);
+    }
+    const bool isEstablished = m_ballot && state().leader == m_ballot;
+    if (isEstablished && std::exchange(m_forwardedTo, m_ballot) != m_ballot) {
+        for (const RequestPtr& request : m_unanswered)
+            forward(request, step);
+    }
+    const bool isReady =
+        isEstablished && m_learner.firstOpenSlot() >= m_chosen.firstOpen && m_durablePersistId >= m_bootPersistId;
+    setServing(hasContact(step.now) && (m_isServing || isReady), step);
+}
+
+void Peer::setServing(bool isServing, const Step& step) {
+    if (std::exchange(m_isServing, isServing) == isServing) return;
+    if (isServing) {
+        const tree::Tree& tree = state().tree;
+        step.emitEvent(trace::ServingStarted{Epoch{m_ballot.round()}, {}, tree.lastZxid(), tree.digest()},
+                       state().lastTxn);
+    } else {
+        step.emitEvent(trace::ServingStopped{});
+    }
+    step.out.push_back(ServingChanged{isServing});
+}
+
+}  // namespace qs::multipaxos

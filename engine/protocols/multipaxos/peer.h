@@ -1,0 +1,101 @@
+// A Multi-Paxos peer: an acceptor and a learner, and a proposer while it runs a ballot. It also forwards the requests
+// of its own clients, and decides whether they may be served. multipaxos/README.md explains the rules.
+#pragma once
+
+#include <deque>
+
+#include "engine/protocols/multipaxos/election.h"
+#include "engine/protocols/multipaxos/learner.h"
+#include "engine/protocols/multipaxos/proposer.h"
+
+namespace qs::multipaxos {
+
+class Peer {
+public:
+    Peer(const Config& config, const DurableState& durable);
+
+    /// Called once when the process starts.
+    void start(const Step& step);
+    void step(const Input& input, const Step& step);
+    /// Numbers a request and sends it to each leader until it has been executed. The requests of one peer take effect
+    /// exactly once and in order, unless the peer crashes. Requires: the peer has started serving since it started.
+    void submit(ClientRequest request, const Step& step);
+    /// Proposes an ExpireSession or CleanUp. Does nothing unless this peer is an established leader.
+    void propose(Entry::Command command, const Step& step);
+
+    const Config& config() const { return m_config; }
+    const ReplicatedState& state() const { return m_learner.state(); }
+    /// The ID of the last submitted request.
+    const RequestId& lastRequestId() const { return m_lastRequest; }
+    /// The ballot that this peer runs, follows or has promised. Unset while it has neither a leader nor a candidate.
+    Ballot ballot() const { return m_ballot; }
+    trace::Role role() const;
+    trace::Phase phase() const;
+    bool isServing() const { return m_isServing; }
+    /// On a leader, the replicas that have responded to a recent heartbeat.
+    const NodeSet& responsiveReplicas() const { return m_responsive; }
+
+private:
+    void on(NodeId from, const PreVote& m, const Step& step);
+    void on(NodeId from, const Prepare& m, const Step& step);
+    void on(NodeId from, const Promise& m, const Step& step);
+    void on(NodeId from, const Reject& m, const Step& step);
+    void on(NodeId from, const Forward& m, const Step& step);
+    void on(NodeId from, const Accept& m, const Step& step);
+    void on(NodeId from, const Accepted& m, const Step& step);
+    void on(NodeId from, const Chosen& m, const Step& step);
+    void on(NodeId from, const Heartbeat& m, const Step& step);
+    void on(NodeId from, const HeartbeatReply& m, const Step& step);
+    void on(NodeId from, const Ask& m, const Step& step);
+    void on(NodeId from, const Entries& m, const Step& step);
+    void on(NodeId from, const Snapshot& m, const Step& step);
+    void onTimer(TimerKind timer, const Step& step);
+    void onHeartbeatTimer(const Step& step);
+
+    bool isLeading() const { return m_proposer && m_proposer->phase() != trace::Phase::Prepare; }
+    bool hasContact(VirtualTime now) const { return m_lastContact && now - *m_lastContact < m_config.syncTimeout; }
+    bool admit(NodeId from, Ballot ballot, const Step& step);
+    void setBallot(Ballot ballot, const Step& step);
+    void sendPreVote(NodeId to, const Step& step) const;
+    void sendPreVotes(const Step& step) const;
+    void sendHeartbeat(NodeId to, const Step& step) const;
+    void advanceAsProposer(const Step& step);
+    void advanceAsLearner(const Step& step);
+    void execute(const EntryPtr& entry, NodeSet acceptors, const Step& step);
+    void forward(const RequestPtr& request, const Step& step);
+    void updateServing(const Step& step);
+    void setServing(bool isServing, const Step& step);
+    void afterStep(const Step& step);
+
+    Config m_config;
+    Acceptor m_acceptor;
+    Learner m_learner;
+    Election m_election;
+    std::optional<Proposer> m_proposer;  ///< Set while m_ballot is this peer's own.
+    std::uint64_t m_durablePersistId = 0;
+
+    Ballot m_ballot;
+    Ballot m_highestBallot;            ///< Messages with a lower ballot are rejected. At least the promised ballot.
+    std::uint32_t m_highestRound = 0;  ///< The highest round in any pre-vote.
+    bool m_hasLeader = false;          ///< Another peer is known to have completed phase 1 of m_ballot.
+    trace::RoleChanged m_tracedRole{};
+
+    Chosen m_chosen;                       ///< The progress that the latest leader has announced.
+    std::optional<VirtualTime> m_askedAt;  ///< When the unanswered ASK was sent, if any.
+
+    // The replicas that have responded to this leader.
+    NodeSet m_responsive;  ///< In the previous or the current heartbeat interval.
+    NodeSet m_heardSinceHeartbeat;
+    NodeSet m_heardSinceQuorum;
+
+    bool m_isServing = false;
+    /// When this peer last knew that both it and a quorum could exchange messages with the leader.
+    std::optional<VirtualTime> m_lastContact;
+    RequestId m_lastRequest;
+    std::uint64_t m_bootPersistId = 0;
+    std::deque<RequestPtr> m_unanswered;  ///< The submitted requests that have not been executed, in order.
+    Ballot m_forwardedTo;                 ///< The ballot whose leader has been sent all of m_unanswered.
+    std::uint64_t m_overdueNumber = 0;    ///< The number of the last request at the previous heartbeat timer.
+};
+
+}  // namespace qs::multipaxos

@@ -1,0 +1,82 @@
+// The proposer of one ballot. It runs phase 1 once for all open slots, proposes again whatever may have been chosen in
+// them, and then runs only phase 2 for each new entry, with any number of slots in flight. Source: Lamport, "Paxos Made
+// Simple", section 3.
+#pragma once
+
+#include <deque>
+
+#include "engine/protocols/multipaxos/acceptor.h"
+
+namespace qs::multipaxos {
+
+class Proposer {
+public:
+    /// An entry that has been proposed, but not executed.
+    struct Proposal {
+        Slot slot = 0;
+        EntryPtr entry;
+        std::uint64_t ownVotePersistId = 0;
+        NodeSet acceptors = {};
+        bool isOverdue = false;  ///< A heartbeat interval has begun since the entry was proposed.
+    };
+
+    Proposer(const Config& config, Ballot ballot) : m_config(config), m_ballot(ballot) {}
+
+    Ballot ballot() const { return m_ballot; }
+    /// Returns Phase::Prepare, Phase::Recovery or Phase::Accept.
+    trace::Phase phase() const { return m_phase; }
+
+    // --- Phase 1 ---
+
+    /// Sends PREPARE to the other voters, after this peer's own promise is durable. That makes the ballot unique.
+    void prepare(Slot firstOpen, const Acceptor& acceptor, const Step& step) const;
+    void onPromise(NodeId from, const Promise& promise);
+    bool hasQuorum() const { return m_config.membership.isQuorum(m_promisers); }
+    const NodeSet& promisers() const { return m_promisers; }
+    /// The promises report no votes below this slot. catchUpSource() has executed all slots below it.
+    Slot firstReportedSlot() const { return m_firstReported; }
+    NodeId catchUpSource() const { return m_source; }
+    /// Proposes the reported entries from `firstOpen` on, fills the gaps with no-ops, and appends a Leads entry.
+    /// Requires: hasQuorum(), and `firstOpen` is at least firstReportedSlot().
+    void recover(Slot firstOpen, Acceptor& acceptor, const Step& step);
+
+    // --- Phase 2 ---
+
+    /// Starts to accept requests. `state` is the state after this ballot's Leads entry.
+    void establish(const ReplicatedState& state);
+    /// Proposes the request if it is the next one of its server. Holds it back if it is early, and drops it if it is a
+    /// duplicate.
+    void onForward(const RequestPtr& request, Acceptor& acceptor, const Step& step);
+    /// Proposes a new entry in the next free slot.
+    void propose(Entry::Command command, Acceptor& acceptor, const Step& step);
+    void onAccepted(NodeId from, Slot slot);
+    /// Counts this peer's own votes up to the disk write with this ID.
+    void onPersisted(std::uint64_t id);
+    /// Removes and returns the proposal for the first open slot if it is chosen.
+    std::optional<Proposal> takeChosen();
+    /// Sends each overdue proposal again to the voters that have not accepted it.
+    void retransmit(const Step& step);
+
+private:
+    /// The requests that one server has forwarded.
+    struct Origin {
+        RequestId lastProposed;
+        std::map<RequestId, RequestPtr> early = {};
+    };
+
+    void proposeEntry(const EntryPtr& entry, Ballot reportedBallot, Acceptor& acceptor, const Step& step);
+
+    Config m_config;
+    Ballot m_ballot;
+    trace::Phase m_phase = trace::Phase::Prepare;
+    NodeSet m_promisers;
+    std::map<Slot, Vote> m_reported;  ///< The vote with the highest ballot in each slot.
+    Slot m_firstReported = 0;
+    NodeId m_source;
+    Slot m_nextSlot = 0;
+    std::deque<Proposal> m_proposals;  ///< Consecutive slots, up to m_nextSlot - 1.
+    Slot m_firstUnpersisted = 0;       ///< This peer's own votes in earlier slots have been counted.
+    std::map<NodeId, Origin> m_origins;
+};
+
+}  // namespace qs::multipaxos

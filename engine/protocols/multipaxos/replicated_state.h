@@ -1,0 +1,45 @@
+// The state machine that Multi-Paxos replicates: the znode tree, and what is needed to execute each request exactly
+// once. Execution is a function of the state and the entry alone, so every replica computes the same transactions.
+#pragma once
+
+#include <map>
+
+#include "engine/protocols/multipaxos/entry.h"
+
+namespace qs::multipaxos {
+
+/// A copy is cheap, and serves as a snapshot.
+struct ReplicatedState {
+    tree::Tree tree;
+    /// The transaction of the last executed slot, a placeholder for it, or null if no slot has been executed.
+    tree::TxnPtr lastTxn = nullptr;
+    Ballot leader = {};                                   ///< The highest ballot whose Leads entry has been executed.
+    std::map<NodeId, RequestId> lastRequests = {};        ///< The last request of each server that took effect.
+    PersistentMap<SessionId, NodeId> sessionOwners = {};  ///< The server that opened or last resumed each session.
+
+    /// The first slot that has not been executed.
+    Slot firstOpenSlot() const { return tree.lastZxid().value + 1; }
+    RequestId lastRequestOf(NodeId server) const;
+};
+
+struct Execution {
+    /// Every slot yields a transaction. It is an empty multi if the slot is not a write.
+    tree::TxnPtr txn;
+    tree::ApplyOutcome outcome;
+    /// False if the entry was skipped: a request that is a duplicate or out of order, a decision of a leader that has
+    /// been replaced, or the deletion of a znode that is in use again.
+    bool hasEffect = false;
+};
+
+/// Executes `entry` in the state's first open slot.
+Execution execute(ReplicatedState& state, const Entry& entry);
+
+/// Writes the state in Jute:
+///
+///   state = i64 last slot, i64 leader, vector of request IDs, vector of { i64 session, i32 server },
+///           ustring tree in the format of codec/snapshot.h
+void writeState(codec::JuteWriter& w, const ReplicatedState& state);
+/// Reads the output of writeState(). Sets an error in `r` if the state is invalid.
+ReplicatedState readState(codec::JuteReader& r);
+
+}  // namespace qs::multipaxos

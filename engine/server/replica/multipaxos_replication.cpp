@@ -1,0 +1,148 @@
+#include "engine/server/replica/multipaxos_replication.h"
+
+#include <utility>
+
+#include "engine/server/replica/admin_commands.h"
+#include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/session_manager.h"
+#include "engine/server/replica/write_path.h"
+
+namespace qs::node {
+
+namespace {
+
+/// Returns whether the request resumes a session. If so, the leader restarts the session's timeout. It must already do
+/// that when the request arrives, or it could propose the expiry right behind the resumption.
+bool touchResumed(const multipaxos::ClientRequest& request, StepContext& ctx) {
+    const auto* resume = std::get_if<multipaxos::ResumeSession>(&request.op);
+    if (resume) ctx.sessions.tracker().touch(request.session, resume->timeoutMs, ctx.now);
+    return resume != nullptr;
+}
+
+}  // namespace
+
+MultiPaxosReplication::MultiPaxosReplication(const ReplicaConfig& config, const multipaxos::DurableState& durable)
+    : m_peer({config.peer.self, config.peer.membership, config.peer.tickTime, config.peer.initTimeout(),
+              config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions},
+             durable) {}
+
+ReplicationStatus MultiPaxosReplication::status() const {
+    return {m_peer.role(),
+            m_peer.phase(),
+            m_peer.config().membership,
+            {},
+            m_peer.responsiveReplicas(),
+            0,
+            m_leadingSince.value_or(VirtualTime{})};
+}
+
+void MultiPaxosReplication::start(StepContext& ctx) {
+    m_peer.start(nextStep(ctx));
+    handleEffects(ctx);
+}
+
+void MultiPaxosReplication::step(const multipaxos::Input& input, StepContext& ctx) {
+    if (const auto* fired = std::get_if<machine::TimerFired>(&input)) {
+        if (fired->timer == TimerKind::SessionTick) return ctx.sessions.onTick(ctx);
+        if (fired->timer == TimerKind::ContainerTick) return onContainerTick(ctx);
+    } else if (const auto* received = std::get_if<multipaxos::Received>(&input)) {
+        if (const auto* reply = std::get_if<multipaxos::HeartbeatReply>(&received->message))
+            ctx.sessions.touch(reply->touchedSessions, ctx.now);
+        if (const auto* forward = std::get_if<multipaxos::Forward>(&received->message))
+            touchResumed(*forward->request, ctx);
+    }
+    m_peer.step(input, nextStep(ctx));
+    handleEffects(ctx);
+}
+
+void MultiPaxosReplication::submit(machine::Request&& request, StepContext& ctx) {
+    m_peer.submit({{}, request.session, request.cxid, std::move(request.op), std::move(request.identities)},
+                  nextStep(ctx));
+    handleEffects(ctx);
+}
+
+void MultiPaxosReplication::resumeSession(ClientConnection& c, StepContext& ctx) {
+    multipaxos::ClientRequest request{{}, c.session, 0, multipaxos::ResumeSession{c.timeoutMs}, {}};
+    touchResumed(request, ctx);
+    m_peer.submit(std::move(request), nextStep(ctx));
+    handleEffects(ctx);
+}
+
+void MultiPaxosReplication::closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) {
+    for (const SessionId session : expired) {
+        ++ctx.statistics.staleSessionsExpired;
+        ctx.emitEvent(trace::SessionExpired{session});
+        m_peer.propose(multipaxos::ExpireSession{session}, nextStep(ctx));
+    }
+    handleEffects(ctx);
+}
+
+/// A new leader gives each TTL znode its full TTL, because the previous leader's clock may have been behind.
+void MultiPaxosReplication::onContainerTick(StepContext& ctx) {
+    if (!m_leadingSince) return;
+    ctx.out.push_back(machine::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
+    std::vector<std::string> paths = tree().findExpired(ctx.wallMs()).paths;
+    paths.resize(std::min(paths.size(), ctx.config.maxContainersPerCheck));
+    for (std::string& path : paths) {
+        const tree::Znode& znode = *tree().find(path);
+        if (znode.kind != tree::ZnodeKind::Ttl || (ctx.now - *m_leadingSince).ms() > znode.ttlMs())
+            m_peer.propose(multipaxos::CleanUp{std::move(path)}, nextStep(ctx));
+    }
+    handleEffects(ctx);
+}
+
+/// Not reentrant, so that the driver receives the disk writes in the order of their IDs.
+void MultiPaxosReplication::handleEffects(StepContext& ctx) {
+    if (std::exchange(m_isHandlingEffects, true)) return;
+    const overload handle{
+        [&](multipaxos::Send& e) {
+            if (auto* reply = std::get_if<multipaxos::HeartbeatReply>(&e.message))
+                reply->touchedSessions = ctx.sessions.takeTouched();
+            ctx.out.push_back(std::move(e));
+        },
+        [&](OneOf<multipaxos::Persist, machine::SetTimer, machine::CancelTimer> auto& e) {
+            ctx.out.push_back(std::move(e));
+        },
+        [&](machine::Emit& e) { passEvent(std::move(e), ctx); },
+        [&](multipaxos::Executed& e) { onExecuted(e, ctx); },
+        [&](multipaxos::ServingChanged& e) { onServingChanged(e.isServing, ctx); },
+        [&](multipaxos::LeadershipChanged& e) { onLeadershipChanged(e.isLeader, ctx); },
+    };
+    while (!m_effects.empty())
+        for (multipaxos::Effect& effect : std::exchange(m_effects, {}))
+            std::visit(handle, effect);
+    m_isHandlingEffects = false;
+}
+
+void MultiPaxosReplication::onExecuted(multipaxos::Executed& executed, StepContext& ctx) {
+    const multipaxos::ClientRequest* request = executed.execution.hasEffect ? executed.entry->request() : nullptr;
+    const multipaxos::RequestId& own = m_peer.lastRequestId();
+    const bool isAwaited =
+        request && request->id.server == own.server && request->id.boot == own.boot && request->id > m_lastOrphaned;
+    deliver(executed.execution.txn, std::move(executed.execution.outcome), std::move(executed.tree), isAwaited, ctx);
+    if (request && touchResumed(*request, ctx)) {
+        if (isAwaited) ctx.sessions.onResumed(request->session, tree().sessions().find(request->session), ctx);
+    } else if (isAwaited && std::holds_alternative<machine::SyncRequest>(std::get<machine::ForwardedOp>(request->op))) {
+        ctx.writePath.onSyncReply(ctx);
+    }
+    finishDelivery(ctx);
+}
+
+void MultiPaxosReplication::onServingChanged(bool isServing, StepContext& ctx) {
+    m_isServing = isServing;
+    if (isServing) return ctx.adminCommands.onServiceUp(ctx.now, ctx.statistics);
+    stopServing(ctx);
+    m_lastOrphaned = m_peer.lastRequestId();
+}
+
+void MultiPaxosReplication::onLeadershipChanged(bool isLeader, StepContext& ctx) {
+    m_leadingSince = isLeader ? std::optional(ctx.now) : std::nullopt;
+    if (!isLeader) {
+        ctx.out.push_back(machine::CancelTimer{TimerKind::ContainerTick});
+        return ctx.sessions.stopTracking(ctx);
+    }
+    ctx.sessions.startLeading(ctx);
+    ctx.out.push_back(machine::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
+}
+
+}  // namespace qs::node

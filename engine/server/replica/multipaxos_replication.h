@@ -1,0 +1,49 @@
+// Replicates the tree with Multi-Paxos. Every server executes each request itself, and the server that forwarded a
+// request responds to it. A sync and the resumption of a session also take a slot.
+#pragma once
+
+#include "engine/protocols/multipaxos/peer.h"
+#include "engine/server/replica/replication.h"
+
+namespace qs::node {
+
+class MultiPaxosReplication final : public Replication {
+public:
+    MultiPaxosReplication(const ReplicaConfig& config, const multipaxos::DurableState& durable);
+
+    /// Handles an input from the driver.
+    void step(const multipaxos::Input& input, StepContext& ctx);
+    const multipaxos::Peer& peer() const { return m_peer; }
+
+    void start(StepContext& ctx) override;
+    void submit(machine::Request&& request, StepContext& ctx) override;
+    void resumeSession(ClientConnection& c, StepContext& ctx) override;
+    void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) override;
+    bool isServing() const override { return m_isServing; }
+    bool isLeader() const override { return m_leadingSince.has_value(); }
+    bool canPropose() const override { return isLeader(); }
+    ReplicationStatus status() const override;
+
+private:
+    const tree::Tree& latestTree() const override { return m_peer.state().tree; }
+    Zxid latestZxid() const override { return latestTree().lastZxid(); }
+    multipaxos::Step nextStep(const StepContext& ctx) { return {ctx.now, ctx.wallMs(), m_effects}; }
+    void handleEffects(StepContext& ctx);
+    void onExecuted(multipaxos::Executed& executed, StepContext& ctx);
+    void onServingChanged(bool isServing, StepContext& ctx);
+    void onLeadershipChanged(bool isLeader, StepContext& ctx);
+    void onContainerTick(StepContext& ctx);
+
+    multipaxos::Peer m_peer;
+    /// The peer's unhandled effects. Handling one can submit a request, whose effects are then appended.
+    multipaxos::Effects m_effects;
+    bool m_isHandlingEffects = false;
+    // The following members describe the peer as of the last handled effect.
+    bool m_isServing = false;
+    std::optional<VirtualTime> m_leadingSince;
+    /// The last request that was submitted before the server last stopped serving. It and the earlier ones are still
+    /// executed, but their connections are closed.
+    multipaxos::RequestId m_lastOrphaned;
+};
+
+}  // namespace qs::node
