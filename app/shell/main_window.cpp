@@ -127,8 +127,10 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
 }
 
 MainWindow::~MainWindow() {
-    // An open item editor submits its text when it loses focus. That must happen while m_sink still exists.
+    // An open item editor submits its text when it loses focus, and a page changes the selection when it is hidden.
+    // Both must happen while m_sink still exists.
     if (QWidget* focused = focusWidget()) focused->clearFocus();
+    centralWidget()->hide();
 }
 
 WindowFrame* MainWindow::makeFrame() {
