@@ -11,7 +11,7 @@ import tempfile
 
 # Events that every trace of a protocol must contain. Without them, the comparison would be vacuous.
 EVENTS = {"zab": (b"EpochEstablished", b"Committed"), "paxos": (b"BallotStarted", b"BallotPromised"),
-          "eventual": (b"VersionStored", b"ClientReturn")}
+          "multipaxos": (b"BallotStarted", b"SlotExecuted"), "eventual": (b"VersionStored", b"ClientReturn")}
 
 
 def branch_arguments(scenario):

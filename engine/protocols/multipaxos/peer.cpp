@@ -105,9 +105,9 @@ void Peer::on(NodeId from, const PreVote& m, const Step& step) {
     // The proposer has given up or restarted, so there is no need to wait for the timeout.
     if (from == m_ballot.proposer() && m.highest >= m_ballot) setBallot({}, step);
     m_highestRound = std::max(m_highestRound, m.highest.round());
-    const bool isNews = !m.hearsReceiver || !m_election.hears(from, m_config, step.now);
+    const bool needsReply = !m.hearsReceiver || !m_election.hears(from, m_config, step.now);
     m_election.onPreVote(from, m, step.now);
-    if (isNews && !m_ballot && m_config.isVoter()) sendPreVote(from, step);
+    if (needsReply && !m_ballot && m_config.isVoter()) sendPreVote(from, step);
 }
 
 void Peer::on(NodeId from, const Reject& m, const Step& step) {
