@@ -141,7 +141,8 @@ private slots:
         evaluator.update();
         QCOMPARE(evaluator.verdict(), ChallengeEvaluator::Verdict::Undetermined);
         QVERIFY(fixture.button(u"challengeHelp"_s).isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.text(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
+        // The solver exhausts its state budget, which takes about 3 s, and 40 times as long with ThreadSanitizer.
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.text(u"challengeState"_s).contains(u"can no longer succeed"_s), 500'000);
         QVERIFY(!fixture.button(u"challengeHelp"_s).isEnabled());
     }
 
