@@ -45,7 +45,7 @@ qs_module(model/clients USES engine/base engine/zookeeper/tree engine/zookeeper/
           engine/client/recipes model/store model/state model/history)
 qs_module(model/recipes USES engine/zookeeper/tree engine/trace/record engine/client/recipes model/store model/state
           model/clients)
-qs_module(model/text USES engine/base engine/trace/* model/store model/state model/history model/clients)
+qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
 qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
           model/text)
 

@@ -71,21 +71,22 @@ qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/reco
 
 qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/common
           protocols/zab protocols/multipaxos)
-qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/zab)
+qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/common protocols/zab
+          protocols/multipaxos)
 qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab)
 qs_module(server/files USES base base/io zookeeper/config protocols/zab server/replica server/storage)
 qs_module(server/control USES base zookeeper/tree trace/record trace/stream)
-qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab server/replica server/wire server/files
-          server/control LINKS qs_asio)
+qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab protocols/multipaxos server/replica
+          server/wire server/files server/control LINKS qs_asio)
 qs_module(server/replay USES base zookeeper/tree zookeeper/codec server/replica server/wire)
 qs_module(server/process USES base base/io zookeeper/codec zookeeper/config trace/record trace/stream protocols/common
           protocols/zab server/replica server/storage server/files server/control server/net server/replay LINKS
           qs_allocator)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
-qs_module(simulation/simulator USES base zookeeper/codec zookeeper/config trace/command trace/record client/session
-          client/recipes protocols/common protocols/zab protocols/paxos protocols/multipaxos protocols/eventual
-          server/replica server/storage simulation/executor)
+qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record client/session client/recipes
+          protocols/common protocols/zab protocols/paxos protocols/eventual server/replica server/storage
+          simulation/executor)
 qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/record trace/stream trace/text invariants
           simulation/simulator)
 qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)

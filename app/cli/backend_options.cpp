@@ -6,7 +6,7 @@ namespace qs::app {
 
 SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quint16 clientPort) {
     SimulatorBackendOptions simulator;
-    simulator.config.protocol = options.protocol;
+    simulator.config.protocol = options.protocol.value_or(Protocol::Zab);
     simulator.config.voterCount = options.voterCount;
     simulator.config.observerCount = options.observerCount;
     simulator.config.seed = options.seed;
@@ -31,6 +31,9 @@ Result<std::optional<LocalBackendOptions>> localOptions(const CommandLineOptions
         }
         if (*existing && !options.clientPort && (*existing)->clientPort != 0) out.clientPort = (*existing)->clientPort;
         if (*existing && options.extraConfig.isEmpty()) out.extraConfig = (*existing)->extraConfig;
+        if (*existing && protocolOf(out.extraConfig) == Protocol::Zab)
+            out.extraConfig = withProtocol(out.extraConfig, protocolOf((*existing)->extraConfig));
+        if (options.protocol) out.extraConfig = withProtocol(out.extraConfig, *options.protocol);
         if (options.useProductionTimeouts) out.extraConfig = withProductionTimeouts(out.extraConfig, true);
         return Out(LocalBackendOptions{out, replicaProgramPath(), options.detach, options.listenAddress});
     }

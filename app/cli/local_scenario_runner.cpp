@@ -71,9 +71,7 @@ public:
     std::string status() const override {
         std::string out;
         for (const auto& [id, node] : m_runner.m_state.nodes())
-            out +=
-                (out.empty() ? "" : "; ") + trace::formatNodeStatus(id, role(id), node.zab.epoch, node.lastLoggedZxid,
-                                                                    node.isServing, node.isFrozen);
+            out += (out.empty() ? "" : "; ") + m_runner.m_state.statusLine(id);
         return out;
     }
 
@@ -92,7 +90,8 @@ LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trac
 
 std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
     using namespace scenario;
-    if (!traitsOf(scenario.config.protocol).hasServers) return scenario.file + ": a local cluster supports only ZAB";
+    if (!traitsOf(scenario.config.protocol).hasLeader)
+        return scenario.file + ": a local cluster supports only ZAB and Multi-Paxos";
     command::NodeBindings names;  // Validation needs only the bound names, so the node IDs are arbitrary.
     for (const ScenarioStep& step : scenario.steps) {
         const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";

@@ -130,8 +130,7 @@ ArgumentParser::ArgumentParser() {
     auto* headless = addFlag("--headless", "Run without a GUI and read commands from standard input", out.headless);
     addOption("--backend", "BACKEND", "sim (the simulator, default) or local (a local cluster of server processes)",
               oneOf(m_backend, {u"sim"_s, u"local"_s}));
-    addOption("--protocol", "PROTOCOL",
-              "zab (default); in the simulator also eventual (an AP store) or, with --headless, multipaxos",
+    addOption("--protocol", "PROTOCOL", "zab (default), multipaxos, or eventual (an AP store, in the simulator only)",
               oneOf(m_protocol, {u"zab"_s, u"multipaxos"_s, u"eventual"_s}));
     addOption("--replicas", "N", "Number of voters, 1 to 9 (default: taken from --data-dir, or 3)",
               integer(out.voterCount, sim::bounds::VoterCountRange));
@@ -265,19 +264,20 @@ void ArgumentParser::checkBackend() {
                     u"playing a scenario with --backend local requires --headless"_s);
     }
     if (!out.configsDir.isEmpty()) {
-        forbid({"--data-dir", "--replicas", "--observers", "--client-port", "--listen", "FILE", "--scenario"},
+        forbid({"--data-dir", "--replicas", "--observers", "--protocol", "--client-port", "--listen", "FILE",
+                "--scenario"},
                u"--configs, whose files define the ensemble"_s);
     }
-    out.protocol = parseProtocol(m_protocol.toStdString()).value_or(Protocol::Zab);
-    const ProtocolTraits traits = traitsOf(out.protocol);
-    requireThat(traits.hasServers || m_backend == u"sim", u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
-    requireThat(traits.hasViews || out.headless, u"--protocol %1 requires --headless"_s.arg(m_protocol));
+    out.protocol = parseProtocol(m_protocol.toStdString());
+    const ProtocolTraits traits = traitsOf(out.protocol.value_or(Protocol::Zab));
+    requireThat(traits.hasLeader || m_backend == u"sim", u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
     if (!traits.hasLeader) forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
     const int port = out.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
     const int nodes = out.voterCount + out.observerCount;
     requireThat(port + nodes - 1 <= MaxPort,
                 u"--client-port %1 is too high for %2 replicas; the highest port is 65535"_s.arg(port).arg(nodes));
-    out.hasEnsembleOptions = given("--replicas") || given("--observers") || given("--seed") || given("--protocol");
+    out.hasEnsembleOptions = given("--replicas") || given("--observers") || given("--seed") ||
+                             (given("--protocol") && out.dataDir.isEmpty());
 }
 
 void ArgumentParser::checkFiles() {

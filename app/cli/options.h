@@ -16,8 +16,8 @@ namespace qs::app {
 
 struct CommandLineOptions {
     bool headless = false;
-    /// The replication protocol; ProtocolTraits tells where it can run.
-    Protocol protocol = Protocol::Zab;
+    /// The replication protocol. If it is unset, an existing cluster keeps its own, and everything else runs ZAB.
+    std::optional<Protocol> protocol;
     int voterCount = 3;     ///< number of voters, 1..9
     int observerCount = 0;  ///< number of observers, 0..9
     /// Data directory of a local cluster; the simulator is used if both this and `configsDir` are empty.

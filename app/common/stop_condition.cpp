@@ -2,16 +2,39 @@
 
 namespace qs::app {
 
+namespace {
+
+/// Returns the type of the ZAB event that corresponds to a Multi-Paxos record, or else the record's own type.
+std::size_t zabEventTypeOf(const trace::Record& record) {
+    const auto typeOf = [](const trace::Event& event) { return event.index(); };
+    const auto* sent = trace::as<trace::MessageSent>(record);
+    const auto* received = trace::as<trace::MessageReceived>(record);
+    if (trace::establishesLeader(record)) return typeOf(trace::EpochEstablished{});
+    if (trace::as<trace::BallotStarted>(record)) return typeOf(trace::EpochProposed{});
+    if (trace::as<trace::BallotPromised>(record)) return typeOf(trace::VoteChanged{});
+    if (trace::as<trace::SlotProposed>(record)) return typeOf(trace::Proposed{});
+    if (trace::as<trace::SlotAccepted>(record)) return typeOf(trace::Persisted{});
+    if (received && received->kind == MessageKind::Accepted) return typeOf(trace::ProposalAcked{});
+    if (sent && (sent->kind == MessageKind::Entries || sent->kind == MessageKind::Snapshot))
+        return typeOf(trace::SyncChosen{});
+    return record.event.index();
+}
+
+}  // namespace
+
 bool StopCondition::isMetBy(const trace::Record& record) const {
     const bool nodeMatches = !node || record.node == node;
     switch (kind) {
         case Kind::Event:
-            return nodeMatches && record.event.index() == eventTypeIndex;
+            return nodeMatches && (record.event.index() == eventTypeIndex || zabEventTypeOf(record) == eventTypeIndex);
         case Kind::RoleChange: {
-            // A replica enters the Election or Discovery phase only when it takes on a new role.
+            // A replica enters these phases only when it takes on a new role.
+            using enum trace::Phase;
             const auto* changed = trace::as<trace::RoleChanged>(record);
-            return nodeMatches && changed &&
-                   (changed->phase == trace::Phase::Election || changed->phase == trace::Phase::Discovery);
+            if (!nodeMatches || !changed) return false;
+            const trace::Phase phase = changed->phase;
+            return phase == Election || phase == Discovery || phase == PreVote || phase == Recovery ||
+                   (phase == Accept && changed->role != trace::Role::Leading);
         }
         case Kind::Committed: {
             const auto* committed = trace::as<trace::Committed>(record);
@@ -19,8 +42,8 @@ bool StopCondition::isMetBy(const trace::Record& record) const {
         }
         case Kind::BlockedProposal: {
             const auto* sent = trace::as<trace::MessageSent>(record);
-            return nodeMatches && sent && sent->kind == MessageKind::Proposal && !sent->opensSession &&
-                   sent->expectedAt.isNever();
+            return nodeMatches && sent && (sent->kind == MessageKind::Proposal || sent->kind == MessageKind::Accept) &&
+                   !sent->opensSession && sent->expectedAt.isNever();
         }
         case Kind::Time:
         case Kind::Violation:

@@ -11,7 +11,7 @@ namespace qs::app {
 struct StopCondition {
     enum class Kind {
         Time,             ///< virtual time has reached `time`
-        Event,            ///< a record with type index `eventTypeIndex` occurred
+        Event,            ///< a record with type index `eventTypeIndex`, or its Multi-Paxos counterpart, occurred
         RoleChange,       ///< a replica changed its role (phase changes do not count)
         Committed,        ///< a leader committed `zxid`
         BlockedProposal,  ///< `node` sent the proposal of a write, and a fault blocks that message

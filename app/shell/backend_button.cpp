@@ -23,6 +23,8 @@ QString BackendButton::bugDescription() const {
             return tr("Injected bug: acceptors forget their promises when they crash.");
         case ProtocolVariant::HalfQuorum:
             return tr("Injected bug: half of the acceptors count as a quorum.");
+        case ProtocolVariant::ResultsInSlots:
+            return tr("Injected bug: a slot holds the leader's result instead of the request.");
     }
     return {};
 }
@@ -30,8 +32,9 @@ QString BackendButton::bugDescription() const {
 BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& files) : m_info(info), m_run(run) {
     setObjectName(u"backendButton"_s);
     const int nodes = run.index.membership().allMembers().size();
-    setText(info.capabilities.isInMemory ? tr("Simulator: ZAB, %n node(s)", nullptr, nodes)
-                                         : tr("Local cluster: ZAB, %n node(s)", nullptr, nodes));
+    setText((info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
+                                          : tr("Local cluster: %1, %n node(s)", nullptr, nodes))
+                .arg(run.index.liveState().slotLog() ? u"Multi-Paxos"_s : u"ZAB"_s));
     const PaxosRules& roles = run.index.settings().paxosRules;
     if (!roles.allNodes().empty())
         setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
@@ -50,6 +53,7 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
         menu->addAction(tr("Simulate &%n node(s)", nullptr, voters), &files,
                         [&files, voters] { files.startSimulator(voters); });
     }
+    menu->addAction(tr("Simulate &Multi-Paxos"), &files, [&files] { files.startSimulator(3, Protocol::MultiPaxos); });
     menu->addAction(tr("Simulate &Paxos"), &files, &RunFiles::startPaxos);
     menu->addSeparator();
     files.addNewActionsTo(*menu);

@@ -85,10 +85,13 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
                    m_writeNext);
     if (!isPaxos) {
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
+        const bool hasSlots = traitsOf(m_context.run.index.settings().protocol).hasSlots;
         QAction* atAck =
-            menu.addAction(tr("Crash leader at next &ACK"), m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
-        QAction* votes = menu.addAction(tr("W&ithhold the best candidate's votes"), m_faultTrigger,
-                                        &FaultTrigger::holdBestCandidateVotes);
+            menu.addAction(hasSlots ? tr("Crash leader at next &ACCEPTED") : tr("Crash leader at next &ACK"),
+                           m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
+        QAction* votes = menu.addAction(
+            hasSlots ? tr("W&ithhold the best candidate's pre-votes") : tr("W&ithhold the best candidate's votes"),
+            m_faultTrigger, &FaultTrigger::holdBestCandidateVotes);
         for (QAction* action : {atAck, votes})
             action->setVisible(m_info.capabilities.hasTimeControl);
         addCommand(tr("F&reeze leader"), {}, command::Freeze{{NodeSelector::leader()}});

@@ -93,11 +93,11 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
     if (m_info.challenge.kind != Challenge::Kind::None) m_window->frame().panelColumn().setOpenPanels({u"inbox"_s});
     if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
     if (m_info.lesson) m_window->frame().open(u"learn"_s);
-    // The Recipes and Debug tabs stay open when a new ZAB ensemble replaces the run.
+    // The Recipes and Debug tabs stay open when a new ensemble with a leader replaces the run.
     const QString& previous = hostWindow.previousWorkspace();
-    const bool isNewZab =
-        m_run.index.settings().protocol == Protocol::Zab && m_info.title.text.empty() && !m_info.lesson;
-    if (isNewZab && (previous == u"recipes" || previous == u"debug")) m_window->frame().open(previous);
+    const bool keepsWorkspace =
+        traitsOf(m_run.index.settings().protocol).hasLeader && m_info.title.text.empty() && !m_info.lesson;
+    if (keepsWorkspace && (previous == u"recipes" || previous == u"debug")) m_window->frame().open(previous);
     restorePresenterMode();
     m_nextUpdate.setSingleShot(true);
     connect(&m_nextUpdate, &QTimer::timeout, this, &LiveSession::applyNextUpdate);

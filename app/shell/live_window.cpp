@@ -69,8 +69,6 @@ int runGuiApplication(const CommandLineOptions& options) {
     } else if (!options.scenarioPath.isEmpty()) {
         const auto branches = readBranches(options.scenarioPath);
         if (!branches) return failWith(branches.error().message());
-        if (!traitsOf(branches->front().config.protocol).hasViews)
-            return failWith(makeText<Phrase::ProtocolHasNoViews>().english);
         simulator.scenario = branches->front();
         simulator.branchCount = branches->size();
         simulator.lessonPage = isLesson(*simulator.scenario) ? 1 : 0;

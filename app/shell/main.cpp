@@ -71,6 +71,7 @@ int play(CommandLineOptions options, quint16 port, JunitFile& junit) {
     const qs::scenario::Scenario& first = branches->front();
     options.voterCount = first.config.voterCount;
     options.observerCount = first.config.observerCount;
+    options.protocol = first.config.protocol;
     options.hasEnsembleOptions = true;
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
@@ -139,8 +140,6 @@ int printWorksheet(const CommandLineOptions& options) {
     applyTheme(lightTheme());
     const auto scenario = readScenario(options.scenarioPath, qs::io::PipePolicy::Allow);
     if (!scenario) return failWith(scenario.error().message());
-    if (!traitsOf(scenario->config.protocol).hasViews)
-        return failWith(qs::makeText<qs::Phrase::ProtocolHasNoViews>().english);
     if (!isLesson(*scenario))
         return failWith(options.scenarioPath.toStdString() +
                         ": cannot create a worksheet because the scenario has no questions");

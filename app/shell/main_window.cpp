@@ -182,10 +182,10 @@ void MainWindow::addWorkspaces() {
     m_frame->addWorkspace(compareWorkspace(m_live, m_info.comparison,
                                            [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
     constexpr int DefaultVoters = 3;
-    const bool isZab = m_run.index.settings().protocol == Protocol::Zab;
+    const bool hasLeader = traitsOf(m_run.index.settings().protocol).hasLeader;
     const auto startZab = [this] { m_files->startSimulator(DefaultVoters); };
     // A lesson owns its run, so recipes need another one.
-    const bool canRunRecipes = isZab && !m_info.lesson;
+    const bool canRunRecipes = hasLeader && !m_info.lesson;
     m_frame->addWorkspace(canRunRecipes ? recipes : recipesPlaceholderWorkspace(startZab));
     const DebugHooks debug{advertisedHost(m_info.listenAddress),
                            [this] { return m_frame->panelColumn().releasePanel(u"znodes"_s); },
@@ -194,7 +194,7 @@ void MainWindow::addWorkspaces() {
                                m_frame->open(u"recipes"_s);
                                if (auto* page = qobject_cast<RecipePage*>(m_frame->currentView())) page->showLock(path);
                            }};
-    m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
+    m_frame->addWorkspace(hasLeader ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
     connect(m_frame, &WindowFrame::workspaceOpened, this, [this, canRunRecipes, startZab](const Workspace& workspace) {
         if (workspace.name == u"recipes"_s && !canRunRecipes) startZab();
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;

@@ -162,7 +162,7 @@ void RunFiles::setInitialOptions(const LaunchOptions& ensemble) {
     m_initialOptions = ensemble;
     const auto* local = std::get_if<LocalBackendOptions>(&ensemble);
     const auto* simulator = std::get_if<EnsembleOptions>(&ensemble);
-    const bool hasServers = simulator ? simulator->simulatorConfig.protocol == Protocol::Zab
+    const bool hasServers = simulator ? traitsOf(simulator->simulatorConfig.protocol).hasLeader
                                       : std::holds_alternative<ManagedClusterOptions>(local->servers);
     if (m_export) m_export->setEnabled(hasServers);
     if (m_profiles) fillProfiles();
@@ -335,8 +335,9 @@ void RunFiles::promptForLocalCluster(bool skipDialog) {
     dialog->open();
 }
 
-void RunFiles::startSimulator(int voters) {
+void RunFiles::startSimulator(int voters, Protocol protocol) {
     EnsembleOptions wanted;
+    wanted.simulatorConfig.protocol = protocol;
     wanted.simulatorConfig.voterCount = voters;
     wanted.clientPort = defaultPort();
     confirmEndRun([this, wanted] { emit openRequested(wanted); });
@@ -369,9 +370,6 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
             QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
-        if (!traitsOf(scenario->config.protocol).hasViews)
-            return void(QMessageBox::warning(&m_window, tr("Cannot play file"),
-                                             translated(Error{{}, makeText<Phrase::ProtocolHasNoViews>()})));
         promptForBranch(*scenario, m_window, [this, replay, page](const scenario::Scenario& branch) {
             confirmEndRun([this, what = ScenarioFile{branch, replay, page}] { emit openRequested(what); });
         });

@@ -78,7 +78,7 @@ public:
     void openScenarioFile(const QString& file, bool replay, std::size_t page = 1);
     void openRecentFile(const RecentFile& file);
     /// Starts a simulated ensemble with `voters` voters and default settings.
-    void startSimulator(int voters);
+    void startSimulator(int voters, Protocol protocol = Protocol::Zab);
     /// Starts a Paxos ensemble with two proposers, three acceptors and one learner.
     void startPaxos();
     /// Starts an attempt at the challenge.

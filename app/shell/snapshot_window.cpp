@@ -13,7 +13,6 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
     const auto played = lesson.pageNumber > 0 ? playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
                                               : playScenario(settings.scenarioPath, settings.time);
     if (!played) return played.error();
-    if (!traitsOf(played->settings.protocol).hasViews) return Error{{}, makeText<Phrase::ProtocolHasNoViews>()};
     return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(*played, settings));
 }
 

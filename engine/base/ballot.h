@@ -14,7 +14,7 @@ namespace qs {
 /// ballots are unique. The value 0 means no ballot.
 struct Ballot {
     std::uint64_t value = 0;
-    /// Requires: NodeId::canBeTraced().
+    /// Requires: the proposer's ID is not 0.
     static Ballot of(std::uint32_t round, NodeId proposer) {
         return Ballot{std::uint64_t{round} << 8U | proposer.toByte()};
     }

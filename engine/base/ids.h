@@ -27,7 +27,7 @@ struct NodeId {
     explicit operator bool() const { return value != None; }
 
     bool canBeTraced() const { return value >= 1 && value <= MaxTraceableId; }
-    /// Returns the sid as one byte, or 0 for None. Requires: the ID is None or canBeTraced().
+    /// Returns the sid as one byte, or 0 for None. Requires: the sid is not 0.
     std::uint8_t toByte() const { return *this ? static_cast<std::uint8_t>(value) : std::uint8_t{0}; }
     static NodeId fromByte(std::uint8_t byte) { return byte == 0 ? NodeId{} : NodeId{byte}; }
 

@@ -1,6 +1,6 @@
 // The kinds of messages that nodes exchange: ZAB packets, named as in ZooKeeper 3.8 (Leader.java,
-// FastLeaderElection.java), and the messages of the other protocols in engine/protocols.
-// They are defined in base because both commands and traces refer to them.
+// FastLeaderElection.java), and the messages of the other protocols in engine/protocols. They are defined in base
+// because both commands and traces refer to them.
 #pragma once
 
 #include <cstdint>

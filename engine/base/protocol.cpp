@@ -21,19 +21,20 @@ std::string_view toString(Protocol v) {
 ProtocolTraits traitsOf(Protocol protocol) {
     switch (protocol) {
         case Protocol::Zab:
-            return {.hasZnodes = true, .hasLeader = true, .hasServers = true};
+            return {.hasZnodes = true, .hasLeader = true};
         case Protocol::Paxos:
             return {};
         case Protocol::Eventual:
             return {.hasZnodes = true};
         case Protocol::MultiPaxos:
-            return {.hasZnodes = true, .hasLeader = true, .hasViews = false};
+            return {.hasZnodes = true, .hasLeader = true, .hasSlots = true};
     }
     return {};
 }
 
 std::string_view toString(ProtocolVariant v) {
-    static constexpr std::string_view Names[] = {"none", "early-ack", "ignore-accepted", "forgetful", "half"};
+    static constexpr std::string_view Names[] = {"none",      "early-ack", "ignore-accepted",
+                                                 "forgetful", "half",      "results"};
     return enumName(v, Names);
 }
 
@@ -51,6 +52,8 @@ bool supportsVariant(Protocol protocol, ProtocolVariant variant) {
         case ProtocolVariant::VolatilePromises:
         case ProtocolVariant::HalfQuorum:
             return protocol == Protocol::Paxos;
+        case ProtocolVariant::ResultsInSlots:
+            return protocol == Protocol::MultiPaxos;
     }
     return false;
 }

@@ -27,12 +27,12 @@ std::optional<Protocol> parseProtocol(std::string_view text);
 struct ProtocolTraits {
     /// Whether ZooKeeper clients can connect, and read and write znodes.
     bool hasZnodes = false;
-    /// Whether a leader orders all writes in one log. Sessions, watches, recipes and the S- invariants require this.
+    /// Whether a leader orders all writes in one log. Sessions, watches, recipes, the S- invariants and server
+    /// processes require this.
     bool hasLeader = false;
-    /// Whether quorumscope-replica runs the protocol. Otherwise, it exists only in the simulator.
-    bool hasServers = false;
-    /// Whether the window can show the protocol. Otherwise, it runs only headless.
-    bool hasViews = true;
+    /// Whether that log consists of Paxos instances. It then has ballots and slots instead of epochs, and can have
+    /// gaps.
+    bool hasSlots = false;
 };
 ProtocolTraits traitsOf(Protocol protocol);
 
@@ -45,6 +45,8 @@ enum class ProtocolVariant : std::uint8_t {
     IgnoreAccepted,
     VolatilePromises,  ///< Paxos: acceptors do not persist their promises.
     HalfQuorum,        ///< Paxos: half of the acceptors count as a quorum.
+    /// Multi-Paxos: a slot holds the result that the leader has computed from the earlier slots, as in ZAB.
+    ResultsInSlots,
 };
 
 std::string_view toString(ProtocolVariant v);  ///< Returns the variant's name, such as "none" or "early-ack".

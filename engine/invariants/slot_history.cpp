@@ -16,6 +16,16 @@ void SlotHistory::advance(const trace::Record& record) {
         m_promises[record.node] = std::max(promiseOf(record.node), accepted->ballot);
     } else if (const auto* promised = trace::as<trace::BallotPromised>(record)) {
         m_promises[record.node] = std::max(promiseOf(record.node), promised->ballot);
+    } else if (const auto* read = trace::as<trace::DiskRead>(record)) {
+        // The trace of a real cluster can begin with snapshots, whose slots were chosen by votes that it never saw.
+        const std::uint64_t last = read->snapshot.value;
+        if (!isRetained(last) || std::ranges::any_of(proposalsIn(last), [&](const Proposal& p) { return isChosen(p); }))
+            return;
+        m_firstSlot = last + 1;
+        const PersistentMap<std::uint64_t, Proposals> before = m_slots;
+        before.forEach([&](std::uint64_t slot, const Proposals&) {
+            if (slot <= last) m_slots.erase(slot);
+        });
     }
 }
 

@@ -1,4 +1,4 @@
-// Ghost state for Multi-Paxos: what every acceptor has on its disk, and which entry that makes chosen in each slot.
+// Ghost state for Multi-Paxos: what every acceptor has on its disk, and therefore which entries are chosen.
 #pragma once
 
 #include <map>
@@ -23,7 +23,8 @@ public:
     static constexpr std::uint64_t RetainedSlots = 65'536;
 
     static trace::EventTypeSet eventTypes() {
-        return trace::EventTypeSet::of<trace::SlotProposed, trace::SlotAccepted, trace::BallotPromised>();
+        return trace::EventTypeSet::of<trace::SlotProposed, trace::SlotAccepted, trace::BallotPromised,
+                                       trace::DiskRead>();
     }
 
     explicit SlotHistory(const Membership& membership) : m_membership(membership) {}

@@ -38,20 +38,6 @@
 <context>
     <name>BackendButton</name>
     <message numerus="yes">
-        <source>Simulator: ZAB, %n node(s)</source>
-        <translation>
-            <numerusform>Simulator: ZAB, %n node</numerusform>
-            <numerusform>Simulator: ZAB, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Local cluster: ZAB, %n node(s)</source>
-        <translation>
-            <numerusform>Local cluster: ZAB, %n node</numerusform>
-            <numerusform>Local cluster: ZAB, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Simulator: Paxos, %n node(s)</source>
         <translation>
             <numerusform>Simulator: Paxos, %n node</numerusform>
@@ -86,6 +72,20 @@
             <numerusform>Recording: %n nodes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Simulator: %1, %n node(s)</source>
+        <translation>
+            <numerusform>Simulator: %1, %n node</numerusform>
+            <numerusform>Simulator: %1, %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Local cluster: %1, %n node(s)</source>
+        <translation>
+            <numerusform>Local cluster: %1, %n node</numerusform>
+            <numerusform>Local cluster: %1, %n nodes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>CallStrings</name>
@@ -106,13 +106,6 @@
 </context>
 <context>
     <name>CaptionFormatter</name>
-    <message numerus="yes">
-        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
-        <translation>
-            <numerusform>Its %n uncommitted write may be committed later or discarded.</numerusform>
-            <numerusform>Its %n uncommitted writes may be committed later or discarded.</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n write(s) got no response, so the outcome is unknown.</source>
         <translation>
@@ -799,6 +792,65 @@
         <translation>
             <numerusform>%n session. Ephemeral znodes belong to the session, not the connection.</numerusform>
             <numerusform>%n sessions. Ephemeral znodes belong to the session, not the connection.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>SlotText</name>
+    <message numerus="yes">
+        <source>It proposes %n reported entry(s) again.</source>
+        <translation>
+            <numerusform>It proposes %n reported entry again.</numerusform>
+            <numerusform>It proposes %n reported entries again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It fills %n gap(s) with a no-op.</source>
+        <translation>
+            <numerusform>It fills %n gap with a no-op.</numerusform>
+            <numerusform>It fills %n gaps with no-ops.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Node %1 sends it %n chosen entry(s), starting at slot %2.</source>
+        <translation>
+            <numerusform>Node %1 sends it %n chosen entry, starting at slot %2.</numerusform>
+            <numerusform>Node %1 sends it %n chosen entries, starting at slot %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n write(s) chosen</source>
+        <translation>
+            <numerusform>%n write chosen</numerusform>
+            <numerusform>%n writes chosen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, reports %n vote(s)</source>
+        <translation>
+            <numerusform>%1, reports %n vote</numerusform>
+            <numerusform>%1, reports %n votes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n slot(s), from %1</source>
+        <translation>
+            <numerusform>%n slot, from %1</numerusform>
+            <numerusform>%n slots, from %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>
+        <translation>
+            <numerusform>Its %n open proposal may still be chosen, or be overruled.</numerusform>
+            <numerusform>Its %n open proposals may still be chosen, or be overruled.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
+        <translation>
+            <numerusform>Its %n uncommitted write may be committed later or discarded.</numerusform>
+            <numerusform>Its %n uncommitted writes may be committed later or discarded.</numerusform>
         </translation>
     </message>
 </context>

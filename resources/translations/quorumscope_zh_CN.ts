@@ -512,18 +512,6 @@
         <translation>注入的缺陷：半数接受者即被视为多数派。</translation>
     </message>
     <message numerus="yes">
-        <source>Simulator: ZAB, %n node(s)</source>
-        <translation>
-            <numerusform>模拟器：ZAB，%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Local cluster: ZAB, %n node(s)</source>
-        <translation>
-            <numerusform>本地集群：ZAB，%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Simulator: Paxos, %n node(s)</source>
         <translation>
             <numerusform>模拟器：Paxos，%n 个节点</numerusform>
@@ -576,6 +564,26 @@
     <message>
         <source>The window shows a file. No node is running.</source>
         <translation>窗口显示的是一个文件，没有节点在运行。</translation>
+    </message>
+    <message>
+        <source>Injected bug: a slot holds the leader&apos;s result instead of the request.</source>
+        <translation>注入的缺陷：槽位中保存的是 Leader 计算的结果，而不是请求。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Simulator: %1, %n node(s)</source>
+        <translation>
+            <numerusform>模拟器：%1，%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Local cluster: %1, %n node(s)</source>
+        <translation>
+            <numerusform>本地集群：%1，%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Simulate &amp;Multi-Paxos</source>
+        <translation>模拟 Multi-Paxos(&amp;M)</translation>
     </message>
 </context>
 <context>
@@ -1014,12 +1022,6 @@
     <message>
         <source>Its data on disk is intact.</source>
         <translation>磁盘上的数据不受影响。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
-        <translation>
-            <numerusform>该节点有 %n 个未提交的写入，之后可能被提交，也可能被丢弃。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n write(s) got no response, so the outcome is unknown.</source>
@@ -1921,6 +1923,22 @@
         <source>Node %1 responded to a read of %2.</source>
         <translation>节点 %1 响应了对 %2 的读取。</translation>
     </message>
+    <message>
+        <source>Multi-Paxos is safe however late a message arrives.</source>
+        <translation>无论消息多晚到达，Multi-Paxos 都是安全的。</translation>
+    </message>
+    <message>
+        <source>Messages can pass again.</source>
+        <translation>消息又可以通过了。</translation>
+    </message>
+    <message>
+        <source>This is within the fault model. Nodes retransmit their messages and ignore duplicates.</source>
+        <translation>这在故障模型之内。节点会重传消息，并忽略重复的消息。</translation>
+    </message>
+    <message>
+        <source>Some messages on %1 are held until released.</source>
+        <translation>%1 上的部分消息在放行前不会投递。</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -2312,10 +2330,6 @@
         <translation>落后的事务数</translation>
     </message>
     <message>
-        <source>epochs established</source>
-        <translation>已建立的 epoch 数</translation>
-    </message>
-    <message>
         <source>messages in flight</source>
         <translation>在途消息数</translation>
     </message>
@@ -2336,10 +2350,6 @@
         <translation>Leader 已提交但该节点尚未应用的事务数。对于已崩溃的节点，即迄今错过的事务数。刚启动的节点在与 Leader 完成同步之前，视为未应用任何事务。</translation>
     </message>
     <message>
-        <source>Number of epochs established since the run started. Each one is marked with a vertical line.</source>
-        <translation>自运行开始以来建立的 epoch 总数，每个 epoch 以竖线标出。</translation>
-    </message>
-    <message>
         <source>Messages in flight to each node (excluding heartbeats) and uncommitted proposals. Shows the maximum for each interval.</source>
         <translation>发往各节点的在途消息数（不含心跳）和尚未提交的提案数，取每个时间段内的最大值。</translation>
     </message>
@@ -2358,10 +2368,6 @@
     <message>
         <source>No node lagged in this time range.</source>
         <translation>该时间段内没有节点落后。</translation>
-    </message>
-    <message>
-        <source>No leader has established an epoch yet.</source>
-        <translation>尚无 Leader 建立 epoch。</translation>
     </message>
     <message>
         <source>Only heartbeats were sent in this time range.</source>
@@ -2434,6 +2440,18 @@
     <message>
         <source>pending proposals</source>
         <translation>未提交的提案</translation>
+    </message>
+    <message>
+        <source>leaders established</source>
+        <translation>Leader 上任次数</translation>
+    </message>
+    <message>
+        <source>Number of leaders that have taken over since the run started. Each one is marked with a vertical line.</source>
+        <translation>自运行开始以来 Leader 上任的次数，每次都用一条竖线标出。</translation>
+    </message>
+    <message>
+        <source>No leader has taken over yet.</source>
+        <translation>还没有 Leader 上任。</translation>
     </message>
 </context>
 <context>
@@ -4293,6 +4311,36 @@ is running</source>
         <source>Every node serves reads and writes without contacting other nodes. This makes the store available (the A in CAP). During a partition the sides diverge. Afterward, only one value survives (last-writer-wins).</source>
         <translation>每个节点独立处理读写，无需联系其他节点。这保证了可用性（CAP 中的 A）。分区期间两侧的数据会产生分歧，恢复后只保留一个值（最后写入者胜出，LWW）。</translation>
     </message>
+    <message>
+        <source>A leader assigns each request to a log slot, and a quorum must accept it, so a side without a quorum accepts no writes.</source>
+        <translation>Leader 为每个请求分配一个日志槽位，且必须由多数派接受，因此没有多数派的一侧无法写入。</translation>
+    </message>
+    <message>
+        <source>Multi-Paxos with sync</source>
+        <translation>Multi-Paxos + sync</translation>
+    </message>
+    <message>
+        <source>Multi-Paxos with sync</source>
+        <comment>within a sentence</comment>
+        <translation>Multi-Paxos + sync</translation>
+    </message>
+    <message>
+        <source>linearizable (CP)</source>
+        <translation>线性一致（CP）</translation>
+    </message>
+    <message>
+        <source>In this variant, each client calls sync before it reads. A sync takes a slot, so every read needs a quorum and is never stale. Unlike ZAB with sync, this is linearizable.</source>
+        <translation>在此变体中，客户端每次读取前先调用 sync。sync 会占用一个槽位，因此每次读取都需要多数派，且不会读到旧数据。与 ZAB + sync 不同，它满足线性一致。</translation>
+    </message>
+    <message>
+        <source>Multi-Paxos</source>
+        <translation>Multi-Paxos</translation>
+    </message>
+    <message>
+        <source>Multi-Paxos</source>
+        <comment>within a sentence</comment>
+        <translation>Multi-Paxos</translation>
+    </message>
 </context>
 <context>
     <name>CompareTimeline</name>
@@ -5350,6 +5398,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>Caption for the audience:</source>
         <translation>向观众显示的字幕：</translation>
     </message>
+    <message>
+        <source>Crash leader at next &amp;ACCEPTED</source>
+        <translation>收到下一个 ACCEPTED 时让 Leader 崩溃(&amp;A)</translation>
+    </message>
+    <message>
+        <source>W&amp;ithhold the best candidate&apos;s pre-votes</source>
+        <translation>暂扣最佳候选节点的预投票(&amp;I)</translation>
+    </message>
 </context>
 <context>
     <name>EnsembleButtonRow</name>
@@ -5527,14 +5583,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>分层 Quorum 要求在超过半数的分组中，各获得超过一半的权重。场景选项：groups=</translation>
     </message>
     <message>
-        <source>ZAB</source>
-        <translation>ZAB</translation>
-    </message>
-    <message>
-        <source>ZAB: advanced</source>
-        <translation>ZAB：高级</translation>
-    </message>
-    <message>
         <source>Paxos</source>
         <translation>Paxos</translation>
     </message>
@@ -5559,6 +5607,22 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Weights and groups: %1.</source>
         <translation>权重与分组：%1。</translation>
+    </message>
+    <message>
+        <source>&amp;Multi-Paxos instead of ZAB</source>
+        <translation>用 Multi-Paxos 代替 ZAB(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Replicate the same znode tree with one Paxos instance per log slot</source>
+        <translation>为每个日志槽位运行一个 Paxos 实例，复制相同的 znode 树</translation>
+    </message>
+    <message>
+        <source>ZAB, Multi-Paxos</source>
+        <translation>ZAB、Multi-Paxos</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>高级</translation>
     </message>
 </context>
 <context>
@@ -6058,10 +6122,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>当前没有 Leader，无法执行此操作。</translation>
     </message>
     <message>
-        <source>Node %1, the leader, will crash when it receives the next ACK.</source>
-        <translation>Leader（节点 %1）将在收到下一个 ACK 时崩溃。</translation>
-    </message>
-    <message>
         <source>This requires at least two running voters that can become leader.</source>
         <translation>至少需要两个正在运行且可当选 Leader 的投票节点。</translation>
     </message>
@@ -6084,6 +6144,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Node %1, the leader, will be isolated when it proposes the write.</source>
         <translation>Leader（节点 %1）将在提议该写入时被隔离。</translation>
+    </message>
+    <message>
+        <source>Node %1, the leader, will crash when it receives the next %2.</source>
+        <translation>Leader（节点 %1）将在收到下一个 %2 时崩溃。</translation>
     </message>
 </context>
 <context>
@@ -6182,21 +6246,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>
             <numerusform>此场景有 %n 个分支，开头部分相同。要播放哪个分支？</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>GridPainter</name>
-    <message>
-        <source>Epoch %1</source>
-        <translation>epoch %1</translation>
-    </message>
-    <message>
-        <source>Epoch %1, led by node %2</source>
-        <translation>epoch %1，Leader 为节点 %2</translation>
-    </message>
-    <message>
-        <source>← Log ends at %1</source>
-        <translation>← 日志止于 %1</translation>
     </message>
 </context>
 <context>
@@ -6982,6 +7031,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>%1 of %2</source>
         <translation>%1/%2</translation>
     </message>
+    <message>
+        <source>Multi-Paxos</source>
+        <translation>Multi-Paxos</translation>
+    </message>
+    <message>
+        <source>How Paxos replicates a whole log.</source>
+        <translation>Paxos 如何复制整个日志。</translation>
+    </message>
 </context>
 <context>
     <name>LessonPanel</name>
@@ -7232,6 +7289,14 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The servers stop when this window closes.</source>
         <translation>关闭此窗口时服务器将停止。</translation>
+    </message>
+    <message>
+        <source>&amp;Multi-Paxos instead of ZAB</source>
+        <translation>用 Multi-Paxos 代替 ZAB(&amp;M)</translation>
+    </message>
+    <message>
+        <source>The protocol of a cluster cannot be changed later.</source>
+        <translation>集群的协议之后无法更改。</translation>
     </message>
 </context>
 <context>
@@ -7496,81 +7561,6 @@ token (czxid) %4</source>
     <message>
         <source>Follow latest</source>
         <translation>跟随最新事务</translation>
-    </message>
-</context>
-<context>
-    <name>LogGridText</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>at %1</source>
-        <translation>于 %1</translation>
-    </message>
-    <message>
-        <source>+%1 ms</source>
-        <translation>+%1 ms</translation>
-    </message>
-    <message>
-        <source>truncated (not in the leader&apos;s history)</source>
-        <translation>已截断（不在 Leader 的历史中）</translation>
-    </message>
-    <message>
-        <source>discarded when a snapshot was installed</source>
-        <translation>安装快照时被丢弃</translation>
-    </message>
-    <message>
-        <source>lost in a disk failure</source>
-        <translation>因磁盘故障丢失</translation>
-    </message>
-    <message>
-        <source>lost in a crash before it was synced</source>
-        <translation>落盘前因崩溃丢失</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>appended to the log</source>
-        <translation>写入日志</translation>
-    </message>
-    <message>
-        <source>persisted in a snapshot</source>
-        <translation>随快照落盘</translation>
-    </message>
-    <message>
-        <source>synced to disk</source>
-        <translation>落盘</translation>
-    </message>
-    <message>
-        <source>ACK received by the leader</source>
-        <translation>Leader 收到 ACK</translation>
-    </message>
-    <message>
-        <source>committed by the leader</source>
-        <translation>已由 Leader 提交</translation>
-    </message>
-    <message>
-        <source>applied to the data tree</source>
-        <translation>应用到数据树</translation>
-    </message>
-    <message>
-        <source>A client opened a session. This is logged as a transaction but does not change any znode.</source>
-        <translation>客户端创建了会话。该操作会作为事务写入日志，但不修改任何 znode。</translation>
-    </message>
-    <message>
-        <source>On node %1:</source>
-        <translation>在节点 %1 上：</translation>
-    </message>
-    <message>
-        <source>Node %1 does not have this transaction.</source>
-        <translation>节点 %1 上没有该事务。</translation>
-    </message>
-    <message>
-        <source>before %1</source>
-        <translation>早于 %1</translation>
     </message>
 </context>
 <context>
@@ -8009,6 +7999,18 @@ token (czxid) %4</source>
     <message>
         <source>written via</source>
         <translation>写入节点</translation>
+    </message>
+    <message>
+        <source>slot %1</source>
+        <translation>槽位 %1</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>executed</source>
+        <translation>已执行</translation>
     </message>
 </context>
 <context>
@@ -11030,10 +11032,6 @@ token (czxid) %4</source>
         <translation>节点 %1 在服务客户端期间跳到了槽位 %2</translation>
     </message>
     <message>
-        <source>the window cannot show Multi-Paxos yet; use --headless or quorumscope-sim</source>
-        <translation>窗口暂时无法显示 Multi-Paxos，请使用 --headless 或 quorumscope-sim</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1、%2</translation>
     </message>
@@ -11079,10 +11077,6 @@ token (czxid) %4</source>
     <message>
         <source>Record your actions (F9). Click again to save them as a scenario that reproduces this run.</source>
         <translation>录制你的操作（F9）。再次单击可将这些操作保存为场景，用于重现本次运行。</translation>
-    </message>
-    <message>
-        <source>A &amp;leader establishes its epoch</source>
-        <translation>Leader 确立 epoch(&amp;L)</translation>
     </message>
     <message>
         <source>The next &amp;proposal</source>
@@ -11169,6 +11163,10 @@ token (czxid) %4</source>
     <message>
         <source>Save &amp;recorded scenario...</source>
         <translation>保存录制的场景(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>A new &amp;leader takes over</source>
+        <translation>新 Leader 上任(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -12401,6 +12399,10 @@ token (czxid) %4</source>
         <source>Starting</source>
         <translation>正在启动</translation>
     </message>
+    <message>
+        <source>Candidate</source>
+        <translation>候选者</translation>
+    </message>
 </context>
 <context>
     <name>RunFiles</name>
@@ -12676,10 +12678,6 @@ token (czxid) %4</source>
 <context>
     <name>RunUntilDialog</name>
     <message>
-        <source>a leader establishes its epoch</source>
-        <translation>Leader 确立 epoch</translation>
-    </message>
-    <message>
         <source>a proposal is made</source>
         <translation>发起提案</translation>
     </message>
@@ -12806,6 +12804,10 @@ token (czxid) %4</source>
     <message>
         <source>Enter a time later than the current time (%1), in a format such as 12s or 2500ms.</source>
         <translation>输入的时间必须晚于当前时间（%1），格式如 12s 或 2500ms。</translation>
+    </message>
+    <message>
+        <source>a new leader takes over</source>
+        <translation>新 Leader 上任</translation>
     </message>
 </context>
 <context>
@@ -12958,6 +12960,14 @@ token (czxid) %4</source>
     <message>
         <source>%1 (to %2, superseded)</source>
         <translation>%1（发往 %2，已被新选票取代）</translation>
+    </message>
+    <message>
+        <source>Pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>Nodes confirm that they have no leader</source>
+        <translation>各节点确认彼此都没有 Leader</translation>
     </message>
 </context>
 <context>
@@ -13697,6 +13707,329 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>SlotLogContent</name>
+    <message>
+        <source>Last executed</source>
+        <translation>最后执行</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>Executed</source>
+        <translation>已执行</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>Gap</source>
+        <translation>空洞</translation>
+    </message>
+    <message>
+        <source>Slot %1 needs a quorum</source>
+        <translation>槽位 %1 尚未得到多数派接受</translation>
+    </message>
+    <message>
+        <source>Cannot execute past slot %1</source>
+        <translation>无法越过槽位 %1 执行</translation>
+    </message>
+    <message>
+        <source>Waiting to learn slot %1</source>
+        <translation>等待获知槽位 %1 的结果</translation>
+    </message>
+    <message>
+        <source>Slot %1</source>
+        <translation>槽位 %1</translation>
+    </message>
+    <message>
+        <source>← Log ends at slot %1</source>
+        <translation>← 日志止于槽位 %1</translation>
+    </message>
+    <message>
+        <source>Slot %1: %2</source>
+        <translation>槽位 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（发生于 %2）</translation>
+    </message>
+    <message>
+        <source>%1 proposed again in ballot %2</source>
+        <translation>以提案编号 %2 重新提议 %1</translation>
+    </message>
+    <message>
+        <source>%1 proposed in ballot %2</source>
+        <translation>以提案编号 %2 提议 %1</translation>
+    </message>
+    <message>
+        <source>accepted by node %1 in ballot %2</source>
+        <translation>节点 %1 以提案编号 %2 接受</translation>
+    </message>
+    <message>
+        <source>chosen and skipped</source>
+        <translation>已选定并被跳过</translation>
+    </message>
+    <message>
+        <source>chosen and executed</source>
+        <translation>已选定并执行</translation>
+    </message>
+    <message>
+        <source>Node %1 has no vote in this slot.</source>
+        <translation>节点 %1 在该槽位没有投票。</translation>
+    </message>
+    <message>
+        <source>On node %1: %2</source>
+        <translation>在节点 %1 上：%2</translation>
+    </message>
+    <message>
+        <source>Slot %1 chosen, %2 not yet</source>
+        <translation>槽位 %1 已选定，%2 尚未选定</translation>
+    </message>
+</context>
+<context>
+    <name>SlotText</name>
+    <message>
+        <source>Node %1 restarted</source>
+        <translation>节点 %1 已重启</translation>
+    </message>
+    <message>
+        <source>Node %1 starts ballot %2</source>
+        <translation>节点 %1 发起提案编号 %2</translation>
+    </message>
+    <message>
+        <source>A quorum has no leader, so it runs phase 1 once for all open slots.</source>
+        <translation>多数派都没有 Leader，因此它为所有未决槽位执行一次第一阶段。</translation>
+    </message>
+    <message>
+        <source>Any node may become the leader, even one that lacks some entries.</source>
+        <translation>任何节点都可以成为 Leader，即使它缺少部分日志项。</translation>
+    </message>
+    <message>
+        <source>Node %1 promises ballot %2</source>
+        <translation>节点 %1 对提案编号 %2 作出承诺</translation>
+    </message>
+    <message>
+        <source>Nodes %1 promise ballot %2</source>
+        <translation>节点 %1 对提案编号 %2 作出承诺</translation>
+    </message>
+    <message>
+        <source>A promise reports the node&apos;s vote in every open slot.</source>
+        <translation>承诺会报告该节点在每个未决槽位中的投票。</translation>
+    </message>
+    <message>
+        <source>Once a quorum has promised, no lower ballot can choose anything new.</source>
+        <translation>多数派作出承诺后，更低的提案编号就无法再选定新的内容。</translation>
+    </message>
+    <message>
+        <source>Node %1 abandons ballot %2</source>
+        <translation>节点 %1 放弃提案编号 %2</translation>
+    </message>
+    <message>
+        <source>Node %1 has seen the higher ballot %2.</source>
+        <translation>节点 %1 见过更高的提案编号 %2。</translation>
+    </message>
+    <message>
+        <source>Slot %1 is skipped</source>
+        <translation>槽位 %1 被跳过</translation>
+    </message>
+    <message>
+        <source>Its request is a duplicate or is out of order, so it has no effect.</source>
+        <translation>其中的请求重复或顺序不对，因此不生效。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s decision in this slot is out of date, so it has no effect.</source>
+        <translation>Leader 在该槽位中的决定已经过时，因此不生效。</translation>
+    </message>
+    <message>
+        <source>Every node skips the same slots, so their data stays identical.</source>
+        <translation>每个节点跳过的槽位都相同，因此数据保持一致。</translation>
+    </message>
+    <message>
+        <source>Node %1 leads ballot %2</source>
+        <translation>节点 %1 成为提案编号 %2 的 Leader</translation>
+    </message>
+    <message>
+        <source>Its &quot;leads&quot; entry is chosen, and so is every slot before it.</source>
+        <translation>它的 leads 日志项及之前的所有槽位都已被选定。</translation>
+    </message>
+    <message>
+        <source>From now on, each request needs only phase 2.</source>
+        <translation>此后每个请求只需第二阶段。</translation>
+    </message>
+    <message>
+        <source>The promises report no open slots, so it proposes only a &quot;leads&quot; entry.</source>
+        <translation>承诺中没有报告未决槽位，因此它只提议一个 leads 日志项。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It proposes %n reported entry(s) again.</source>
+        <translation>
+            <numerusform>它重新提议 %n 个被报告的日志项。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>It fills %n gap(s) with a no-op.</source>
+        <translation>
+            <numerusform>它用空操作填补 %n 个空洞。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node %1 has a quorum of promises</source>
+        <translation>节点 %1 得到了多数派的承诺</translation>
+    </message>
+    <message>
+        <source>A reported entry may already be chosen, so the leader must keep it.</source>
+        <translation>被报告的日志项可能已被选定，因此 Leader 必须保留它。</translation>
+    </message>
+    <message>
+        <source>It accepts requests once that entry is chosen.</source>
+        <translation>该日志项被选定后，它才开始接受请求。</translation>
+    </message>
+    <message>
+        <source>Node %1 catches up</source>
+        <translation>节点 %1 正在追赶进度</translation>
+    </message>
+    <message>
+        <source>Node %1 sends it a snapshot of the state after slot %2.</source>
+        <translation>节点 %1 向它发送槽位 %2 之后的状态快照。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Node %1 sends it %n chosen entry(s), starting at slot %2.</source>
+        <translation>
+            <numerusform>节点 %1 向它发送从槽位 %2 开始的 %n 个已选定的日志项。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A node executes only entries that it knows to be chosen.</source>
+        <translation>节点只执行它确知已被选定的日志项。</translation>
+    </message>
+    <message>
+        <source>Node %1 cannot get slot %2 chosen</source>
+        <translation>节点 %1 无法使槽位 %2 被选定</translation>
+    </message>
+    <message>
+        <source>It proposes %1 but can reach only %2.</source>
+        <translation>该节点发起提案 %1，但只能与 %2通信。</translation>
+    </message>
+    <message>
+        <source>The client gets no response, but the write may still be chosen later.</source>
+        <translation>客户端收不到响应，但这次写入之后仍可能被选定。</translation>
+    </message>
+    <message>
+        <source>Node %1 proposes slot %2</source>
+        <translation>节点 %1 提议槽位 %2</translation>
+    </message>
+    <message>
+        <source>%1, in ballot %2.</source>
+        <translation>%1，提案编号为 %2。</translation>
+    </message>
+    <message>
+        <source>The entry is chosen once a quorum has accepted it.</source>
+        <translation>多数派接受后，该日志项即被选定。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes accepted it (%3)</source>
+        <translation>%2 个节点中有 %1 个已接受（%3）</translation>
+    </message>
+    <message>
+        <source>Any two quorums overlap, so every future leader will find this entry.</source>
+        <translation>任意两个多数派都有交集，因此之后的每个 Leader 都会发现该日志项。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n write(s) chosen</source>
+        <translation>
+            <numerusform>%n 次写入已被选定</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The latest is in slot %1; %2.</source>
+        <translation>最近一次位于槽位 %1，%2。</translation>
+    </message>
+    <message>
+        <source>Slot %1 is chosen</source>
+        <translation>槽位 %1 已被选定</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>resume session</source>
+        <translation>恢复会话</translation>
+    </message>
+    <message>
+        <source>expire session</source>
+        <translation>会话过期</translation>
+    </message>
+    <message>
+        <source>%1, from slot %2</source>
+        <translation>%1，从槽位 %2 起</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, reports %n vote(s)</source>
+        <translation>
+            <numerusform>%1，报告 %n 张票</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>has seen ballot %1</source>
+        <translation>见过提案编号 %1</translation>
+    </message>
+    <message>
+        <source>slot %1 in %2: %3</source>
+        <translation>槽位 %1（%2）：%3</translation>
+    </message>
+    <message>
+        <source>slot %1 in %2</source>
+        <translation>槽位 %1（%2）</translation>
+    </message>
+    <message>
+        <source>up to slot %1</source>
+        <translation>至槽位 %1</translation>
+    </message>
+    <message>
+        <source>from slot %1</source>
+        <translation>从槽位 %1 起</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n slot(s), from %1</source>
+        <translation>
+            <numerusform>从 %1 起的 %n 个槽位</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node %1 found a leader</source>
+        <translation>节点 %1 找到了 Leader</translation>
+    </message>
+    <message>
+        <source>It has heard from node %1.</source>
+        <translation>它收到了节点 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>The votes on its disk may not be chosen, so it must learn their outcome first.</source>
+        <translation>它磁盘上的投票不一定已被选定，因此必须先获知结果。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>
+        <translation>
+            <numerusform>该节点有 %n 个未决的提案，之后可能被选定，也可能被取代。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
+        <translation>
+            <numerusform>该节点有 %n 个未提交的写入，之后可能被提交，也可能被丢弃。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>StartContentBuilder</name>
     <message>
         <source>scenario</source>
@@ -13864,6 +14197,14 @@ token (czxid) %4</source>
         <source>This build has no local clusters, which require Linux.</source>
         <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
     </message>
+    <message>
+        <source>Multi-Paxos</source>
+        <translation>Multi-Paxos</translation>
+    </message>
+    <message>
+        <source>Three nodes replicate the same znode tree with Multi-Paxos instead of ZAB</source>
+        <translation>三个节点用 Multi-Paxos 代替 ZAB，复制相同的 znode 树</translation>
+    </message>
 </context>
 <context>
     <name>StatView</name>
@@ -13955,6 +14296,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 of %2 nodes (quorum is %3)</source>
         <translation>%1 个节点（共 %2 个，多数派需 %3 个）</translation>
+    </message>
+    <message>
+        <source>Node %1 will accept writes once it has recovered the open slots.</source>
+        <translation>节点 %1 恢复完未决槽位后即可接受写入。</translation>
     </message>
 </context>
 <context>
@@ -14239,6 +14584,10 @@ token (czxid) %4</source>
     <message>
         <source>no leader</source>
         <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>node %1 leads, ballot %2</source>
+        <translation>节点 %1 为 Leader，提案编号 %2</translation>
     </message>
 </context>
 <context>
@@ -14916,6 +15265,46 @@ token (czxid) %4</source>
     <message>
         <source>gives up on the current ballot</source>
         <translation>放弃当前的提案编号</translation>
+    </message>
+    <message>
+        <source>ballot %1</source>
+        <translation>提案编号 %1</translation>
+    </message>
+    <message>
+        <source>slot %1 chosen</source>
+        <translation>槽位 %1 已选定</translation>
+    </message>
+    <message>
+        <source>slot %1 proposed</source>
+        <translation>槽位 %1 已提议</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1/%2 票</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes, %3 required</source>
+        <translation>%1/%2 票，需要 %3 票</translation>
+    </message>
+    <message>
+        <source>Node %1 is the leader of ballot %2.</source>
+        <translation>节点 %1 是提案编号 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 follows the leader of ballot %2.</source>
+        <translation>节点 %1 跟随提案编号 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 collects promises for ballot %2.</source>
+        <translation>节点 %1 正在为提案编号 %2 收集承诺。</translation>
+    </message>
+    <message>
+        <source>Node %1 has promised ballot %2.</source>
+        <translation>节点 %1 已对提案编号 %2 作出承诺。</translation>
+    </message>
+    <message>
+        <source>Last accepted slot: %1. Last executed slot: %2.</source>
+        <translation>最后接受的槽位：%1。最后执行的槽位：%2。</translation>
     </message>
 </context>
 <context>
@@ -15749,10 +16138,6 @@ token (czxid) %4</source>
         <translation>处于提案编号 %1 的第一阶段</translation>
     </message>
     <message>
-        <source>has a quorum of promises for ballot %1, and recovers the open slots</source>
-        <translation>已得到多数派对提案编号 %1 的承诺，开始恢复未决的槽位</translation>
-    </message>
-    <message>
         <source>is leading ballot %1</source>
         <translation>成为提案编号 %1 的 Leader</translation>
     </message>
@@ -15791,6 +16176,14 @@ token (czxid) %4</source>
     <message>
         <source>slot %1 holds request %2 of node %3 (boot %4)</source>
         <translation>槽位 %1 中是节点 %3 的请求 %2（第 %4 次启动）</translation>
+    </message>
+    <message>
+        <source>learned from the votes of %1 that slot %2 is chosen: %3</source>
+        <translation>根据 %1 的投票得知槽位 %2 已被选定：%3</translation>
+    </message>
+    <message>
+        <source>has completed phase 1 of ballot %1, and has proposed the open slots</source>
+        <translation>已完成提案编号 %1 的第一阶段，并提议了各未决槽位</translation>
     </message>
 </context>
 <context>
@@ -16331,6 +16724,97 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Only the leader logs the write. After the next election, click Heal to see it truncated.</source>
         <translation>只有 Leader 将该写入记入日志。下一次选举后，单击“恢复”即可看到它被截断。</translation>
+    </message>
+    <message>
+        <source>Only the leader accepts the write. After the next election, click Heal to see its slot replaced.</source>
+        <translation>只有 Leader 接受了这次写入。下一次选举后单击“恢复”，即可看到它的槽位被取代。</translation>
+    </message>
+</context>
+<context>
+    <name>ZabLogContent</name>
+    <message>
+        <source>Epoch %1</source>
+        <translation>epoch %1</translation>
+    </message>
+    <message>
+        <source>Epoch %1, led by node %2</source>
+        <translation>epoch %1，Leader 为节点 %2</translation>
+    </message>
+    <message>
+        <source>← Log ends at %1</source>
+        <translation>← 日志止于 %1</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>早于 %1</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>于 %1</translation>
+    </message>
+    <message>
+        <source>+%1 ms</source>
+        <translation>+%1 ms</translation>
+    </message>
+    <message>
+        <source>truncated (not in the leader&apos;s history)</source>
+        <translation>已截断（不在 Leader 的历史中）</translation>
+    </message>
+    <message>
+        <source>discarded when a snapshot was installed</source>
+        <translation>安装快照时被丢弃</translation>
+    </message>
+    <message>
+        <source>lost in a disk failure</source>
+        <translation>因磁盘故障丢失</translation>
+    </message>
+    <message>
+        <source>lost in a crash before it was synced</source>
+        <translation>落盘前因崩溃丢失</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>appended to the log</source>
+        <translation>写入日志</translation>
+    </message>
+    <message>
+        <source>persisted in a snapshot</source>
+        <translation>随快照落盘</translation>
+    </message>
+    <message>
+        <source>synced to disk</source>
+        <translation>落盘</translation>
+    </message>
+    <message>
+        <source>ACK received by the leader</source>
+        <translation>Leader 收到 ACK</translation>
+    </message>
+    <message>
+        <source>committed by the leader</source>
+        <translation>已由 Leader 提交</translation>
+    </message>
+    <message>
+        <source>applied to the data tree</source>
+        <translation>应用到数据树</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>A client opened a session. This is logged as a transaction but does not change any znode.</source>
+        <translation>客户端创建了会话。该操作会作为事务写入日志，但不修改任何 znode。</translation>
+    </message>
+    <message>
+        <source>On node %1:</source>
+        <translation>在节点 %1 上：</translation>
+    </message>
+    <message>
+        <source>Node %1 does not have this transaction.</source>
+        <translation>节点 %1 上没有该事务。</translation>
     </message>
 </context>
 <context>

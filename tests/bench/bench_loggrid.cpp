@@ -88,9 +88,8 @@ private slots:
         const trace::Batch run = LongRun().take();
         const double begin = cpuMs();
         m_index.append(run);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().columns().size(), std::size_t{Transactions}, 60'000);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().commitRecordSeqOf({Transactions}, m_index.records().lastSeq()) != 0,
-                                  true, 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(m_grid.content().columnCount(), std::size_t{Transactions}, 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(m_grid.content().lastActivitySeq(), m_index.records().lastSeq(), 60'000);
         qInfo("loading the run into the index and the grid: %.0f ms", cpuMs() - begin);
     }
 

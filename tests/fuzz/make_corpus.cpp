@@ -7,12 +7,16 @@
 #include <iostream>
 #include <sstream>
 
+#include "engine/protocols/common/record_log.h"
+#include "engine/protocols/multipaxos/files.h"
+#include "engine/protocols/multipaxos/wire.h"
 #include "engine/server/replay/input_log.h"
 #include "engine/server/wire/peer_packets.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_record.h"
+#include "tests/engine/protocols/multipaxos/samples.h"
 #include "tests/engine/zookeeper/codec/captured.h"
 #include "tests/support/recordings.h"
 
@@ -120,6 +124,27 @@ void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
     peers.add("\2" + codec::encodeElectionHandshake({3, "127.0.0.1:2888"}));
 }
 
+/// Adds Multi-Paxos frames and files, both as they are and as pieces without their checksums.
+void addMultiPaxos(Corpus& corpus) {
+    using namespace multipaxos;
+    const auto pieceOf = [](std::string_view write) { return piece(0, machine::decodeRecordBatch(write)).substr(1); };
+    const DurableState state = samples::withVotes();
+    for (const Message& message : samples::messages()) {
+        corpus.add('\0' + std::string(WireMagic) + encodeFrame(Hello{samples::One, "voters 1"}) + encodeFrame(message));
+        corpus.add('\1' + pieceOf(encodeFrame(message)));
+    }
+    std::string frames(1, '\1');
+    for (SnapshotEncoder encoder({std::make_shared<const ReplicatedState>(state.snapshot)}); !encoder.isDone();)
+        frames += pieceOf(encoder.nextFrame());
+    corpus.add(frames);
+    const std::string log = encodeLog(state, "owner");
+    corpus.add('\2' + log);
+    corpus.add('\3' + pieceOf(std::string_view(log).substr(8)));
+    std::string snapshot(1, '\4');
+    writeSnapshot(state.snapshot, [&snapshot](std::string_view chunk) { return !snapshot.append(chunk).empty(); });
+    corpus.add(snapshot);
+}
+
 /// Adds server inputs: connections, packets from peers and clients, completed disk writes and timers.
 void addInputs(Corpus& inputs, const std::vector<trace::TxnEntry>& txns) {
     replay::InputLogHeader header;
@@ -169,6 +194,8 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
         if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peerConnections, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addInputs(inputs, batch.txns);
     }
+    Corpus multiPaxos(folder, "fuzz_multipaxos");
+    addMultiPaxos(multiPaxos);
     Corpus configs(folder, "fuzz_zoo_config");
     configs.add(
         "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\nserver.1=a:1:2\n"

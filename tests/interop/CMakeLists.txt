@@ -21,11 +21,17 @@ set(QS_INTEROP_PYTHON /usr/bin/python3 CACHE FILEPATH "A Python interpreter that
 set(python ${QS_INTEROP_PYTHON} -B -W ignore)
 set(port 23100)
 
-# qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 200 ports for it.
+# qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 200 ports for it. A
+# NAME that ends in "_multipaxos" runs the script of the shorter name against Multi-Paxos.
 macro(qs_interop_tests labels program)
   foreach(name ${ARGN})
-    qs_add_test(interop_${name} "${labels}" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
-                $<TARGET_FILE:${program}> ENVIRONMENT QS_FIRST_PORT=${port})
+    string(REGEX REPLACE "_multipaxos$" "" script ${name})
+    set(protocol zab)
+    if(${name} MATCHES "multipaxos$")
+      set(protocol multipaxos)
+    endif()
+    qs_add_test(interop_${name} "${labels}" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${script}.py
+                $<TARGET_FILE:${program}> ENVIRONMENT QS_FIRST_PORT=${port} QS_PROTOCOL=${protocol})
     set_tests_properties(interop_${name} PROPERTIES SKIP_RETURN_CODE 77)
     math(EXPR port "${port} + 200")
   endforeach()
@@ -42,12 +48,11 @@ qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig
                  expensive_requests kazoo_suite)
 qs_interop_tests("interop;full" inspect_external attach)
 
-# The client tests that do not depend on ZAB also run against a simulated Multi-Paxos ensemble.
-foreach(name kazoo c_client java_client)
-  qs_add_test(interop_${name}_multipaxos "interop;zookeeper" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
-              $<TARGET_FILE:quorumscope> ENVIRONMENT QS_FIRST_PORT=${port} QS_PROTOCOL=multipaxos)
-  math(EXPR port "${port} + 200")
-endforeach()
+qs_interop_tests(interop quorumscope kazoo_multipaxos kills_multipaxos)
+qs_interop_tests("interop;zookeeper" quorumscope c_client_multipaxos java_client_multipaxos)
+qs_interop_tests("interop;zookeeper" quorumscope-replica multipaxos)
+qs_interop_tests("interop;full" quorumscope code_multipaxos lock_multipaxos recipes_multipaxos oracle_multipaxos)
+qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_multipaxos)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
@@ -55,7 +60,7 @@ qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}
 # These tests saturate the machine or compare response times. In kazoo's suite, test_lock hangs on a busy machine if its
 # main thread misses the moment between two lock holders.
 set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients interop_kazoo_suite
-                     PROPERTIES RUN_SERIAL ON)
+                     interop_kazoo_suite_multipaxos PROPERTIES RUN_SERIAL ON)
 
 # qs_release_tests(NAME RELEASE...) runs test_NAME.py against a minimal system of each Debian release. Requires root.
 function(qs_release_tests name)

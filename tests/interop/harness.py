@@ -15,6 +15,8 @@ PROGRAM = sys.argv[1] if len(sys.argv) > 1 else ""
 # CTest gives each script its own range of ports, so that scripts can run in parallel.
 FIRST_PORT = int(os.environ.get("QS_FIRST_PORT", 23100 + os.getpid() % 200 * 40))
 DEADLINE = 120.0
+# "multipaxos" runs a script against Multi-Paxos instead of ZAB.
+PROTOCOL = os.environ.get("QS_PROTOCOL", "zab")
 SKIPPED = 77  # exit status that CTest reports as a skipped test, see CMakeLists.txt
 
 
@@ -92,8 +94,8 @@ class Headless:
         self.port = configured or free_block(self.nodes)
         ensemble_options = [] if configured else ["--replicas", str(replicas), "--observers", str(observers),
                                         "--client-port", str(self.port)]
-        if backend == "sim" and "QS_PROTOCOL" in os.environ:
-            ensemble_options += ["--protocol", os.environ["QS_PROTOCOL"]]
+        if PROTOCOL != "zab":
+            ensemble_options += ["--protocol", PROTOCOL]
         self.process = subprocess.Popen(
             [PROGRAM, "--headless", "--backend", backend, *ensemble_options, *arguments],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)

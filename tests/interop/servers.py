@@ -6,7 +6,7 @@ import signal
 import subprocess
 import tempfile
 
-from harness import DEADLINE, PROGRAM, four_letter_word, free_block, require
+from harness import DEADLINE, PROGRAM, PROTOCOL, four_letter_word, free_block, require
 
 JARS = ":".join("/usr/share/java/%s.jar" % name for name in ("zookeeper", "slf4j-simple", "commons-cli", "netty-codec"))
 APACHE = ["java", "-Xshare:auto", "-XX:TieredStopAtLevel=1", "-cp", JARS,
@@ -87,6 +87,8 @@ class Servers:
             lines += ["clientPort=%d" % self.port(server)] + ["clientPortAddress=127.0.0.1"] * (not self.anywhere)
         if len(self.kinds) > 1 and not self.members and server not in self.standalone:
             lines += [self.line(each).partition(";")[0] for each in self.ids]
+        if PROTOCOL != "zab" and self.kinds[server] == "o":
+            lines.insert(0, "consensus=" + PROTOCOL)
         if server in self.observers:
             lines.append("peerType=observer")
         with open(os.path.join(self.data(server), "myid"), "w", encoding="ascii") as file:

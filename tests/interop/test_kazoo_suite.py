@@ -10,7 +10,7 @@ import sys
 import tempfile
 import unittest
 
-from harness import PROGRAM, free_block, main
+from harness import PROGRAM, PROTOCOL, free_block, main
 
 # Tests for unsupported features, tests that need no server, and duplicates of other tests.
 EXCLUDED = [
@@ -19,6 +19,8 @@ EXCLUDED = [
     "sasl",  # SASL authentication is not implemented
     "gevent", "eventlet",  # the same tests with different client event loops
 ]
+if PROTOCOL == "multipaxos":
+    EXCLUDED.append("TestReconfig")  # the members of a Multi-Paxos ensemble are fixed
 
 # A replacement for java. The kazoo harness passes some settings as Java system properties, and this script appends
 # them to the configuration file. It also disables fsync, because some tests allow only 0.1 s for a write.
@@ -29,7 +31,7 @@ for each; do
   esac
   config="$each"
 done
-printf "${keys}forceSync=no\\n" >> "$config"
+printf "${keys}forceSync=no\\nconsensus=%s\\n" >> "$config"
 exec %s "$config"
 """
 
@@ -45,7 +47,7 @@ class KazooSuite(unittest.TestCase):
         with tempfile.TemporaryDirectory(prefix="kazoo-") as folder:
             java = os.path.join(folder, "java")
             with open(java, "w", encoding="utf-8") as file:
-                file.write(JAVA % os.path.abspath(PROGRAM))
+                file.write(JAVA % (PROTOCOL, os.path.abspath(PROGRAM)))
             os.chmod(java, os.stat(java).st_mode | stat.S_IXUSR)
             environment = {**os.environ, "PATH": folder + ":" + os.environ["PATH"], "ZOOKEEPER_VERSION": "3.8.0",
                            "ZOOKEEPER_PATH": folder, "ZOOKEEPER_PORT_OFFSET": str(free_block(40)),

@@ -45,6 +45,22 @@ Result<ExtraConfig> parseExtraConfig(const QString& text) {
     return out;
 }
 
+Protocol protocolOf(const QString& text) {
+    Protocol out = Protocol::Zab;
+    for (const config::Property& each : config::readProperties(text.toStdString()))
+        if (config::stripZooKeeperPrefix(each.key) == "consensus")
+            out = parseProtocol(each.value) == Protocol::MultiPaxos ? Protocol::MultiPaxos : Protocol::Zab;
+    return out;
+}
+
+QString withProtocol(const QString& text, Protocol protocol) {
+    if (protocolOf(text) == protocol) return text;
+    QStringList lines = text.isEmpty() ? QStringList() : text.split(u'\n');
+    lines.removeIf([](const QString& line) { return protocolOf(line) != Protocol::Zab; });
+    if (protocol == Protocol::MultiPaxos) lines << u"consensus=multipaxos"_s;
+    return lines.join(u'\n');
+}
+
 QStringList productionTimeouts() {
     return {u"tickTime=2000"_s, u"initLimit=10"_s, u"syncLimit=5"_s, u"finalizeWait=500"_s};
 }

@@ -4,6 +4,7 @@
 #include <QString>
 #include <QStringList>
 
+#include "engine/base/protocol.h"
 #include "engine/base/result.h"
 #include "engine/base/time_limits.h"
 
@@ -21,6 +22,11 @@ struct ExtraConfig {
 /// Parses the lines. Returns an error with the line number if a line is malformed, has a value out of range, or sets a
 /// key that Quorumscope manages, such as the server list, ports or data directories.
 Result<ExtraConfig> parseExtraConfig(const QString& text);
+
+/// Returns the protocol that the lines select.
+Protocol protocolOf(const QString& text);
+/// Replaces the line that selects the protocol. ZAB needs no line.
+QString withProtocol(const QString& text, Protocol protocol);
 
 /// Returns the production timeout settings as zoo.cfg lines. They match Apache's zoo_sample.cfg (sessions of 4 to 40 s)
 /// and the failover time of Apache ZooKeeper after a leader crash (zookeeper-protocol.md, section 4).

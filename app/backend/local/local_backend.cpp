@@ -48,9 +48,11 @@ trace::EnsembleSettings settingsOf(const LocalBackendOptions& options) {
     if (const auto* managed = std::get_if<ManagedClusterOptions>(&options.servers)) {
         const auto lines = parseExtraConfig(managed->extraConfig);
         out = {Membership::ofSize(managed->voters, managed->observers), lines ? lines->limits : TimeLimits{}};
+        out.protocol = protocolOf(managed->extraConfig);
     } else {
         const auto& set = std::get<ServerSet>(options.servers);
         out = {set.membership, set.limits};
+        out.protocol = set.protocol;
     }
     // The checkers allow one extra tick, because a process may be delayed on a busy machine.
     ++out.timeLimits.initLimit;

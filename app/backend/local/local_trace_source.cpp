@@ -47,6 +47,7 @@ void LocalTraceSource::trackZxid(const trace::Record& record) {
     if (const auto* txn = trace::as<trace::TxnLogged>(record)) last = txn->zxid;
     if (const auto* durable = trace::as<trace::Persisted>(record))
         last = durable->what == trace::PersistedKind::Truncation ? durable->zxid : std::max(last, durable->zxid);
+    if (const auto* executed = trace::as<trace::SlotExecuted>(record)) last = Zxid{executed->slot};
     if (trace::as<trace::DiskLost>(record)) last = {};
 }
 

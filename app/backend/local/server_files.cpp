@@ -12,6 +12,7 @@
 #include <cstring>
 #include <utility>
 
+#include "app/backend/local/extra_config.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/io/read_file.h"
@@ -235,6 +236,9 @@ Result<ServerFiles> ServerFiles::open(const QString& directory, const ServerFile
     if (actual.voters != wanted.voters || actual.observers != wanted.observers)
         return fileError(
             absolute, u"the existing cluster has %1, but %2 were requested"_s.arg(describe(actual), describe(wanted)));
+    if (*existing && protocolOf((*existing)->extraConfig) != protocolOf(plan.extraConfig))
+        return fileError(absolute, u"the existing cluster runs %1, and its protocol cannot be changed"_s.arg(
+                                       QLatin1String(toString(protocolOf((*existing)->extraConfig)).data())));
     auto servers = writeServerFiles(absolute, plan);
     if (!servers) return servers.error();
     return ServerFiles(std::move(servers).value(), std::move(lock).value());

@@ -40,7 +40,7 @@ public:
     /// Locks the directory and rewrites all configuration files. Returns an error that includes the path if:
     /// - the directory cannot be created or written,
     /// - another process holds the lock,
-    /// - the existing cluster has a different membership, or
+    /// - the existing cluster has a different membership or protocol, or
     /// - Quorumscope did not create the existing contents.
     static Result<ServerFiles> open(const QString& directory, const ServerFilesConfig& plan);
 

@@ -128,6 +128,8 @@ std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& o
         return fileError(other.entry.configPath,
                          u"tickTime, initLimit or syncLimit differs from the value in %1"_s.arg(one.entry.configPath));
     }
+    if (a.protocol != b.protocol)
+        return fileError(other.entry.configPath, u"consensus differs from the value in %1"_s.arg(one.entry.configPath));
     if (one.entry.dataDir == other.entry.dataDir)
         return fileError(other.entry.configPath, u"dataDir is also used by %1"_s.arg(one.entry.configPath));
     return std::nullopt;
@@ -155,6 +157,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
     out.directory = directory;
     const config::ZooConfig& any = all.front().config;
     out.membership = any.isEnsemble() ? any.ensemble.membership() : Membership::ofSize(1, 0);
+    out.protocol = any.protocol;
     out.limits.tick = any.tickTime;
     if (any.initLimit != 0) out.limits.initLimit = any.initLimit;
     if (any.syncLimit != 0) out.limits.syncLimit = any.syncLimit;

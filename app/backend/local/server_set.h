@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "engine/base/membership.h"
+#include "engine/base/protocol.h"
 #include "engine/base/result.h"
 #include "engine/base/time_limits.h"
 
@@ -33,6 +34,7 @@ struct ServerSet {
     ServerEntries servers;
     Membership membership;  ///< exactly the members in `servers`
     TimeLimits limits;      ///< timeouts, with tickTime, initLimit and syncLimit taken from the zoo.cfg files
+    Protocol protocol = Protocol::Zab;
 };
 
 /// Returns an error about `path`.

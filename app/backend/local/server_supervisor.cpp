@@ -75,9 +75,12 @@ std::string ServerSupervisor::statusText() const {
     std::string out;
     for (const auto& [server, s] : m_servers) {
         const control::Status& now = s.process->status();
-        out +=
-            (out.empty() ? "" : "; ") + trace::formatNodeStatus(server, now.role, now.epoch, m_trace.lastZxid(server),
-                                                                now.serving, s.process->isFrozen());
+        const auto format = [&, id = server, isFrozen = s.process->isFrozen()](auto term) {
+            return trace::formatNodeStatus(id, now.role, term, m_trace.lastZxid(id), now.serving, isFrozen);
+        };
+        const bool hasBallots = now.phase >= trace::Phase::PreVote;
+        out += (out.empty() ? "" : "; ") +
+               (hasBallots ? format(Ballot::of(now.epoch.value, now.leader)) : format(now.epoch));
     }
     return out;
 }

@@ -33,19 +33,15 @@ bool isRecordedTrace(const QString& path) {
 Result<FileBackendOptions> readFileBackendOptions(const QString& path) {
     const auto start = readStartOf(path, trace::MaxRecordingHeaderBytes);
     if (!start) return start.error();
-    const auto ifViewable = [&path](FileBackendOptions options) -> Result<FileBackendOptions> {
-        if (traitsOf(options.header.settings.protocol).hasViews) return options;
-        return Error{path.toStdString(), makeText<Phrase::ProtocolHasNoViews>()};
-    };
     if (start->starts_with(StreamSignature)) {
         const auto reader = trace::StreamReader::open(*start);
         if (!reader) return errorInFile(path, reader.error());
-        return ifViewable({path, FileBackendOptions::Format::TraceStream, {reader->settings()}});
+        return FileBackendOptions{path, FileBackendOptions::Format::TraceStream, {reader->settings()}};
     }
     std::size_t headerBytes = 0;
     const auto header = trace::decodeRecordingHeader(*start, headerBytes);
     if (!header) return errorInFile(path, header.error());
-    return ifViewable({path, FileBackendOptions::Format::Recording, *header});
+    return FileBackendOptions{path, FileBackendOptions::Format::Recording, *header};
 }
 
 FileBackend::FileBackend(FileBackendOptions options)

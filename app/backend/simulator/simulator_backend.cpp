@@ -26,7 +26,7 @@ constexpr std::size_t LargeBatchRecords = 4'000;
 bool isLocalStep(const trace::Record& record) {
     const auto* persisted = trace::as<trace::Persisted>(record);
     return trace::as<trace::ClientCall>(record) || trace::as<trace::ResponseReceived>(record) ||
-           (persisted && persisted->what == trace::PersistedKind::Txn);
+           trace::as<trace::SlotAccepted>(record) || (persisted && persisted->what == trace::PersistedKind::Txn);
 }
 
 /// Limits how long the simulation runs without returning to the event loop.

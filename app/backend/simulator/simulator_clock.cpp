@@ -57,7 +57,7 @@ void SimulatorClock::updateSpeed(const sim::SimulatorActivity& activity, Virtual
 void SimulatorClock::observe(std::span<const trace::Record> records) {
     for (const trace::Record& r : records) {
         if (trace::as<trace::NodeStarted>(r) && r.at == VirtualTime{}) m_isFirstElection = m_voters > 0;
-        if (trace::as<trace::EpochEstablished>(r)) m_hasHadLeader = true;
+        if (trace::establishesLeader(r)) m_hasHadLeader = true;
         if (trace::as<trace::NodeKilled>(r) || trace::as<trace::LinkChanged>(r)) m_isFirstElection = false;
     }
     if (m_speed.paused || !m_speed.autoSlowMotion || m_cooldownUs > 0) return;

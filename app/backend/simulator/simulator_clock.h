@@ -82,7 +82,7 @@ private:
 
     VirtualTime m_latency;  ///< mean message latency between replicas
     VirtualTime m_fsync;    ///< mean fsync duration
-    int m_voters;           ///< number of ZAB voters, or 0 for other protocols
+    int m_voters;           ///< number of voters, or 0 for a protocol without a leader
     SpeedSettings m_speed;
     double m_factor = 1;
     sim::SimulatorActivity m_activity;

@@ -48,7 +48,7 @@ ActivityHistory::ActivityHistory(const Membership& membership, const RecordStore
 }
 
 void ActivityHistory::apply(const trace::Record& r) {
-    if (trace::as<trace::EpochEstablished>(r)) ++ensureBucket(r.at).electionCount;
+    if (trace::establishesLeader(r)) ++ensureBucket(r.at).electionCount;
     if (trace::as<trace::Committed>(r) && r.seq >= m_records.firstSeq()) ++ensureBucket(r.at).commitCount;
     applyToBands(r);
     applyToQueues(r);
@@ -167,7 +167,7 @@ void ActivityHistory::applyToQueues(const trace::Record& r) {
         ended(received->sent);
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
         ended(dropped->sent);
-    } else if (trace::as<trace::Proposed>(r)) {
+    } else if (trace::as<trace::Proposed>(r) || trace::as<trace::SlotProposed>(r)) {
         setOutstanding(r.at, r.node, m_outstandingByLeader[r.node] + 1);
     } else if (trace::as<trace::Committed>(r)) {
         setOutstanding(r.at, r.node, std::max(m_outstandingByLeader[r.node] - 1, 0));

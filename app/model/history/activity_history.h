@@ -29,7 +29,7 @@ struct ActivityBucket {
     VirtualTime begin;
     VirtualTime width;
     std::int64_t commitCount = 0;               ///< number of Committed records
-    std::int32_t electionCount = 0;             ///< number of epochs established
+    std::int32_t electionCount = 0;             ///< number of leaders established
     LatencyHistogram writeLatency;              ///< Write latency, from arrival at a replica to the response.
     std::int32_t outstandingProposalCount = 0;  ///< The number of uncommitted proposals.
     std::vector<NodeActivity> nodes;            ///< Per-node values, in the order of ActivityHistory::nodes().
@@ -63,7 +63,7 @@ public:
     /// width so that charts do not flicker while scrolling. Requires: maxCount > 0.
     std::vector<ActivityBucket> bucketsBetween(VirtualTime from, VirtualTime to, VirtualTime minWidth,
                                                int maxCount) const;
-    /// Returns the number of epochs established before `time`, at bucket granularity.
+    /// Returns the number of leaders established before `time`, at bucket granularity.
     std::int64_t electionCountBefore(VirtualTime time) const;
 
     static constexpr std::size_t MaxRecentBuckets = 1200;

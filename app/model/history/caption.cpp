@@ -17,6 +17,7 @@ namespace {
 StepDownReason reasonForTimeout(trace::TimerKind timer, Role previousRole) {
     switch (timer) {
         case trace::TimerKind::LeaderTimeout:
+        case trace::TimerKind::Election:
             return StepDownReason::LeaderTimeout;
         case trace::TimerKind::Init:
             return previousRole == Role::Leading ? StepDownReason::NoFollowers : StepDownReason::SyncTimeout;
@@ -37,6 +38,11 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
                closed->peer == before.zab.leader;
     };
     if (cause && closesLeaderConnection(*cause)) return StepDownReason::ConnectionLost;
+    // The simulator has no connections between Multi-Paxos nodes, and reports the crash instead.
+    if (cause && trace::as<trace::NodeKilled>(*cause) && cause->node == before.zab.leader)
+        return StepDownReason::ConnectionLost;
+    // A Multi-Paxos leader leaves its ballot without a successor only if it is rejected or has lost its quorum.
+    if (before.zab.role == Role::Leading && before.zab.ballot()) return StepDownReason::QuorumLost;
     // Check whether the role change happened at the same time as its cause. A refused connection leaves no record, so
     // its recorded cause is the event that triggered the connection attempt one round trip earlier.
     const bool isImmediate = cause && cause->at == r.at;
@@ -123,7 +129,12 @@ public:
     CaptionBuilder(const trace::Record& r, const CaptionContext& context)
         : m_r(r), m_before(context.stateBefore), m_context(context) {}
 
-    std::optional<Caption> build() const {
+    std::optional<Caption> build() const { return m_before.slotLog() ? buildForSlots() : buildForAnyProtocol(); }
+
+private:
+    static std::optional<Caption> none() { return std::nullopt; }
+
+    std::optional<Caption> buildForAnyProtocol() const {
         return std::visit(
             overload{
                 [&](const trace::RoleChanged& e) { return role(e); },
@@ -205,8 +216,69 @@ public:
             m_r.event);
     }
 
-private:
-    static std::optional<Caption> none() { return std::nullopt; }
+    std::optional<Caption> buildForSlots() const {
+        const NodeState& node = m_r.node ? m_before.node(m_r.node) : m_before.nodes().begin()->second;
+        const auto stepIf = [this](bool isNotable) { return isNotable ? make(CaptionKind::SlotStep) : none(); };
+        // A new leader chooses again the slots that its predecessor may have executed already.
+        const auto isExecutedBefore = [this](std::uint64_t slot) {
+            const std::uint64_t first = m_before.slotLog()->slot(slot).firstExecutedSeq;
+            return first != 0 && m_context.records.at(first).cause != m_r.cause;
+        };
+        const overload caption{
+            [&](const trace::RoleChanged& e) {
+                if (e.role == Role::Leading) return stepIf(true);
+                return e.phase == Phase::Prepare || hasAbandonedBallot() ? none() : role(e);
+            },
+            [&](const trace::BallotStarted&) { return stepIf(true); },
+            [&](const trace::BallotAbandoned&) { return stepIf(true); },
+            [&](const trace::BallotPromised& e) {
+                return stepIf(e.ballot.proposer() != m_r.node && e.ballot == node.zab.ballot());
+            },
+            [&](const trace::SlotProposed& e) { return node.zab.phase == Phase::Accept ? slotProposed(e) : none(); },
+            [&](const trace::SlotExecuted& e) { return stepIf(!e.hasEffect && !isExecutedBefore(e.slot)); },
+            [&](const trace::Committed& e) {
+                const auto* multi = std::get_if<tree::MultiTxn>(&m_context.records.tables().txn(e.txn)->body);
+                const bool changesNothing = multi && multi->parts.empty();
+                return changesNothing || isExecutedBefore(e.zxid.value) ? none() : committed(e);
+            },
+            [&](const trace::MessageSent& e) {
+                return stepIf(e.slot() && (e.kind == MessageKind::Entries || e.kind == MessageKind::Snapshot));
+            },
+            [](const trace::MessageReceived&) { return none(); },
+            [&]<class E>(const E&) { return trace::InFamily<E, trace::PaxosEvents> ? none() : buildForAnyProtocol(); },
+        };
+        return std::visit(caption, m_r.event);
+    }
+
+    /// Returns whether the node abandoned a ballot in the step that produced the record. That has its own caption.
+    bool hasAbandonedBallot() const {
+        for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq); --seq) {
+            const trace::Record& earlier = m_context.records.at(seq);
+            if (earlier.cause != m_r.cause || earlier.at != m_r.at) break;
+            if (trace::as<trace::BallotAbandoned>(earlier)) return true;
+        }
+        return false;
+    }
+
+    /// The record does not name the client, so a proposal is attributed to the clients that are waiting for a write.
+    std::optional<Caption> slotProposed(const trace::SlotProposed& e) const {
+        const std::string& label = m_context.records.tables().text(e.label);
+        if (label == "createSession" || label == "resumeSession" || label == "sync") return none();
+        const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cutLinks());
+        const bool hasQuorum = m_context.membership.isQuorum(linked);
+        std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
+        out->nodes = linked;
+        constexpr int MaxExamined = 8;
+        int examined = 0;
+        for (const auto& [key, request] : m_context.clients.pendingRequests()) {
+            if (++examined > MaxExamined) break;
+            const auto client = m_before.clients().find(key.first);
+            if (request.isWrite && client != m_before.clients().end() && !client->second.isExternal &&
+                !m_before.recipes().clientOf(client->second.session))
+                out->isBuiltInWrite = true;
+        }
+        return hasQuorum && !out->isBuiltInWrite && !m_before.recipes().clients().empty() ? none() : out;
+    }
 
     std::optional<Caption> make(CaptionKind kind) const {
         Caption out;
@@ -275,7 +347,7 @@ private:
     std::optional<Caption> stopped(CaptionKind kind) const {
         std::optional<Caption> out = make(kind);
         out->previousRole = m_before.node(m_r.node).zab.role;
-        out->uncommittedProposalCount = m_before.zab().uncommittedProposalCount(m_r.node);
+        out->uncommittedProposalCount = m_before.uncommittedProposalCount(m_r.node);
         out->pendingWriteCount = m_context.clients.pendingWriteCountAt(m_r.node);
         return out;
     }
@@ -395,7 +467,7 @@ private:
             out->previousRole = node.zab.role;
             out->otherNode = node.zab.leader;
             out->reason = stepDownReason(m_r, node, m_context.records);
-            out->uncommittedProposalCount = m_before.zab().uncommittedProposalCount(m_r.node);
+            out->uncommittedProposalCount = m_before.uncommittedProposalCount(m_r.node);
             return out;
         }
         if (e.role == Role::Leading && e.phase == Phase::Discovery && node.zab.role == Role::Looking) return elected();
@@ -464,7 +536,7 @@ private:
         if (hasQuorum && isFromRecipe(e.txn)) return none();
         std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
         out->nodes = linked;
-        out->uncommittedProposalCount = m_before.zab().uncommittedProposalCount(m_r.node) + 1;
+        out->uncommittedProposalCount = m_before.uncommittedProposalCount(m_r.node) + 1;
         out->isBuiltInWrite = isFromBuiltInClient(e.txn);
         return out;
     }

@@ -49,6 +49,7 @@ enum class CaptionKind : std::uint8_t {
     DiskAltered,  ///< Durable data was lost, or was corrupted while the replica was down.
     ReadOnly,
     PaxosStep,    ///< A step of the Paxos protocol. The event in Caption::record specifies which step.
+    SlotStep,     ///< A step of Multi-Paxos. The event in Caption::record specifies which step.
     RecipeStep,   ///< A step of a ZooKeeper recipe, or a client fault. The event in Caption::record specifies which.
     ClientAdded,  ///< A client started by the user connected to `node` and is still idle.
     ClientReset,  ///< The user reset a client's connection to `node`.

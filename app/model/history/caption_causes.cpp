@@ -12,7 +12,8 @@ constexpr int MaxChainLength = 4096;
 /// Returns whether the timer fires when no message has arrived for too long.
 bool isLivenessTimer(trace::TimerKind timer) {
     return timer == trace::TimerKind::LeaderTimeout || timer == trace::TimerKind::LeaderTick ||
-           timer == trace::TimerKind::Init || timer == trace::TimerKind::SessionTick;
+           timer == trace::TimerKind::Init || timer == trace::TimerKind::SessionTick ||
+           timer == trace::TimerKind::Election;
 }
 
 class CauseFinder {
@@ -38,7 +39,7 @@ public:
             const trace::Record& r = m_records.at(seq);
             if (trace::as<trace::CommandIssued>(r)) return seq;
             if (const std::uint64_t captioned = captionCovering(r)) return captioned;
-            if (const auto* sent = trace::as<trace::MessageSent>(r); sent && sent->ballot()) {
+            if (const auto* sent = trace::as<trace::MessageSent>(r); sent && (sent->ballot() || sent->slot())) {
                 if (const std::uint64_t captioned = captionInSameStep(r)) return captioned;
             }
             if (const auto* fired = trace::as<trace::TimerFired>(r); fired && isLivenessTimer(fired->timer))

@@ -27,6 +27,7 @@ VirtualTime mergeWindow(CaptionKind kind) {
         case CaptionKind::MessageLost:
         case CaptionKind::MessageDuplicated:
         case CaptionKind::PaxosStep:
+        case CaptionKind::SlotStep:
             return VirtualTime::ofMs(200);
         case CaptionKind::LinksCut:
         case CaptionKind::LinksHealed:
@@ -94,6 +95,7 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
             return tables.text(a.event<trace::WatchFired>().path) == tables.text(b.event<trace::WatchFired>().path) &&
                    a.event<trace::WatchFired>().type == b.event<trace::WatchFired>().type;
         case CaptionKind::PaxosStep:
+        case CaptionKind::SlotStep:
             return sameStep(a, b);
         case CaptionKind::TimingFault:
         case CaptionKind::FaultCleared:

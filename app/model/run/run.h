@@ -69,8 +69,9 @@ private:
             return !m_isReplay && given && index.tables().text(issued->text) != m_automaticCommand;
         }
         const auto* proposed = trace::as<trace::Proposed>(record);
-        if (!proposed) return false;
-        const tree::Txn& txn = *index.tables().txn(proposed->txn);
+        const auto* chosen = index.liveState().slotLog() ? trace::as<trace::Committed>(record) : nullptr;
+        if (!proposed && !chosen) return false;
+        const tree::Txn& txn = *index.tables().txn(proposed ? proposed->txn : chosen->txn);
         const bool ofSession = std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||
                                std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         const ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);

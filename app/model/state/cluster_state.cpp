@@ -25,6 +25,7 @@ ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace:
       m_paxos(settings.paxosRules),
       m_isLeaderless(settings.protocol == Protocol::Eventual),
       m_store(settings.storeRules) {
+    if (traitsOf(settings.protocol).hasSlots) m_slotLog.emplace(settings.membership.voters);
     for (const NodeId id : settings.membership.allMembers().nodes()) {
         NodeState& node = m_nodes[id];
         node.id = id;
@@ -45,6 +46,18 @@ NodeSet ClusterState::runningVoters() const {
     for (const auto& [id, node] : m_nodes)
         if (node.isVoter && node.isAlive && !node.isFrozen) out.insert(id);
     return out;
+}
+
+int ClusterState::uncommittedProposalCount(NodeId leader) const {
+    if (!m_slotLog) return m_zab.uncommittedProposalCount(leader);
+    return node(leader).zab.role == trace::Role::Leading ? m_slotLog->openProposalCount(leader) : 0;
+}
+
+std::string ClusterState::statusLine(NodeId id) const {
+    const NodeState& n = node(id);
+    return m_slotLog
+               ? trace::formatNodeStatus(id, n.zab.role, n.zab.ballot(), n.lastAppliedZxid, n.isServing, n.isFrozen)
+               : trace::formatNodeStatus(id, n.zab.role, n.zab.epoch, n.lastLoggedZxid, n.isServing, n.isFrozen);
 }
 
 void ClusterState::endProcess(NodeState& node) {
@@ -93,12 +106,13 @@ void ClusterState::noteWrite(trace::TxnRef txn) {
     });
 }
 
-void ClusterState::onMessageReceived(NodeState& node, const trace::MessageReceived& e) {
+void ClusterState::onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e) {
     const auto it = m_inFlightMessages.find(e.sent);
     if (it == m_inFlightMessages.end()) return;
     if (const trace::SentVote* vote = it->second.message.vote())
         node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->epoch, vote->round};
     if (it->second.message.ballot()) m_paxos.onMessageReceived(node.id, e.from, it->second.message);
+    if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, it->second.message);
     if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, it->second.message.zxid());
 }
 
@@ -174,7 +188,7 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
             [&](const trace::MessageReleased& e) { release(e, r.at); },
             [&](const trace::MessageReceived& e) {
-                onMessageReceived(node, e);
+                onMessageReceived(node, r, e);
                 m_inFlightMessages.erase(e.sent);
             },
             [&](const trace::MessageDropped& e) { m_inFlightMessages.erase(e.sent); },
@@ -199,10 +213,16 @@ void ClusterState::apply(const trace::Record& r) {
                 it->second.connectedSince = r.at;
             },
             [&](const trace::SessionExpired& e) { m_recipes.markExpired(e.session); },
-            [&](const trace::InFamily<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
+            [&](const trace::InFamily<trace::PaxosEvents> auto&) {
+                if (!m_slotLog) m_paxos.apply(r);
+            },
             [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
             [&](const trace::Proposed& e) {
                 noteWrite(e.txn);
+                m_zab.apply(r, node, tables, *m_histories);
+            },
+            [&](const trace::Committed& e) {
+                if (m_slotLog) noteWrite(e.txn);  // Multi-Paxos has no transaction before the slot is chosen.
                 m_zab.apply(r, node, tables, *m_histories);
             },
             [&](const trace::VersionStored& e) {
@@ -239,6 +259,7 @@ void ClusterState::apply(const trace::Record& r) {
         },
         r.event);
     node.update(r, tables);
+    if (m_slotLog) m_slotLog->apply(r);
 }
 
 void ClusterState::restore(const trace::Checkpoint& checkpoint) {
@@ -250,7 +271,10 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
         NodeState& node = m_nodes.at(id);
         static_cast<trace::LogPosition&>(node) = log;
         if (node.isAlive) node.tree = m_histories->treeAfter(log.lastAppliedTxn, *m_tables);
-        if (m_tables->zxid(log.lastLoggedTxn) > m_tables->zxid(newest)) newest = log.lastLoggedTxn;
+        const trace::TxnRef executed = node.isAlive ? log.lastAppliedTxn : log.lastCommittedTxn;
+        if (m_slotLog) m_slotLog->setLastExecutedSlot(id, m_tables->zxid(executed).value);
+        const trace::TxnRef last = m_slotLog ? executed : log.lastLoggedTxn;
+        if (m_tables->zxid(last) > m_tables->zxid(newest)) newest = last;
     }
     for (; newest && m_lastWrittenPath.empty(); newest = m_tables->previous(newest))
         noteWrite(newest);

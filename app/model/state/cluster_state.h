@@ -4,11 +4,13 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <vector>
 
 #include "app/model/state/paxos_state.h"
 #include "app/model/state/recipe_tracker.h"
+#include "app/model/state/slot_state.h"
 #include "app/model/state/zab_state.h"
 #include "app/model/store/data_tree_cache.h"
 #include "app/model/store/projection.h"
@@ -124,6 +126,12 @@ public:
     const PaxosState& paxos() const { return m_paxos; }
     /// Returns the ZAB state. It contains no proposals if the ensemble runs another protocol.
     const ZabState& zab() const { return m_zab; }
+    /// Returns the Multi-Paxos log, or null if the ensemble runs another protocol.
+    const SlotState* slotLog() const { return m_slotLog ? &*m_slotLog : nullptr; }
+    /// Returns the number of proposals that `leader` has made and not committed, or 0 if it does not lead.
+    int uncommittedProposalCount(NodeId leader) const;
+    /// Describes a node for the `status` command.
+    std::string statusLine(NodeId id) const;
     /// Returns the built-in clients that run recipes.
     const RecipeTracker& recipes() const { return m_recipes; }
     /// Returns the voters that are neither dead nor frozen.
@@ -136,7 +144,7 @@ private:
     void loseDisk(NodeState& node);
     void replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored);
     void noteWrite(trace::TxnRef txn);
-    void onMessageReceived(NodeState& node, const trace::MessageReceived& e);
+    void onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e);
     void hold(std::uint64_t sent, VirtualTime at);
     void release(const trace::MessageReleased& e, VirtualTime at);
     void onHold(const trace::HoldChanged& e, bool isStaged);
@@ -159,6 +167,7 @@ private:
     std::string m_lastWrittenPath;
     PaxosState m_paxos;
     ZabState m_zab;
+    std::optional<SlotState> m_slotLog;
     RecipeTracker m_recipes;
     bool m_isLeaderless;
     StoreRules m_store;

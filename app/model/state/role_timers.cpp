@@ -22,12 +22,13 @@ bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
             return node.zab.role == Role::Leading || node.zab.isReadOnly;
         case TimerKind::LeaderTimeout:
             return isLearner;
+        case TimerKind::Election:
+            return node.zab.ballot() && node.zab.role != Role::Leading;
         case TimerKind::Retransmit:
         case TimerKind::Backoff:
         case TimerKind::Ask:
         case TimerKind::AntiEntropy:
         case TimerKind::Heartbeat:
-        case TimerKind::Election:
             return true;  // The other protocols set these timers on demand
     }
     return false;

@@ -19,7 +19,8 @@ struct VoteState {
     std::uint32_t round = 0;
 };
 
-/// The protocol state of one replica. It is reset when the process dies.
+/// The protocol state of one replica. It is reset when the process dies. Multi-Paxos has the same roles, and uses
+/// `leader` and `epoch` for the proposer and the round of a ballot.
 struct ZabNodeState {
     trace::Role role = trace::Role::Down;
     trace::Phase phase = trace::Phase::None;
@@ -30,6 +31,9 @@ struct ZabNodeState {
     bool isReadOnly = false;                ///< Whether the node is serving reads without a leader.
     VoteState vote;                         ///< The node's latest vote. Meaningful only while LOOKING.
     std::map<NodeId, VoteState> peerVotes;  ///< The latest vote from each peer since entering LOOKING.
+
+    /// Returns the Multi-Paxos ballot that the node runs, follows or has promised. Unset if there is none.
+    Ballot ballot() const { return phase > trace::Phase::PreVote ? Ballot::of(epoch.value, leader) : Ballot{}; }
 };
 
 struct ProposalState {

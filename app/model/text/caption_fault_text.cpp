@@ -8,6 +8,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/slot_text.h"
 #include "engine/base/check.h"
 
 namespace qs::app {
@@ -41,7 +42,10 @@ public:
             case CaptionKind::LinksHealed:
                 return linksHealed();
             case CaptionKind::HoldStarted:
-                return {tr("Messages are held"), tr("Messages on %1 are held until released.").arg(linkText()),
+                return {tr("Messages are held"),
+                        (m_c.event<trace::HoldChanged>().anyKind ? tr("Messages on %1 are held until released.")
+                                                                 : tr("Some messages on %1 are held until released."))
+                            .arg(linkText()),
                         orderingNote()};
             case CaptionKind::HoldEnded:
                 if (!remainingFaults().empty()) return partlyCleared();
@@ -77,8 +81,16 @@ private:
     QString node() const { return nodeDisplayName(m_c.node, m_index.tables()); }
     QString status() const { return ensembleStatusText(m_index); }
     bool isLeaderless() const { return m_index.shownState().isLeaderless(); }
-    static QString orderingNote() { return tr("A connection guarantees message order, but not delivery time."); }
-    static QString deliveryNote() { return tr("Queued messages arrive in order unless their connection was closed."); }
+    /// Whether the protocol relies on FIFO connections. Multi-Paxos tolerates any order.
+    bool needsOrder() const { return !m_index.shownState().slotLog(); }
+    QString orderingNote() const {
+        return needsOrder() ? tr("A connection guarantees message order, but not delivery time.")
+                            : tr("Multi-Paxos is safe however late a message arrives.");
+    }
+    QString deliveryNote() const {
+        return needsOrder() ? tr("Queued messages arrive in order unless their connection was closed.")
+                            : orderingNote();
+    }
 
     int linkCount() const { return countLinks(m_c.links); }
     QString linkText() const { return linkListText(m_c.links, m_index.tables()); }
@@ -91,8 +103,7 @@ private:
         if (power) title = tr("Node %1 lost power");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
         if (m_c.previousRole == Role::Leading && m_c.uncommittedProposalCount > 0)
-            what = tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr,
-                      m_c.uncommittedProposalCount);
+            what = uncommittedProposalsText(m_c, m_index);
         if (m_c.pendingWriteCount > 0)
             what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWriteCount);
         return {title.arg(node()), what, status()};
@@ -265,7 +276,9 @@ private:
 
     CaptionText linksHealed() const {
         if (!remainingFaults().empty()) return partlyCleared();
-        if (m_c.hasQuorum) return {tr("All links healed"), tr("Queued messages arrive in order."), status()};
+        if (m_c.hasQuorum)
+            return {tr("All links healed"),
+                    needsOrder() ? tr("Queued messages arrive in order.") : tr("Messages can pass again."), status()};
         return {tr("%n link(s) healed", nullptr, linkCount()),
                 tr("Healed: %1. Other links are still cut.").arg(linkText()), status()};
     }
@@ -279,6 +292,9 @@ private:
             (lost ? tr("%1 was dropped on %2.") : tr("%1 was duplicated on %2.")).arg(kind, linkText());
         if (isLeaderless())
             return {title, what, tr("This is within the fault model. Servers retransmit and run anti-entropy.")};
+        if (!needsOrder())
+            return {title, what,
+                    tr("This is within the fault model. Nodes retransmit their messages and ignore duplicates.")};
         if (m_c.messageKind == trace::MessageKind::Notification)
             return {title, what,
                     tr("Votes are resent until a leader is elected, so this can only delay the election.")};

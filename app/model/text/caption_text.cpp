@@ -10,6 +10,7 @@
 #include "app/model/text/caption_paxos_text.h"
 #include "app/model/text/caption_recipe_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/slot_text.h"
 #include "app/model/text/write_availability_text.h"
 
 namespace qs::app {
@@ -93,6 +94,7 @@ public:
             case CaptionKind::DiskAltered:
             case CaptionKind::ReadOnly:
             case CaptionKind::PaxosStep:  // handled by paxosCaptionText()
+            case CaptionKind::SlotStep:   // handled by slotCaptionText()
                 return faultCaptionText(m_c, m_index);
         }
         return {};
@@ -123,7 +125,8 @@ private:
             case StepDownReason::LeaderTimeout:
                 return (single() ? tr("It received nothing from node %1 for %2 s.")
                                  : tr("They received nothing from node %1 for %2 s."))
-                    .arg(otherNode(), seconds(limits.syncTimeout()));
+                    .arg(otherNode(),
+                         seconds(VirtualTime{limits.syncTimeout().us / (m_index.shownState().slotLog() ? 2 : 1)}));
             case StepDownReason::ConnectionLost:
                 return tr("The connection to the leader, node %1, was closed.").arg(otherNode());
             case StepDownReason::SyncTimeout:
@@ -151,10 +154,7 @@ private:
             what = tr("It failed to sync with a quorum within %1 s.").arg(seconds(limits.initTimeout()));
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
-                m_c.uncommittedProposalCount == 0
-                    ? status()
-                    : tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr,
-                         m_c.uncommittedProposalCount)};
+                m_c.uncommittedProposalCount == 0 ? status() : uncommittedProposalsText(m_c, m_index)};
     }
 
     CaptionText votesChanged() const {
@@ -501,6 +501,8 @@ private:
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
     if (index.settings().protocol == Protocol::Paxos)
         if (const auto text = paxosCaptionText(caption, index)) return *text;
+    if (index.shownState().slotLog())
+        if (const auto text = slotCaptionText(caption, index)) return *text;
     return CaptionFormatter(caption, index, requests).format();
 }
 

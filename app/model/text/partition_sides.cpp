@@ -84,7 +84,10 @@ SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const M
                                                                             : SideStatus::CannotAcknowledge;
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isServing; };
     if (membership.isQuorum(side.runningVoters)) {
-        const bool noticed = !std::ranges::all_of(side.runningVoters.nodes(), isServing);
+        // A Multi-Paxos node keeps its clients while it looks for a leader.
+        const bool noticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
+            return !isServing(node) || state.node(node).zab.role == trace::Role::Looking;
+        });
         return noticed ? SideStatus::Electing : SideStatus::LostLeader;
     }
     const std::vector<NodeId> nodes = side.nodes.nodes();

@@ -14,6 +14,7 @@ public:
         if (node.isFrozen) return tr("Frozen");
         switch (node.zab.role) {
             case trace::Role::Looking:
+                if (node.zab.ballot() && node.zab.leader == node.id) return tr("Candidate");
                 return node.isVoter ? tr("LOOKING") : tr("No leader");
             case trace::Role::Following:
                 if (node.zab.leader) return tr("FOLLOWING");

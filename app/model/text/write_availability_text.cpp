@@ -29,8 +29,7 @@ public:
             return tr("The leader, node %1, can reach only %2. Writes cannot commit.")
                 .arg(toQString(leader), minorityVotersText(linked, m_membership));
         const NodeSet served = servedBy(leader);
-        if (!m_membership.isQuorum(served))
-            return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(leader.value);
+        if (!m_membership.isQuorum(served) && !m_state.slotLog()) return electedText(leader);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
         if (served == m_membership.allMembers())
             return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
@@ -50,6 +49,12 @@ private:
         return tr("Nodes %1 accept writes on their own.").arg(nodeListPhrase(running));
     }
 
+    QString electedText(NodeId leader) const {
+        return (m_state.slotLog() ? tr("Node %1 will accept writes once it has recovered the open slots.")
+                                  : tr("Node %1 is elected and will accept writes once a quorum syncs."))
+            .arg(leader.value);
+    }
+
     QString noLeaderText() const {
         const NodeSet running = m_state.runningVoters();
         bool hasConnectedQuorum = false;  // Whether any running voter can reach a quorum.
@@ -62,7 +67,7 @@ private:
         }
         if (!m_membership.isQuorum(running))
             return tr("Writes are unavailable with only %1.").arg(minorityVotersText(running, m_membership));
-        if (elected) return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(elected.value);
+        if (elected) return electedText(elected);
         if (hasConnectedQuorum) return tr("Writes are unavailable during leader election.");
         if (!m_membership.weights.empty() || !m_membership.groups.empty())
             return tr("Writes are unavailable: no quorum can communicate.");

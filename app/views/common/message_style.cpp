@@ -103,6 +103,13 @@ QString messageLabel(const trace::MessageSent& message) {
     const QString name = messageName(message.kind);
     if (const trace::SentBallot* ballot = message.ballot())
         return ballot->ballot ? name + u' ' + toQString(ballot->ballot) : name;
+    if (const trace::SentSlot* content = message.slot()) {
+        using enum MessageKind;
+        if (message.kind == Prepare || message.kind == Promise || message.kind == Reject)
+            return name + u' ' + toQString(content->ballot);
+        const bool namesSlot = content->slot != 0 && message.kind != PreVote && message.kind != Heartbeat;
+        return namesSlot ? QStringLiteral("%1 #%2").arg(name).arg(content->slot) : name;
+    }
     if (const trace::SentVote* vote = message.vote())
         return vote->voteFor ? QStringLiteral("%1 (%2, %3)").arg(name, toQString(vote->voteFor), toQString(vote->zxid))
                              : name;

@@ -10,6 +10,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/slot_text.h"
 
 namespace qs::app {
 
@@ -56,7 +57,7 @@ command::MessageSelector selectorByContent(const InboxItem& item) {
 /// Returns true if messages of this kind are repeated with the same content. A vote, for example, is resent until the
 /// election ends.
 bool isRepeated(MessageKind kind) {
-    return kind == MessageKind::Notification || trace::isHeartbeat(kind);
+    return kind == MessageKind::Notification || kind == MessageKind::PreVote || trace::isHeartbeat(kind);
 }
 
 /// Returns a selector that matches only the message in `item`. If another message could have the same sender, receiver,
@@ -263,6 +264,7 @@ QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
     }
     if (const auto* ballot = m.ballot()) return ballotText(m.kind, *ballot, index.tables());
     QString out = fromLatin1(toString(m.kind));
+    if (m.slot()) return (out + u' ' + slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
     if (m.zxid() != Zxid{}) out += u' ' + toQString(m.zxid());
     if (m.txn()) out += u' ' + TxnText::describe(index.tables().txn(m.txn())->body);
     return out;

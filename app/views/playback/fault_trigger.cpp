@@ -48,7 +48,10 @@ void FaultTrigger::killLeaderAtNextAck() {
     const NodeId leader = m_index.liveState().leader();
     if (!leader) return emit m_live.noticePosted(tr("There is no leader to crash."));
     disarm();
-    const QString message = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(toQString(leader));
+    const QString message =
+        tr("Node %1, the leader, will crash when it receives the next %2.")
+            .arg(toQString(leader),
+                 fromLatin1(toString(m_index.liveState().slotLog() ? MessageKind::Accepted : MessageKind::Ack)));
     emit m_live.noticePosted(message);
     arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message);
 }
@@ -61,10 +64,13 @@ void FaultTrigger::holdBestCandidateVotes() {
     command::MessageSelector votes;
     votes.from = {NodeSelector::of(best)};
     votes.to = {NodeSelector::all()};
-    votes.kind = MessageKind::Notification;
+    const bool hasSlots = m_index.liveState().slotLog() != nullptr;
+    votes.kind = hasSlots ? MessageKind::PreVote : MessageKind::Notification;
     const NodeId leader = m_index.liveState().leader();
     std::vector<command::Command> now{command::Hold{votes}};
-    if (leader) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
+    // The simulator has no connections between Multi-Paxos nodes, so it cannot reset them.
+    if (leader && hasSlots) now.push_back(command::Cut{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
+    if (leader && !hasSlots) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
     m_sink.submitAll(now);
     emit m_live.noticePosted(
         leader
@@ -83,7 +89,7 @@ void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::
     command::MessageSelector proposals;
     proposals.from = {NodeSelector::of(leader)};
     proposals.to = {NodeSelector::all()};
-    proposals.kind = MessageKind::Proposal;
+    proposals.kind = m_index.liveState().slotLog() ? MessageKind::Accept : MessageKind::Proposal;
     proposals.path = path;
     const QString message =
         tr("Node %1, the leader, will be isolated when it proposes the write.").arg(toQString(leader));
@@ -130,7 +136,9 @@ void FaultTrigger::checkGoal() {
 /// Returns the running voter that would win an election by epoch, last zxid and ID, or a null ID if fewer than two
 /// voters can lead.
 NodeId FaultTrigger::bestCandidate() const {
-    const auto rank = [](const NodeState& n) { return std::tuple(n.zab.epoch, n.lastLoggedZxid, n.id); };
+    const auto rank = [](const NodeState& n) {
+        return std::tuple(n.zab.epoch, std::max(n.lastLoggedZxid, n.lastAppliedZxid), n.id);
+    };
     const NodeState* best = nullptr;
     int candidates = 0;
     for (const auto& [id, node] : m_index.liveState().nodes()) {

@@ -89,12 +89,12 @@ void HistoryPlayer::advance(qint64 wallUs) {
         return m_state.setCursor({});
     }
     m_state.setCursor(Cursor{until, 0});
-    const bool isZab = m_index.settings().protocol == Protocol::Zab;
+    const bool hasLeader = traitsOf(m_index.settings().protocol).hasLeader;
     for (quint64 i = seq + 1; m_live.speedSetting().autoSlowMotion && i <= m_index.shownState().seq(); ++i) {
         const trace::Record& r = m_index.records().at(i);
         if (slow_motion::isValueAdopted(r)) m_holdUs = slow_motion::ValueAdoptedPauseUs;
         const auto* committed = trace::as<trace::Committed>(r);
-        if (isZab && committed && !opensSession(committed->txn, m_index.tables()) &&
+        if (hasLeader && committed && !opensSession(committed->txn, m_index.tables()) &&
             slow_motion::isEarlyCommit(r, m_index.membership().voters.size()))
             m_holdUs = slow_motion::CommitPauseUs;
     }

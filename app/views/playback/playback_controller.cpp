@@ -109,7 +109,7 @@ void PlaybackController::makeUntilMenu() {
     const auto add = [this](const QString& label, const StopCondition& goal) {
         m_untilMenu->addAction(label, this, [this, goal] { runUntil(goal); });
     };
-    add(tr("A &leader establishes its epoch"), stopAtNextEvent<trace::EpochEstablished>());
+    add(tr("A new &leader takes over"), stopAtNextEvent<trace::EpochEstablished>());
     add(tr("The next &proposal"), stopAtNextEvent<trace::Proposed>());
     add(tr("The next &commit"), stopAtNextEvent<trace::Committed>());
     add(tr("A &role changes"), StopCondition{StopCondition::Kind::RoleChange});

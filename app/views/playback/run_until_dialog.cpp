@@ -26,7 +26,7 @@ RunUntilEventType goalEvent(const QString& label) {
 
 QList<RunUntilEventType> runUntilEventTypes() {
     return {
-        goalEvent<trace::EpochEstablished>(RunUntilDialog::tr("a leader establishes its epoch")),
+        goalEvent<trace::EpochEstablished>(RunUntilDialog::tr("a new leader takes over")),
         goalEvent<trace::Proposed>(RunUntilDialog::tr("a proposal is made")),
         goalEvent<trace::ProposalAcked>(RunUntilDialog::tr("an ACK reaches the leader")),
         goalEvent<trace::Committed>(RunUntilDialog::tr("a proposal is committed")),

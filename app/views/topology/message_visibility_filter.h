@@ -22,7 +22,7 @@ public:
 
     bool isMessageVisible(const InFlightMessage& flight, const ViewState& state) const {
         const MessageKind kind = flight.message.kind;
-        const auto& links = kind == MessageKind::Notification ? m_open : m_visible;
+        const auto& links = kind == MessageKind::Notification || kind == MessageKind::PreVote ? m_open : m_visible;
         if (flight.message.opensSession && !flight.isBlocked && !state.arePingsShown()) return false;
         return state.isMessageKindShown(kind) && (links[flight.from.value] >> flight.message.to.value & 1U) != 0;
     }

@@ -89,7 +89,7 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
     for (const FaultMenuItem& fault : faultMenuItems(node, m_index.shownState()))
         addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(lineIcon(fault.icon));
     menu.addSeparator();
-    if (m_index.settings().protocol == Protocol::Zab && m_state.isLogCollapsed()) {
+    if (traitsOf(m_index.settings().protocol).hasLeader && m_state.isLogCollapsed()) {
         menu.addAction(lineIcon(Icon::TransactionLog), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
             m_state.setLogCollapsed(false);

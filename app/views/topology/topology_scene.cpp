@@ -116,20 +116,48 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
     }
 }
 
+bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index) {
+    return index.isLinkCut(leader, voter) || index.isLinkCut(voter, leader) || !index.node(voter).isAlive;
+}
+
 ProposalItem tallyOf(const ProposalState& p, const TraceIndex& index) {
     ProposalItem item{
         p.txn, p.leader,     TopologyText::proposalTitle(p), TopologyText::ackCountLabel(p, index.membership()),
         {},    p.isCommitted};
-    for (const NodeId voter : index.membership().voters.nodes()) {
-        const bool isCut = index.isLinkCut(p.leader, voter) || index.isLinkCut(voter, p.leader);
+    for (const NodeId voter : index.membership().voters.nodes())
         item.voters.push_back({voter, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter),
-                               isCut || !index.node(voter).isAlive});
-    }
+                               isUnreachable(voter, p.leader, index)});
     return item;
+}
+
+/// Adds the tally of the first open slot of the newest leader among `nodes`, or else that of its last chosen slot.
+void addSlotTally(TopologyScene& s, NodeSet nodes, bool canCommit, const TraceIndex& index) {
+    const SlotState& log = *index.shownState().slotLog();
+    Ballot ballot;
+    for (const NodeId id : nodes.nodes())
+        if (index.node(id).zab.role == trace::Role::Leading) ballot = std::max(ballot, index.node(id).zab.ballot());
+    if (!ballot) return;
+    const NodeId leader = ballot.proposer();
+    const bool isChosen = log.openProposalCount(leader) == 0;
+    const std::uint64_t slot = log.node(leader).lastExecutedSlot + (isChosen ? 0 : 1);
+    const SlotProposal* proposal = log.slot(slot).proposalIn(ballot);
+    if (!proposal || (isChosen && !canCommit)) return;
+    const NodeSet counted = proposal->acknowledgedBy();
+    ProposalItem& item =
+        s.proposals.emplace_back(ProposalItem{{},
+                                              leader,
+                                              TopologyText::slotTitle(slot, isChosen),
+                                              TopologyText::voteCountLabel(counted.size(), index.membership()),
+                                              {},
+                                              isChosen});
+    for (const NodeId voter : index.membership().voters.nodes())
+        item.voters.push_back({voter, proposal->progressOn(voter).receivedSeq != 0, counted.contains(voter),
+                               isUnreachable(voter, leader, index)});
 }
 
 /// Adds the tally for the partition side that consists of `nodes`.
 void addTally(TopologyScene& s, NodeSet nodes, bool canCommit, const TraceIndex& index) {
+    if (index.shownState().slotLog()) return addSlotTally(s, nodes, canCommit, index);
     const ProposalState* shown = nullptr;
     for (const ProposalState& p : index.proposals())
         if (nodes.contains(p.leader) && (!shown || shown->isCommitted || p.zxid.epoch() > shown->zxid.epoch()))
@@ -137,6 +165,29 @@ void addTally(TopologyScene& s, NodeSet nodes, bool canCommit, const TraceIndex&
     // Once a leader can no longer commit, the user could mistake its earlier commit for a new one.
     if (shown && ((canCommit && !shown->isEpochOver) || !shown->isCommitted))
         s.proposals.push_back(tallyOf(*shown, index));
+}
+
+/// Adds the node's value of the znode at `path`.
+void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index) {
+    if (!node.isAlive || path.empty()) return;
+    out.path = TxnText::elidedPath(path);
+    const tree::Znode* znode = node.tree.find(path);
+    if (!znode) return;
+    out.value = TxnText::describeData(znode->data);
+    out.isValueNew = node.lastAppliedTxn && znode->mzxid == node.lastAppliedZxid &&
+                     index.now() - node.lastAppliedAt < NewValueDuration;
+}
+
+NodeCardData slotCardData(const NodeState& node, const std::string& path, const TraceIndex& index) {
+    const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
+    const auto slotText = [](std::uint64_t slot) {
+        return slot == 0 ? QString(QChar(0x2013)) : NodeCardText::tr("slot %1").arg(slot);
+    };
+    NodeCardData out;
+    out.fields[0] = {NodeCardText::tr("accepted"), slotText(log.lastAcceptedSlot)};
+    out.fields[1] = {NodeCardText::tr("executed"), slotText(log.lastExecutedSlot), true};
+    addZnodeValue(out, node, path, index);
+    return out;
 }
 
 NodeCardData zabCardData(const NodeState& node, const std::string& path, const TraceIndex& index) {
@@ -149,13 +200,7 @@ NodeCardData zabCardData(const NodeState& node, const std::string& path, const T
                      node.lastCommittedTxn ? toQString(tables.zxid(node.lastCommittedTxn)) : QString(QChar(0x2013)),
                      true};
     // A restarted node applies its log only after it has joined a leader.
-    if (!node.isAlive || path.empty() || node.lastAppliedZxid < tables.zxid(node.lastCommittedTxn)) return out;
-    out.path = TxnText::elidedPath(path);
-    const tree::Znode* znode = node.tree.find(path);
-    if (!znode) return out;
-    out.value = TxnText::describeData(znode->data);
-    out.isValueNew = node.lastAppliedTxn && znode->mzxid == node.lastAppliedZxid &&
-                     index.now() - node.lastAppliedAt < NewValueDuration;
+    if (node.lastAppliedZxid >= tables.zxid(node.lastCommittedTxn)) addZnodeValue(out, node, path, index);
     return out;
 }
 
@@ -188,7 +233,9 @@ NodeCardData storeCardData(const NodeState& node, const std::string& path, const
 bool isTransactionLost(Zxid zxid, const TraceIndex& index) {
     constexpr int MaxLookback = 2000;  // number of transactions to search
     const NodeId leader = index.shownState().leader();
-    if (!leader || !index.node(leader).isServing || index.node(leader).zab.epoch <= zxid.epoch()) return false;
+    if (!leader || index.shownState().slotLog() || !index.node(leader).isServing ||
+        index.node(leader).zab.epoch <= zxid.epoch())
+        return false;
     const trace::Tables& tables = index.tables();
     trace::TxnRef at = index.node(leader).lastAppliedTxn;
     for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at))
@@ -253,7 +300,9 @@ std::string displayedZnodePath(const TraceIndex& index, const ViewState& state) 
 
 void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewState& state) {
     const std::string path = displayedZnodePath(index, state);
-    const auto dataOf = index.shownState().isLeaderless() ? storeCardData : zabCardData;
+    const auto dataOf = index.shownState().isLeaderless() ? storeCardData
+                        : index.shownState().slotLog()    ? slotCardData
+                                                          : zabCardData;
     for (NodeItem& node : scene.nodes)
         node.data = dataOf(index.node(node.id), path, index);
 }

@@ -88,7 +88,7 @@ struct TallyVoter {
 
 /// The quorum tally of a proposal.
 struct ProposalItem {
-    trace::TxnRef txn;
+    trace::TxnRef txn;  ///< 0 for Multi-Paxos.
     NodeId leader;
     QString title;         ///< The zxid and state, such as "2:1 committed".
     QString ackCountText;  ///< The ACKs that the leader has received, such as "2 of 5 ACKs, 3 required".

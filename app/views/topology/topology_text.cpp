@@ -25,6 +25,7 @@ QString milliseconds(VirtualTime span) {
 // --- Labels --------------------------------------------------------------------------------------------------------
 
 QString TopologyText::nodeDetailText(const NodeState& n) {
+    if (const Ballot ballot = n.zab.ballot()) return tr("ballot %1").arg(toQString(ballot));
     if (!n.isAlive || n.zab.role == trace::Role::Down || n.zab.role == trace::Role::Looking) return {};
     if (n.zab.phase == trace::Phase::Discovery) return tr("discovery");
     if (n.zab.phase == trace::Phase::Synchronization) return tr("syncing");
@@ -50,6 +51,16 @@ QString TopologyText::ackCountLabel(const ProposalState& p, const Membership& me
     // With weights or groups, a quorum has no fixed size.
     if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
     return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
+}
+
+QString TopologyText::slotTitle(std::uint64_t slot, bool isChosen) {
+    return (isChosen ? tr("slot %1 chosen") : tr("slot %1 proposed")).arg(slot);
+}
+
+QString TopologyText::voteCountLabel(int votes, const Membership& membership) {
+    const int voters = membership.voters.size();
+    if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 votes").arg(votes).arg(voters);
+    return tr("%1 of %2 votes, %3 required").arg(votes).arg(voters).arg(voters / 2 + 1);
 }
 
 QString TopologyText::diskFaultLabel(trace::DiskState diskFaultLabel) {
@@ -161,6 +172,13 @@ QString TopologyText::summarizeNode(const NodeState& n) {
     if (!n.isAlive) return tr("Node %1 is down. Data synced to its disk is preserved.").arg(n.id.value);
     if (n.isFrozen)
         return tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(n.id.value);
+    if (const Ballot ballot = n.zab.ballot()) {
+        const QString pattern = n.zab.role == trace::Role::Leading   ? tr("Node %1 is the leader of ballot %2.")
+                                : n.zab.role != trace::Role::Looking ? tr("Node %1 follows the leader of ballot %2.")
+                                : n.zab.leader == n.id               ? tr("Node %1 collects promises for ballot %2.")
+                                                                     : tr("Node %1 has promised ballot %2.");
+        return pattern.arg(toQString(n.id), toQString(ballot));
+    }
     switch (n.zab.role) {
         case trace::Role::Leading:
             return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.")
@@ -230,7 +248,14 @@ QStringList TopologyText::describeState(const NodeState& n, const TraceIndex& in
             lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
         return lines << paxosNodeToolTip(n.id, index);
     }
-    lines << summarizeNode(n) << describeVotes(n, index.membership()) << describeLog(n, index.tables());
+    lines << summarizeNode(n) << describeVotes(n, index.membership());
+    if (const SlotState* log = index.shownState().slotLog()) {
+        lines << tr("Last accepted slot: %1. Last executed slot: %2.")
+                     .arg(log->node(n.id).lastAcceptedSlot)
+                     .arg(log->node(n.id).lastExecutedSlot);
+    } else {
+        lines << describeLog(n, index.tables());
+    }
     if (n.isAlive) {
         const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
         lines << tr("Data tree digest: %1").arg(folded, 8, 16, QLatin1Char('0'));
@@ -332,7 +357,7 @@ QStringList TopologyText::linkFaultLabels(DirectedLink link, const TraceIndex& i
 
 QString TopologyText::toolTip(DirectedLink link, const TraceIndex& index) {
     const auto [from, to] = link;
-    const bool isPaxos = index.settings().protocol == Protocol::Paxos;
+    const bool isPaxos = index.settings().protocol == Protocol::Paxos || index.shownState().slotLog();
     const QString open = isPaxos ? tr("Link %1 → %2: messages may be dropped, duplicated or reordered.")
                                  : tr("Link %1 → %2: a FIFO channel.");
     const QString cut = isPaxos ? tr("Link %1 → %2 is cut. Messages are queued.")

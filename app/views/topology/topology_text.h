@@ -14,7 +14,7 @@ namespace qs::app {
 class TopologyText {
     Q_DECLARE_TR_FUNCTIONS(TopologyText)
 public:
-    /// Returns the second line of the node's label: its epoch, or its current phase while the epoch is being
+    /// Returns the second line of the node's label: its ballot or epoch, or its current phase while the epoch is being
     /// established. May be empty.
     static QString nodeDetailText(const NodeState& node);
     /// Describes the vote of a LOOKING node. The node must have voted.
@@ -25,6 +25,9 @@ public:
     /// Returns the number of ACKs that the leader has counted, such as "2 of 5 ACKs, 3 required". More voters may have
     /// the proposal on disk, but only ACKs count toward the commit.
     static QString ackCountLabel(const ProposalState& proposal, const Membership& membership);
+    /// The counterparts of proposalTitle() and ackCountLabel() for Multi-Paxos.
+    static QString slotTitle(std::uint64_t slot, bool isChosen);
+    static QString voteCountLabel(int votes, const Membership& membership);
     /// Describes each of the node's disk, slowdown and clock faults.
     static QStringList nodeFaultLabels(const NodeState& node);
     /// Describes each of the link's faults, except cuts.

@@ -55,7 +55,11 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
     leaderless.config.eventualSettings.rules = {2, 2};
     compare::SystemPlan siblings = store;
     siblings.config.eventualSettings.rules.keepsSiblings = true;
-    return {zab, synced, readOnly, store, siblings, leaderless};
+    compare::SystemPlan multiPaxos = zab;
+    multiPaxos.config.protocol = Protocol::MultiPaxos;
+    compare::SystemPlan syncedMultiPaxos = multiPaxos;
+    syncedMultiPaxos.syncsBeforeReads = true;
+    return {zab, synced, readOnly, multiPaxos, syncedMultiPaxos, store, siblings, leaderless};
 }
 
 std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidget* page) {

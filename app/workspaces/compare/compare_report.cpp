@@ -370,9 +370,6 @@ QString runAndWriteReport(const QString& comparison, const QString& report) {
     const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
-    for (const compare::SystemPlan& system : plan->systems)
-        if (!traitsOf(system.config.protocol).hasViews)
-            return toQString(makeText<Phrase::ProtocolHasNoViews>().english);
     // Limits memory use, because the traces of all systems are kept in RAM.
     constexpr std::uint64_t MaxRecords = 10'000'000;
     IndexedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });

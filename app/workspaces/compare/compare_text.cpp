@@ -492,8 +492,8 @@ QString anomalyText(const SystemState& system) {
                   "%1 is not linearizable: the last read returned a value that had already been overwritten")
             : CompareText::tr("%1 is not linearizable: no order of these operations is consistent with real time");
     const QString name = systemName(system.plan);
-    const bool isZab = system.plan.config.protocol == Protocol::Zab;
-    return text.arg(isZab ? CompareText::tr("%1 (CP for writes only)").arg(name) : name);
+    return text.arg(
+        traitsOf(system.plan.config.protocol).hasLeader ? CompareText::tr("%1 (CP for writes only)").arg(name) : name);
 }
 
 QString operationText(const compare::Operation& op) {

@@ -12,6 +12,7 @@ struct SystemTexts {
 
 public:
     static SystemTexts forZab(const compare::SystemPlan& system);
+    static SystemTexts forMultiPaxos(const compare::SystemPlan& system);
     static SystemTexts forStore(const StoreRules& rules);
 
     QString name;
@@ -38,6 +39,19 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
                      "its leader. Those reads may return stale values or writes that were never acknowledged.")};
     return {tr("ZAB"), tr("ZAB", "within a sentence"), tr("needs a majority (CP for writes)"),
             zab + tr("Reads are served by the client's local node and may be stale.")};
+}
+
+SystemTexts SystemTexts::forMultiPaxos(const compare::SystemPlan& system) {
+    const QString common =
+        tr("A leader assigns each request to a log slot, and a quorum must accept it, so a side without a quorum "
+           "accepts no writes.") +
+        u' ';
+    if (system.syncsBeforeReads)
+        return {tr("Multi-Paxos with sync"), tr("Multi-Paxos with sync", "within a sentence"), tr("linearizable (CP)"),
+                common + tr("In this variant, each client calls sync before it reads. A sync takes a slot, so every "
+                            "read needs a quorum and is never stale. Unlike ZAB with sync, this is linearizable.")};
+    return {tr("Multi-Paxos"), tr("Multi-Paxos", "within a sentence"), tr("needs a majority (CP for writes)"),
+            common + tr("Reads are served by the client's local node and may be stale.")};
 }
 
 SystemTexts SystemTexts::forStore(const StoreRules& rules) {
@@ -67,8 +81,9 @@ SystemTexts SystemTexts::forStore(const StoreRules& rules) {
 }
 
 SystemTexts textsOf(const compare::SystemPlan& system) {
-    return system.config.protocol == Protocol::Eventual ? SystemTexts::forStore(system.config.eventualSettings.rules)
-                                                        : SystemTexts::forZab(system);
+    const ProtocolTraits traits = traitsOf(system.config.protocol);
+    if (!traits.hasLeader) return SystemTexts::forStore(system.config.eventualSettings.rules);
+    return traits.hasSlots ? SystemTexts::forMultiPaxos(system) : SystemTexts::forZab(system);
 }
 
 }  // namespace

@@ -29,6 +29,7 @@ QString ChallengeText::variantName(ProtocolVariant variant, const Challenge& cha
         }
         case ProtocolVariant::None:
         case ProtocolVariant::EarlyAck:
+        case ProtocolVariant::ResultsInSlots:
             break;
     }
     return tr("Correct Paxos");

@@ -40,7 +40,8 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index) {
     add(index.shownState().lastWrittenPath());
     for (const auto& [id, node] : index.nodes()) {
         node.versions.forEachFrom(std::string(), [&add](const auto& path, const auto&) { return add(path); });
-        walkHistoryBackward(node.lastLoggedTxn, index.tables(), [&add](const tree::Txn&, const tree::TxnBody& change) {
+        const trace::TxnRef last = index.shownState().slotLog() ? node.lastAppliedTxn : node.lastLoggedTxn;
+        walkHistoryBackward(last, index.tables(), [&add](const tree::Txn&, const tree::TxnBody& change) {
             return add(tree::pathOf(change));
         });
     }

@@ -53,7 +53,9 @@ QMenu* ZabButtonRow::makePartitionMenu() {
                                           &LiveStatus::divergingWriteRequested);
         action->setObjectName(u"divergingWrite"_s);
         action->setToolTip(
-            tr("Only the leader logs the write. After the next election, click Heal to see it truncated."));
+            m_context.run.index.liveState().slotLog()
+                ? tr("Only the leader accepts the write. After the next election, click Heal to see its slot replaced.")
+                : tr("Only the leader logs the write. After the next election, click Heal to see it truncated."));
     }
     return menu;
 }

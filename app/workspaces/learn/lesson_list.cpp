@@ -34,6 +34,8 @@ std::pair<QString, QString> chapterText(const QString& chapter) {
     if (chapter == u"zab")
         return {LessonList::tr("ZAB: replication and recovery"), LessonList::tr("How a leader orders every write.")};
     if (chapter == u"paxos") return {LessonList::tr("Paxos"), LessonList::tr("How nodes agree on one value.")};
+    if (chapter == u"multipaxos")
+        return {LessonList::tr("Multi-Paxos"), LessonList::tr("How Paxos replicates a whole log.")};
     if (chapter == u"cap") return {LessonList::tr("CAP and consistency"), LessonList::tr("What a read can guarantee.")};
     if (chapter == u"sessions")
         return {LessonList::tr("Sessions and watches"), LessonList::tr("How clients track changes and failures.")};

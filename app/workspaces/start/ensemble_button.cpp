@@ -15,16 +15,10 @@ EnsembleButton::EnsembleButton(const QString& label, int voters, QWidget* parent
 void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) const {
     constexpr qreal MinSide = 32;  // nodes overlap in a smaller diagram
     const qreal maxSide = scaled(132);
-    const qreal iconSide = scaled(36);
     const qreal side = std::min({bounds.width() - 24, bounds.height() - 16, maxSide});
     if (side < MinSide) return;
     const Theme theme = themeOf(palette());
     const QColor foreground = underMouse() || hasFocus() ? theme.accent : theme.mutedText;
-    if (m_voters == 0) {
-        const qreal half = std::min(side, iconSide) / 2;
-        return paintIcon(painter, Icon::Settings, QRectF(bounds.center(), QSizeF()).adjusted(-half, -half, half, half),
-                         foreground);
-    }
     painter.setRenderHint(QPainter::Antialiasing);
     const qreal node = side / 9;
     if (m_voters == PaxosDiagram) return paintRoles(painter, bounds.center(), side, theme, foreground);

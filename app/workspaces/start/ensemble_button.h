@@ -12,7 +12,7 @@ class EnsembleButton : public PageButton {
 public:
     static constexpr int PaxosDiagram = -1;
 
-    /// `voters` is the number of nodes to draw. Pass 0 for a settings icon, or PaxosDiagram for three columns of nodes.
+    /// `voters` is the number of nodes to draw. Pass PaxosDiagram for three columns of nodes.
     EnsembleButton(const QString& label, int voters, QWidget* parent = nullptr);
 
 protected:

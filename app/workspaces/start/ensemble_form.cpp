@@ -71,6 +71,9 @@ EnsembleForm::EnsembleForm(QWidget* parent)
           {tr("s&yncLimit"), u"newSyncLimit"_s,
            tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit=")},
           bounds::LimitTicksRange, tr(" ticks"))),
+      m_multiPaxos(
+          m_basicPage->addCheckBox(Right, {tr("&Multi-Paxos instead of ZAB"), u"newMultiPaxos"_s,
+                                           tr("Replicate the same znode tree with one Paxos instance per log slot")})),
       m_advancedPage(new FormPage(this)),
       m_snapCount(m_advancedPage->addNumberField(
           Left,
@@ -111,8 +114,8 @@ EnsembleForm::EnsembleForm(QWidget* parent)
       m_paxos(new PaxosForm(this)),
       m_store(new ApStoreForm(this)) {
     setDocumentMode(false);
-    addTab(m_basicPage, tr("ZAB"));
-    addTab(m_advancedPage, tr("ZAB: advanced"));
+    addTab(m_basicPage, tr("ZAB, Multi-Paxos"));
+    addTab(m_advancedPage, tr("Advanced"));
     addTab(m_paxos, tr("Paxos"));
     setTabToolTip(indexOf(m_paxos), tr("Single-decree Paxos, which chooses one value"));
     addTab(m_store, tr("AP store"));
@@ -120,6 +123,8 @@ EnsembleForm::EnsembleForm(QWidget* parent)
     for (const FormPage* page :
          {m_basicPage, m_advancedPage, static_cast<FormPage*>(m_paxos), static_cast<FormPage*>(m_store)})
         connect(page, &FormPage::changed, this, &EnsembleForm::changed);
+    for (QWidget* zabOnly : std::initializer_list<QWidget*>{m_readOnly, m_startCounter, m_finalizeWait})
+        connect(m_multiPaxos, &QCheckBox::toggled, zabOnly, &QWidget::setDisabled);
     connect(this, &QTabWidget::currentChanged, this, &EnsembleForm::changed);
     setOptions({});
     setFocusProxy(m_voters);  // the first field gets the initial focus; Shift+Tab reaches the tab bar
@@ -136,6 +141,7 @@ void EnsembleForm::setOptions(const EnsembleOptions& value) {
     }
     if (currentWidget() == m_paxos || currentWidget() == m_store) setCurrentIndex(0);
     const sim::SimulatorConfig& simulator = value.simulatorConfig;
+    m_multiPaxos->setChecked(traitsOf(simulator.protocol).hasSlots);
     m_voters->setValue(simulator.voterCount);
     m_observers->setValue(simulator.observerCount);
     m_port.checkBox->setChecked(value.clientPort != 0);
@@ -170,7 +176,6 @@ EnsembleFormResult EnsembleForm::readOptions() const {
     simulator.voterCount = m_voters->value();
     simulator.observerCount = m_observers->value();
     m_simulator.readOptionsInto(out);
-    simulator.isReadOnlyModeEnabled = m_readOnly->isChecked();
     const int replicas = simulator.voterCount + simulator.observerCount;
     out.options.clientPort = clientPort();
     if (m_port.checkBox->isChecked() && m_port.spinBox->value() + replicas - 1 > MaxPort)
@@ -179,10 +184,15 @@ EnsembleFormResult EnsembleForm::readOptions() const {
     out.readDuration(*m_tick, simulator.tickTime);
     simulator.initLimit = m_initLimit->value();
     simulator.syncLimit = m_syncLimit->value();
-    out.readDuration(*m_finalizeWait, simulator.finalizeWait);
     simulator.snapCount = static_cast<std::size_t>(m_snapCount->value());
     simulator.commitLogCount = static_cast<std::size_t>(m_commitLogCount->value());
-    out.readNumber(*m_startCounter, bounds::InitialZxidCounterRange, simulator.zxidCounterAtEpochStart);
+    if (m_multiPaxos->isChecked()) {
+        simulator.protocol = Protocol::MultiPaxos;
+    } else {
+        simulator.isReadOnlyModeEnabled = m_readOnly->isChecked();
+        out.readDuration(*m_finalizeWait, simulator.finalizeWait);
+        out.readNumber(*m_startCounter, bounds::InitialZxidCounterRange, simulator.zxidCounterAtEpochStart);
+    }
     simulator.initialSequenceNumber = m_firstSequence->value();
     readList(*m_weights, scenario::parseWeights, simulator.weights, out);
     readList(*m_groups, scenario::parseGroups, simulator.groups, out);

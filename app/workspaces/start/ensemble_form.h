@@ -1,6 +1,6 @@
 // The form for a new simulated ensemble. It has a field for each setting in EnsembleOptions except
 // SimulatorConfig::clockOriginMs, with the same limits as in scenario files. The current tab selects the protocol: ZAB,
-// Paxos or the AP store. The advanced ZAB settings have a separate tab.
+// Paxos or the AP store. ZAB has a second tab for advanced settings, and shares both tabs with Multi-Paxos.
 #pragma once
 
 #include <QTabWidget>
@@ -37,6 +37,7 @@ private:
     DurationSpinBox* m_tick;
     QSpinBox* m_initLimit;
     QSpinBox* m_syncLimit;
+    QCheckBox* m_multiPaxos;
     FormPage* m_advancedPage;
     QSpinBox* m_snapCount;
     QSpinBox* m_commitLogCount;

@@ -14,6 +14,8 @@ QString scenarioEnsembleLine(const EnsembleOptions& options) {
 
 std::optional<QString> shellCommand(const EnsembleOptions& options) {
     sim::SimulatorConfig expressible;
+    const bool hasSlots = traitsOf(options.simulatorConfig.protocol).hasSlots;
+    if (hasSlots) expressible.protocol = Protocol::MultiPaxos;
     expressible.voterCount = options.simulatorConfig.voterCount;
     expressible.observerCount = options.simulatorConfig.observerCount;
     expressible.seed = options.simulatorConfig.seed;
@@ -24,7 +26,8 @@ std::optional<QString> shellCommand(const EnsembleOptions& options) {
         u"quorumscope --replicas %1 --observers %2 --seed %3 --client-port %4"_s.arg(expressible.voterCount)
             .arg(expressible.observerCount)
             .arg(expressible.seed)
-            .arg(options.clientPort);
+            .arg(options.clientPort) +
+        (hasSlots ? u" --protocol multipaxos"_s : QString());
     return options.startsPaused ? line + u" --paused"_s : line;
 }
 

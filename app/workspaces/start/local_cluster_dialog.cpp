@@ -56,6 +56,7 @@ LocalClusterDialog::LocalClusterDialog(const ManagedClusterOptions& initial, boo
       m_observers(createSpinBox(*this, u"localObservers"_s, sim::bounds::ObserverCountRange, initial.observers)),
       m_port(createSpinBox(*this, u"localPort"_s, {1, MaxPort}, initial.clientPort)),
       m_extraConfig(named(new QPlainTextEdit(initial.extraConfig, this), u"localLines"_s)),
+      m_multiPaxos(named(new QCheckBox(tr("&Multi-Paxos instead of ZAB"), this), u"localMultiPaxos"_s)),
       m_production(named(new QCheckBox(tr("Production t&imeouts"), this), u"localProduction"_s)),
       m_background(named(new QCheckBox(tr("&Keep running when this window closes"), this), u"localKeep"_s)),
       m_status(named(wrappingLabel(this), u"localSays"_s)) {
@@ -70,7 +71,12 @@ LocalClusterDialog::LocalClusterDialog(const ManagedClusterOptions& initial, boo
     m_extraConfig->setFixedHeight(LinesShown * QFontMetrics(m_extraConfig->font()).lineSpacing() +
                                   2 * m_extraConfig->frameWidth() +
                                   static_cast<int>(2 * m_extraConfig->document()->documentMargin()));
-    m_production->setChecked(hasProductionTimeouts(initial.extraConfig));
+    const auto updateCheckBoxes = [this] {
+        m_multiPaxos->setChecked(protocolOf(m_extraConfig->toPlainText()) == Protocol::MultiPaxos);
+        m_production->setChecked(hasProductionTimeouts(m_extraConfig->toPlainText()));
+    };
+    updateCheckBoxes();
+    m_multiPaxos->setToolTip(tr("The protocol of a cluster cannot be changed later."));
     m_production->setToolTip(tr(
         "Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable "
         "for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
@@ -92,7 +98,7 @@ LocalClusterDialog::LocalClusterDialog(const ManagedClusterOptions& initial, boo
     form->addRow(tr("&Observers"), m_observers);
     form->addRow(tr("First client &port"), m_port);
     form->addRow(tr("Extra &zoo.cfg lines"), m_extraConfig);
-    form->addRow({}, m_production);
+    form->addRow({}, hbox({m_multiPaxos, m_production}));
     form->addRow({}, m_background);
     for (QWidget* field : std::initializer_list<QWidget*>{m_voters, m_observers, m_port, m_extraConfig})
         field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
@@ -105,8 +111,11 @@ LocalClusterDialog::LocalClusterDialog(const ManagedClusterOptions& initial, boo
     connect(browse, &QPushButton::clicked, this, &LocalClusterDialog::browse);
     connect(m_folder, &QLineEdit::textChanged, this, &LocalClusterDialog::onFolderChanged);
     connect(m_extraConfig, &QPlainTextEdit::textChanged, this, &LocalClusterDialog::refresh);
-    connect(m_extraConfig, &QPlainTextEdit::textChanged, m_production,
-            [this] { m_production->setChecked(hasProductionTimeouts(m_extraConfig->toPlainText())); });
+    connect(m_extraConfig, &QPlainTextEdit::textChanged, this, updateCheckBoxes);
+    connect(m_multiPaxos, &QCheckBox::clicked, m_extraConfig, [this](bool on) {
+        m_extraConfig->setPlainText(
+            withProtocol(m_extraConfig->toPlainText(), on ? Protocol::MultiPaxos : Protocol::Zab));
+    });
     connect(m_production, &QCheckBox::clicked, m_extraConfig,
             [this](bool on) { m_extraConfig->setPlainText(withProductionTimeouts(m_extraConfig->toPlainText(), on)); });
     connect(m_background, &QCheckBox::toggled, this, &LocalClusterDialog::refresh);
@@ -152,8 +161,8 @@ void LocalClusterDialog::onScanFinished(const FolderInfo& info) {
     }
     if (held) m_extraConfig->setPlainText(held->extraConfig);
     if (m_port->isEnabled()) m_userPort = m_port->value();
-    for (QSpinBox* box : {m_voters, m_observers})
-        box->setEnabled(!held && !set);
+    for (QWidget* field : std::initializer_list<QWidget*>{m_voters, m_observers, m_multiPaxos})
+        field->setEnabled(!held && !set);
     for (QWidget* field : std::initializer_list<QWidget*>{m_port, m_extraConfig, m_production})
         field->setEnabled(!set && !hasDaemon);
     if (m_background->isEnabled()) m_userKeepRunning = m_background->isChecked();

@@ -71,6 +71,7 @@ private:
     QSpinBox* m_observers;
     QSpinBox* m_port;
     QPlainTextEdit* m_extraConfig;
+    QCheckBox* m_multiPaxos;  ///< Checked while m_extraConfig selects Multi-Paxos.
     QCheckBox* m_production;  ///< Checked while m_extraConfig contains the lines from productionTimeouts().
     QCheckBox* m_background;
     QLabel* m_status;

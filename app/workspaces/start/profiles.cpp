@@ -5,6 +5,7 @@
 #include <QUrl>
 #include <algorithm>
 
+#include "app/backend/local/extra_config.h"
 #include "app/backend/local/server_files.h"
 #include "app/backend/net/port_block.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
@@ -69,6 +70,7 @@ ServerFilesConfig planOf(const EnsembleOptions& options) {
     out.limits.tick = std::max(options.simulatorConfig.tickTime, VirtualTime::ofMs(1));
     out.limits.initLimit = options.simulatorConfig.initLimit;
     out.limits.syncLimit = options.simulatorConfig.syncLimit;
+    out.extraConfig = withProtocol({}, options.simulatorConfig.protocol);
     return out;
 }
 

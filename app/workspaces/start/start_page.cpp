@@ -142,22 +142,28 @@ StartPageCard* StartPage::createSimulateCard() {
     for (const int voters : {3, 5}) {
         buttons << new EnsembleButton(tr("%1 nodes").arg(voters), voters);
         buttons.last()->setObjectName(u"startEnsemble%1"_s.arg(voters));
-        connect(buttons.last(), &QPushButton::clicked, this, [this, voters] { emit ensembleRequested(voters); });
+        connect(buttons.last(), &QPushButton::clicked, this,
+                [this, voters] { emit ensembleRequested(voters, Protocol::Zab); });
     }
+    buttons << named(new EnsembleButton(tr("Multi-Paxos"), 3), u"startMultiPaxos"_s);
+    buttons.last()->setToolTip(tr("Three nodes replicate the same znode tree with Multi-Paxos instead of ZAB"));
+    connect(buttons.last(), &QPushButton::clicked, this, [this] { emit ensembleRequested(3, Protocol::MultiPaxos); });
     buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::PaxosDiagram);
     buttons.last()->setObjectName(u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosEnsembleRequested);
-    buttons << new EnsembleButton(tr("More..."), 0);
-    buttons.last()->setObjectName(u"startOtherEnsemble"_s);
-    buttons.last()->setAccessibleName(tr("Custom ensemble..."));
-    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::customEnsembleRequested);
+    auto* other = named(new PageButton(tr("More...")), u"startOtherEnsemble"_s);
+    other->setAccessibleName(tr("Custom ensemble..."));
+    connect(other, &QPushButton::clicked, this, &StartPage::customEnsembleRequested);
+    card->addHeaderWidget(other);
+    QBoxLayout* row = rowOf(buttons);
     for (PageButton* button : buttons) {
+        row->setStretchFactor(button, button->sizeHint().width());
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
         button->setMaximumHeight(scaled(MaxTileHeight));
     }
     card->bodyLayout().addSpacing(scaled(16));
-    card->bodyLayout().addLayout(rowOf(buttons), 1000);
+    card->bodyLayout().addLayout(row, 1000);
     m_faultToleranceLabel =
         mutedLabel(tr("3, 5 or 7 nodes tolerate 1, 2 or 3 crashes, respectively."), FontSize::Table, card);
     m_faultToleranceLabel->setContentsMargins(StartPageCard::BodyInset, scaled(12), StartPageCard::BodyInset, 0);

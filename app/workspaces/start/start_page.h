@@ -6,6 +6,7 @@
 
 #include "app/ui/widgets/searchable.h"
 #include "app/workspaces/start/start_page_content.h"
+#include "engine/base/protocol.h"
 
 class QBoxLayout;
 class QLabel;
@@ -34,7 +35,7 @@ signals:
     void scenarioSelected(const QString& file);
     void fileSelected(const QString& path);
     /// Requests a simulated ensemble with this many voters and default settings.
-    void ensembleRequested(int voters);
+    void ensembleRequested(int voters, qs::Protocol protocol);
     /// Requests a Paxos ensemble with separate proposers, acceptors and learners.
     void paxosEnsembleRequested();
     void customEnsembleRequested();

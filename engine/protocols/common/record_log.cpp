@@ -1,7 +1,5 @@
 #include "engine/protocols/common/record_log.h"
 
-#include <optional>
-
 #include "engine/base/format.h"
 #include "engine/base/little_endian.h"
 #include "engine/trace/stream/encoding.h"
@@ -11,32 +9,19 @@ namespace qs::machine {
 namespace {
 
 constexpr std::size_t LengthBytes = sizeof(std::uint32_t);
-constexpr std::size_t WriteHeaderBytes = 2 * LengthBytes;
-
-/// Returns the bytes after a header that starts with their length, or nullopt if `bytes` is too short.
-std::optional<std::string_view> contentOf(std::string_view bytes, std::size_t headerBytes) {
-    if (bytes.size() < headerBytes) return std::nullopt;
-    const std::uint64_t length = readLittleEndian(bytes.substr(0, LengthBytes));
-    if (length > bytes.size() - headerBytes) return std::nullopt;
-    return bytes.substr(headerBytes, length);
-}
-
-/// Returns the records of the write at offset `at`, or an empty view if the write is missing or corrupt.
-std::string_view writeAt(std::string_view file, std::size_t at) {
-    const auto records = contentOf(file.substr(at), WriteHeaderBytes);
-    if (!records || records->empty()) return {};
-    const bool isValid =
-        trace::sectionChecksum(*records) == readLittleEndian(file.substr(at + LengthBytes, LengthBytes));
-    return isValid ? *records : std::string_view();
-}
 
 bool applyRecords(std::string_view records, const std::function<bool(std::string_view)>& apply) {
-    while (!records.empty()) {
-        const auto content = contentOf(records, LengthBytes);
-        if (!content || !apply(*content)) return false;
-        records.remove_prefix(LengthBytes + content->size());
+    while (records.size() >= LengthBytes) {
+        const std::uint64_t length = readLittleEndian(records.substr(0, LengthBytes));
+        records.remove_prefix(LengthBytes);
+        if (length > records.size() || !apply(records.substr(0, length))) return false;
+        records.remove_prefix(length);
     }
-    return true;
+    return records.empty();
+}
+
+bool matchesChecksum(std::string_view content, std::string_view checksum) {
+    return trace::sectionChecksum(content) == readLittleEndian(checksum.substr(0, LengthBytes));
 }
 
 }  // namespace
@@ -51,21 +36,39 @@ std::string encodeRecordBatch(std::string_view records) {
     std::string out;
     appendLittleEndian(out, static_cast<std::uint32_t>(records.size()));
     appendLittleEndian(out, trace::sectionChecksum(records));
+    appendLittleEndian(out, trace::sectionChecksum(out));
     return out.append(records);
+}
+
+std::size_t decodeBatchHeader(std::string_view bytes) {
+    if (bytes.size() < BatchHeaderBytes) return 0;
+    const bool isValid = matchesChecksum(bytes.substr(0, 2 * LengthBytes), bytes.substr(2 * LengthBytes));
+    return isValid ? readLittleEndian(bytes.substr(0, LengthBytes)) : 0;
+}
+
+std::string_view decodeRecordBatch(std::string_view bytes) {
+    const std::size_t length = decodeBatchHeader(bytes);
+    if (length == 0 || length > bytes.size() - BatchHeaderBytes) return {};
+    const std::string_view records = bytes.substr(BatchHeaderBytes, length);
+    return matchesChecksum(records, bytes.substr(LengthBytes)) ? records : std::string_view();
 }
 
 Result<std::size_t> readRecordLog(std::string_view file, std::size_t offset, std::string_view fileName,
                                   const std::function<bool(std::string_view)>& apply) {
+    const auto writeAt = [file](std::size_t at) { return decodeRecordBatch(file.substr(at)); };
     std::size_t end = offset;
     bool isCorrupt = false;
-    for (std::string_view records = writeAt(file, end); !records.empty(); records = writeAt(file, end)) {
+    for (std::string_view records = writeAt(end); !records.empty(); records = writeAt(end)) {
         isCorrupt = !applyRecords(records, apply);
         if (isCorrupt) break;
-        end += WriteHeaderBytes + records.size();
+        end += BatchHeaderBytes + records.size();
     }
     isCorrupt = isCorrupt || end == offset;
-    for (std::size_t at = end + 1; at < file.size() && !isCorrupt; ++at)
-        isCorrupt = !writeAt(file, at).empty();
+    // A write starts only after the previous one is durable. The damaged write's own records are not searched, because
+    // a client's data may look like a header.
+    for (std::size_t at = end + BatchHeaderBytes + decodeBatchHeader(file.substr(end)); at < file.size() && !isCorrupt;
+         ++at)
+        isCorrupt = decodeBatchHeader(file.substr(at)) > 0;
     if (isCorrupt) return Error{fmt::format("{}, byte {}", fileName, end), "corrupt record (not a torn write)"};
     return end;
 }

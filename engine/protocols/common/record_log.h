@@ -1,12 +1,12 @@
 // An append-only file of checksummed records, for protocols that do not use ZooKeeper's file formats.
 //
 //   file    = magic write+
-//   write   = u32 length of the records, u32 CRC-32 of the records, record+
+//   write   = u32 length of the records, u32 CRC-32 of the records, u32 CRC-32 of these 8 bytes, record+
 //   record  = u32 length of the content, content
 //
 // The numbers are little-endian. The first write holds the complete state and replaces the file atomically. A crash can
-// tear the last appended write. That write was never acknowledged, so recovery discards it. Any other damage is treated
-// as corruption.
+// tear the last appended write. That write was never acknowledged, so recovery discards it. Damage to any earlier
+// write is treated as corruption.
 #pragma once
 
 #include <functional>
@@ -17,9 +17,16 @@
 
 namespace qs::machine {
 
+/// The size of the length and the checksums that precede the records of a write.
+inline constexpr std::size_t BatchHeaderBytes = 12;
+
 std::string encodeRecord(std::string_view content);
 /// Encodes `records` as a single write. There must be at least one record.
 std::string encodeRecordBatch(std::string_view records);
+/// Returns the length of the records from the header at the start of `bytes`, or 0 if it is incomplete or corrupt.
+std::size_t decodeBatchHeader(std::string_view bytes);
+/// Returns the records of the write at the start of `bytes`, or an empty view if the write is incomplete or corrupt.
+std::string_view decodeRecordBatch(std::string_view bytes);
 
 /// Calls `apply` with the content of each record in `file`, starting at byte `offset`, which follows the magic.
 /// Returns the length of the file without its torn write, if any. Fails with an error that names `fileName` and the

@@ -20,7 +20,11 @@ struct Config {
     VirtualTime syncTimeout;
     /// The number of executed entries that stay in memory for replicas that have fallen behind.
     std::size_t retainedEntryCount = 0;
-    tree::ValidationOptions rules;  ///< The settings for the entries that this peer creates.
+    tree::ValidationOptions rules;    ///< The settings for the entries that this peer creates.
+    bool putsResultsInSlots = false;  ///< See ProtocolVariant::ResultsInSlots.
+    /// Messages are lost only when a connection closes. ACCEPT and FORWARD are then not retransmitted after a timeout,
+    /// which would congest a slow connection further.
+    bool hasReliableConnections = false;
 
     /// How long a replica waits for a silent leader before it looks for another. This is shorter than `syncTimeout`, so
     /// that clients stay connected while the leader is replaced.
@@ -31,7 +35,10 @@ struct Config {
 };
 
 using Received = machine::Received<Message>;
-using Input = std::variant<Received, machine::TimerFired, machine::Persisted>;
+/// ConnectionDown reports that a peer is probably down, until the next ConnectionUp. Both speed up elections.
+/// They are required only with Config::hasReliableConnections.
+using Input =
+    std::variant<Received, machine::TimerFired, machine::Persisted, machine::ConnectionUp, machine::ConnectionDown>;
 
 // --- Durable state -------------------------------------------------------------------------------------------------
 
@@ -46,19 +53,32 @@ struct SaveVote {
     Slot slot = 0;
     Vote vote;
 };
-using DurableOp = std::variant<SaveBootNumber, SavePromise, SaveVote>;
+/// The saved votes in the slots from `first` to `last` are the chosen entries. A driver may add this to its log at any
+/// time (see Peer::chosenVotes()). Recovery then executes those votes, which a new leader would have to propose again.
+struct SaveChosen {
+    Slot first = 0;
+    Slot last = 0;
+};
+using DurableOp = std::variant<SaveBootNumber, SavePromise, SaveVote, SaveChosen>;
 
-/// The disk does not record which votes were chosen, so a restarted replica continues from its snapshot.
+/// A vote may not be chosen, so a restarted replica continues from its snapshot.
 struct DurableState {
     ReplicatedState snapshot;
     std::uint32_t boot = 0;
     Ballot promised = {};
     std::map<Slot, Vote> votes = {};  ///< The latest vote in each slot after the snapshot.
 
+    /// The last slot that has a vote or is in the snapshot.
+    Slot lastSlot() const { return votes.empty() ? snapshot.firstOpenSlot() - 1 : votes.rbegin()->first; }
     void apply(const DurableOp& op);
     /// Replaces the snapshot with a later one, and drops the votes that it covers.
     void compact(const ReplicatedState& later);
+    /// Returns the operations that restore everything except the snapshot, in order of their ballots.
+    std::vector<DurableOp> operations() const;
 };
+
+/// Returns the event that reports the operation as durable, or nullopt if it is not traced.
+std::optional<trace::EmittedEvent> describeDurable(const DurableOp& op);
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 

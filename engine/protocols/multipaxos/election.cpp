@@ -17,11 +17,21 @@ NodeSet Election::supporters(const Config& config, VirtualTime now) const {
     return out.intersect(config.membership.voters);
 }
 
-void Election::update(const Config& config, const Step& step) {
-    if (m_isBackingOff || config.membership.weightOf(config.self) == 0) return;
-    if (!config.membership.isQuorum(supporters(config, step.now))) return;
-    m_isBackingOff = true;
-    step.out.push_back(machine::SetTimer{TimerKind::Backoff, VirtualTime{config.heartbeatInterval().us / 4}});
+std::ptrdiff_t Election::rank(const Config& config, Slot firstOpen, const NodeSet& voters) const {
+    return std::ranges::count_if(m_preVotes, [&](const auto& other) {
+        return voters.contains(other.first) && config.membership.weightOf(other.first) > 0 &&
+               std::pair(other.second.firstOpen, other.first) > std::pair(firstOpen, config.self);
+    });
+}
+
+void Election::update(const Config& config, Slot firstOpen, const NodeSet& disconnected, const Step& step) {
+    const NodeSet voters = supporters(config, step.now);
+    if (config.membership.weightOf(config.self) == 0 || !config.membership.isQuorum(voters)) return;
+    const bool isUndisputed =
+        config.membership.voters.without(voters).without(disconnected).empty() && rank(config, firstOpen, voters) == 0;
+    if (std::exchange(m_isBackingOff, true) && !isUndisputed) return;
+    const VirtualTime backoff{isUndisputed ? 0 : config.heartbeatInterval().us / 4};
+    step.out.push_back(machine::SetTimer{TimerKind::Backoff, backoff});
 }
 
 /// A voter waits one backoff for each better candidate, because that one may be unable to reach a quorum.
@@ -29,10 +39,7 @@ bool Election::onBackoff(const Config& config, Slot firstOpen, VirtualTime now) 
     m_isBackingOff = false;
     const NodeSet voters = supporters(config, now);
     m_backoffCount = config.membership.isQuorum(voters) ? m_backoffCount + 1 : 0;
-    return m_backoffCount > std::ranges::count_if(m_preVotes, [&](const auto& other) {
-               return voters.contains(other.first) && config.membership.weightOf(other.first) > 0 &&
-                      std::pair(other.second.firstOpen, other.first) > std::pair(firstOpen, config.self);
-           });
+    return m_backoffCount > rank(config, firstOpen, voters);
 }
 
 void Election::reset(const Step& step) {

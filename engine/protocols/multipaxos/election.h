@@ -12,8 +12,9 @@ public:
     void onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) { m_preVotes[from] = {preVote, now}; }
     /// Whether the node has recently reported that it has no leader.
     bool hears(NodeId node, const Config& config, VirtualTime now) const;
-    /// Starts the backoff timer if a quorum has no leader. Call this only while this voter has none.
-    void update(const Config& config, const Step& step);
+    /// Starts the backoff timer if a quorum has no leader. The backoff is zero if this voter is the best candidate and
+    /// the only missing pre-votes are those of `disconnected` peers. Call this only while this voter has no leader.
+    void update(const Config& config, Slot firstOpen, const NodeSet& disconnected, const Step& step);
     /// Handles the backoff timer. Returns true if this voter should start a ballot now.
     bool onBackoff(const Config& config, Slot firstOpen, VirtualTime now);
     /// Forgets all pre-votes, because a ballot has started.
@@ -26,6 +27,8 @@ private:
 
     /// Returns this voter, and the others that have no leader and exchange pre-votes with it.
     NodeSet supporters(const Config& config, VirtualTime now) const;
+    /// Returns how many of the `voters` are better candidates than this one.
+    std::ptrdiff_t rank(const Config& config, Slot firstOpen, const NodeSet& voters) const;
 
     std::map<NodeId, ReceivedPreVote> m_preVotes;
     bool m_isBackingOff = false;

@@ -1,16 +1,27 @@
 #include "engine/protocols/multipaxos/entry.h"
 
+#include <algorithm>
+
 #include "engine/base/overload.h"
+#include "engine/zookeeper/codec/txn_record.h"
 
 namespace qs::multipaxos {
 
 namespace {
 
+/// Returns "=" and the data if it is short and printable, or an empty string otherwise.
+std::string valueSuffix(const tree::Data& data) {
+    constexpr std::size_t MaxLength = 16;
+    const auto isPrintable = [](char c) { return c > ' ' && c <= '~'; };
+    const bool isShort = data.size() > 0 && data.size() <= MaxLength && std::ranges::all_of(*data, isPrintable);
+    return isShort ? "=" + std::string(*data) : std::string();
+}
+
 std::string labelOf(const tree::WriteRequest& write) {
     return std::visit(overload{
-                          [](const tree::CreateRequest& r) { return "create " + r.path; },
+                          [](const tree::CreateRequest& r) { return "create " + r.path + valueSuffix(r.data); },
                           [](const tree::DeleteRequest& r) { return "delete " + r.path; },
-                          [](const tree::SetDataRequest& r) { return "setData " + r.path; },
+                          [](const tree::SetDataRequest& r) { return "setData " + r.path + valueSuffix(r.data); },
                           [](const tree::SetAclRequest& r) { return "setACL " + r.path; },
                           [](const tree::DeleteContainerRequest& r) { return "deleteContainer " + r.path; },
                           [](const tree::MultiRequest&) { return std::string("multi"); },
@@ -39,6 +50,15 @@ RequestPtr decodeClientRequest(std::string encoded) {
 }
 
 }  // namespace
+
+std::string_view ClientRequest::path() const {
+    const auto* write = std::get_if<tree::WriteRequest>(std::get_if<machine::ForwardedOp>(&op));
+    const auto pathOf = [](const auto& request) -> std::string_view {
+        if constexpr (requires { request.path; }) return request.path;
+        return {};
+    };
+    return write ? std::visit(pathOf, *write) : std::string_view();
+}
 
 std::string ClientRequest::label() const {
     const auto* forwarded = std::get_if<machine::ForwardedOp>(&op);
@@ -104,6 +124,7 @@ void writeEntry(codec::JuteWriter& w, const Entry& entry) {
                    [&](const CleanUp& c) { w.writeString(c.path); },
                },
                entry.command);
+    w.writeString(entry.result ? codec::encodeTxn(*entry.result) : std::string());
 }
 
 EntryPtr readEntry(codec::JuteReader& r) {
@@ -117,8 +138,7 @@ EntryPtr readEntry(codec::JuteReader& r) {
     if (is(Leadership)) {
         out.command = Leads{};
     } else if (is(Request)) {
-        out.command = decodeClientRequest(r.readString());
-        if (!out.request()) r.setError("invalid request");
+        out.command = readRequest(r);
     } else if (is(Expiry)) {
         out.command = ExpireSession{SessionId{r.readInt64()}};
     } else if (is(Cleanup)) {
@@ -126,7 +146,18 @@ EntryPtr readEntry(codec::JuteReader& r) {
     } else if (!is(Gap)) {
         r.setError("unknown kind of entry");
     }
+    if (const std::string encoded = r.readString(); !encoded.empty()) {
+        auto result = codec::decodeTxn(encoded);
+        if (result) out.result = std::make_shared<const tree::Txn>(std::move(result).value());
+        if (!result) r.setError("invalid result");
+    }
     return r.ok() ? std::make_shared<const Entry>(std::move(out)) : nullptr;
+}
+
+RequestPtr readRequest(codec::JuteReader& r) {
+    RequestPtr out = decodeClientRequest(r.readString());
+    if (!out) r.setError("invalid request");
+    return out;
 }
 
 void writeRequestId(codec::JuteWriter& w, const RequestId& id) {

@@ -41,6 +41,8 @@ struct ClientRequest {
     tree::Identities identities;
     std::string encoded = {};  ///< All other members, encoded once by makeRequest().
 
+    /// Returns the path of the znode that the request changes, or an empty string if there is not exactly one.
+    std::string_view path() const;
     /// See Entry::label().
     std::string label() const;
 };
@@ -66,13 +68,15 @@ struct Entry {
     Ballot origin;            ///< The ballot of the leader that created the entry. Later leaders propose it unchanged.
     std::int64_t timeMs = 0;  ///< That leader's wall clock, in ms since 1970.
     tree::ValidationOptions rules;  ///< That leader's settings.
+    /// The result that the leader has computed. Null except in ProtocolVariant::ResultsInSlots.
+    tree::TxnPtr result = nullptr;
 
     trace::EntryKind kind() const { return static_cast<trace::EntryKind>(command.index()); }
     /// Returns the client's request, or null if the leader created the entry on its own.
     const ClientRequest* request() const;
     /// Returns a hash that distinguishes the entries that can be proposed for one slot.
     std::uint64_t fingerprint() const;
-    /// Returns a summary in untranslated protocol terms, such as "setData /a" or "no-op".
+    /// Returns a summary in untranslated protocol terms, such as "setData /a=1" or "no-op".
     std::string label() const;
     /// Returns the approximate size of the encoded entry in bytes.
     std::size_t size() const;
@@ -87,13 +91,16 @@ struct Vote {
 
 /// Writes an entry in Jute:
 ///
-///   entry   = i64 origin, i64 time, bool extendedTypes, bool enforceQuota, bool skipAcl, i32 kind, body
+///   entry   = i64 origin, i64 time, bool extendedTypes, bool enforceQuota, bool skipAcl, i32 kind, body,
+///             ustring result (usually empty)
 ///   body    = nothing (no-op, leads) | ustring request | i64 session (expiry) | ustring path (cleanup)
 ///   request = i32 server, i32 boot, i64 number, i64 session, i32 cxid, vector identities, bool resumes,
 ///             (i32 timeout if it resumes, otherwise the output of machine::writeForwardedOp())
 void writeEntry(codec::JuteWriter& w, const Entry& entry);
 /// Reads the output of writeEntry(). If the entry is invalid, sets an error in `r` and returns null.
 EntryPtr readEntry(codec::JuteReader& r);
+/// Reads a ustring that holds ClientRequest::encoded. If it is invalid, sets an error in `r` and returns null.
+RequestPtr readRequest(codec::JuteReader& r);
 void writeRequestId(codec::JuteWriter& w, const RequestId& id);
 RequestId readRequestId(codec::JuteReader& r);
 /// Reads an i32 server ID, and sets an error in `r` if it is out of range.

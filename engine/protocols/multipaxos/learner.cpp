@@ -26,8 +26,8 @@ Execution Learner::execute(const EntryPtr& entry, NodeSet acceptors, const Step&
     step.emitEvent(trace::Applied{{}, out.txn->zxid, m_state.tree.digest()}, out.txn);
 
     m_retained.push_back(entry);
-    for (m_retainedCost += retentionCost(*entry); m_retainedCost > m_maxRetainedCost; m_retained.dropFront(1))
-        m_retainedCost -= retentionCost(*m_retained[0]);
+    for (m_retainedCost += retentionCost(*entry); m_retainedCost > m_maxRetainedCost; m_retained.pop_front())
+        m_retainedCost -= retentionCost(*m_retained.front());
     return out;
 }
 

@@ -2,7 +2,8 @@
 // replicas that have fallen behind. Source: Chandra, Griesemer and Redstone, "Paxos Made Live", section 5.5.
 #pragma once
 
-#include "engine/base/persistent_vector.h"
+#include <deque>
+
 #include "engine/protocols/multipaxos/effects.h"
 
 namespace qs::multipaxos {
@@ -26,7 +27,7 @@ public:
 
 private:
     ReplicatedState m_state;
-    PersistentVector<EntryPtr> m_retained;  ///< The entries of the slots just below firstOpenSlot().
+    std::deque<EntryPtr> m_retained;  ///< The entries of the slots just below firstOpenSlot().
     std::size_t m_retainedCost = 0;
     std::size_t m_maxRetainedCost;
 };

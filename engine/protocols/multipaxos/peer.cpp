@@ -27,6 +27,14 @@ Phase Peer::phase() const {
     return m_hasLeader ? Phase::Accept : m_ballot ? Phase::Prepare : Phase::PreVote;
 }
 
+DurableState Peer::checkpoint() const {
+    DurableState out{state(), m_lastRequest.boot};
+    if (!m_config.isVoter()) return out;
+    out.promised = m_acceptor.promisedBallot();
+    out.votes = m_acceptor.report({}, m_learner.firstOpenSlot()).votes;
+    return out;
+}
+
 void Peer::start(const Step& step) {
     m_bootPersistId = m_acceptor.persist(SaveBootNumber{m_lastRequest.boot}, step);
     step.emitEvent(trace::TreeReset{{}, state().tree.lastZxid()}, state().lastTxn);
@@ -42,6 +50,8 @@ void Peer::step(const Input& input, const Step& step) {
                    [&](const Received& m) { std::visit([&](const auto& each) { on(m.from, each, step); }, m.message); },
                    [&](const machine::TimerFired& fired) { onTimer(fired.timer, step); },
                    [&](const machine::Persisted& persisted) { m_durablePersistId = persisted.id; },
+                   [&](const machine::ConnectionUp& e) { onConnectionChanged(e.peer, true, step); },
+                   [&](const machine::ConnectionDown& e) { onConnectionChanged(e.peer, false, step); },
                },
                input);
     afterStep(step);
@@ -50,7 +60,8 @@ void Peer::step(const Input& input, const Step& step) {
 void Peer::afterStep(const Step& step) {
     if (m_proposer) advanceAsProposer(step);
     if (!isLeading()) advanceAsLearner(step);
-    if (!m_ballot && m_config.isVoter()) m_election.update(m_config, step);
+    if (m_ballot && m_disconnected.contains(m_ballot.proposer())) setBallot({}, step);
+    if (!m_ballot && m_config.isVoter()) m_election.update(m_config, m_learner.firstOpenSlot(), m_disconnected, step);
     m_acceptor.trim(m_learner.firstOpenSlot());
     const trace::RoleChanged current{role(), phase(), m_ballot.proposer(), Epoch{m_ballot.round()},
                                      state().tree.lastZxid()};
@@ -79,6 +90,7 @@ void Peer::setBallot(Ballot ballot, const Step& step) {
     m_proposer.reset();
     m_hasLeader = false;
     m_askedAt.reset();
+    m_forwardedTo = {};
     m_responsive = m_heardSinceHeartbeat = m_heardSinceQuorum = {};
     m_ballot = ballot;
     m_highestBallot = std::max(m_highestBallot, ballot);
@@ -102,8 +114,9 @@ void Peer::sendPreVotes(const Step& step) const {
 
 void Peer::on(NodeId from, const PreVote& m, const Step& step) {
     if (isLeading()) return sendHeartbeat(from, step);
+    if (m.highest < m_ballot) return;  // The sender is probably about to join this ballot.
     // The proposer has given up or restarted, so there is no need to wait for the timeout.
-    if (from == m_ballot.proposer() && m.highest >= m_ballot) setBallot({}, step);
+    if (from == m_ballot.proposer()) setBallot({}, step);
     m_highestRound = std::max(m_highestRound, m.highest.round());
     const bool needsReply = !m.hearsReceiver || !m_election.hears(from, m_config, step.now);
     m_election.onPreVote(from, m, step.now);
@@ -115,6 +128,20 @@ void Peer::on(NodeId from, const Reject& m, const Step& step) {
     step.emitEvent(trace::BallotAbandoned{m_ballot, m.highest, from});
     m_highestBallot = m.highest;
     setBallot({}, step);
+}
+
+void Peer::onConnectionChanged(NodeId peer, bool isUp, const Step& step) {
+    if (!isUp) {
+        m_disconnected.insert(peer);
+        m_responsive.erase(peer);
+        return m_heardSinceHeartbeat.erase(peer);
+    }
+    m_disconnected.erase(peer);
+    if (isLeading()) {
+        sendHeartbeat(peer, step);
+        if (m_config.hasReliableConnections) m_proposer->resendTo(peer, step);
+    }
+    if (!m_ballot && m_config.membership.voters.contains(peer)) sendPreVote(peer, step);
 }
 
 void Peer::onTimer(TimerKind timer, const Step& step) {
@@ -143,8 +170,10 @@ void Peer::on(NodeId from, const Promise& m, const Step& step) {
     if (phase() != Phase::Prepare || !m_proposer) return;
     const bool hadQuorum = m_proposer->hasQuorum();
     m_proposer->onPromise(from, m);
-    // The candidate may have to catch up first. It gives up if its source stops responding to the repeated PREPARE.
-    if (m_proposer->hasQuorum() && (!hadQuorum || from == m_proposer->catchUpSource()))
+    // The candidate may have to catch up first. It gives up if its source stops responding to the repeated PREPARE, or
+    // has restarted and no longer knows the slots that it reported as chosen.
+    const bool isSource = from == m_proposer->catchUpSource() && m.firstOpen >= m_proposer->firstReportedSlot();
+    if (m_proposer->hasQuorum() && (!hadQuorum || isSource))
         step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.syncTimeout});
 }
 
@@ -210,14 +239,14 @@ void Peer::onHeartbeatTimer(const Step& step) {
     const std::uint64_t overdue = std::exchange(m_overdueNumber, m_lastRequest.number);
     if (!m_ballot) return sendPreVotes(step);
     for (const RequestPtr& request : m_unanswered)
-        if (request->id.number <= overdue) forward(request, step);
+        if (request->id.number <= overdue && !m_config.hasReliableConnections) forward(request, step);
     if (!m_proposer) return;
     if (!isLeading()) return m_proposer->prepare(m_learner.firstOpenSlot(), m_acceptor, step);
     on(m_config.self, HeartbeatReply{m_ballot, {}}, step);
     m_responsive = std::exchange(m_heardSinceHeartbeat, {});
     for (const NodeId member : m_config.membership.allMembers().nodes())
         if (member != m_config.self) sendHeartbeat(member, step);
-    m_proposer->retransmit(step);
+    if (!m_config.hasReliableConnections) m_proposer->retransmit(step);
 }
 
 void Peer::sendHeartbeat(NodeId to, const Step& step) const {
@@ -284,6 +313,7 @@ void Peer::on(NodeId, const Entries& m, const Step& step) {
     m_askedAt.reset();
     for (std::size_t i = firstOpen - m.first; i < m.entries.size(); ++i)
         execute(m.entries[i], {}, step);
+    m_lastFetchedSlot = m_learner.firstOpenSlot() - 1;
 }
 
 void Peer::on(NodeId, const Snapshot& m, const Step& step) {
@@ -292,6 +322,7 @@ void Peer::on(NodeId, const Snapshot& m, const Step& step) {
     // The skipped slots trigger no watches. Clients find out what they have missed when they restore their watches.
     if (!QS_MUTANT(MultiPaxosKeepsClientsAcrossSnapshot)) setServing(false, step);
     m_learner.install(*m.state, step);
+    m_lastFetchedSlot = m_learner.firstOpenSlot() - 1;
 }
 
 // --- Serving clients -----------------------------------------------------------------------------------------------

@@ -31,7 +31,10 @@ public:
     Ballot ballot() const { return m_ballot; }
     trace::Role role() const;
     trace::Phase phase() const;
-    bool isServing() const { return m_isServing; }
+    /// Returns the state to which the disk can be compacted once all earlier writes are durable.
+    DurableState checkpoint() const;
+    /// Returns the latest executed slots in which this peer's own votes were the chosen entries. May be empty.
+    SaveChosen chosenVotes() const { return {m_lastFetchedSlot + 1, m_learner.firstOpenSlot() - 1}; }
     /// On a leader, the replicas that have responded to a recent heartbeat.
     const NodeSet& responsiveReplicas() const { return m_responsive; }
 
@@ -49,6 +52,7 @@ private:
     void on(NodeId from, const Ask& m, const Step& step);
     void on(NodeId from, const Entries& m, const Step& step);
     void on(NodeId from, const Snapshot& m, const Step& step);
+    void onConnectionChanged(NodeId peer, bool isUp, const Step& step);
     void onTimer(TimerKind timer, const Step& step);
     void onHeartbeatTimer(const Step& step);
 
@@ -78,10 +82,12 @@ private:
     Ballot m_highestBallot;            ///< Messages with a lower ballot are rejected. At least the promised ballot.
     std::uint32_t m_highestRound = 0;  ///< The highest round in any pre-vote.
     bool m_hasLeader = false;          ///< Another peer is known to have completed phase 1 of m_ballot.
+    NodeSet m_disconnected;            ///< The peers whose connection has closed and has not been restored.
     trace::RoleChanged m_tracedRole{};
 
     Chosen m_chosen;                       ///< The progress that the latest leader has announced.
     std::optional<VirtualTime> m_askedAt;  ///< When the unanswered ASK was sent, if any.
+    Slot m_lastFetchedSlot = 0;            ///< The last slot that came from ENTRIES or a SNAPSHOT.
 
     // The replicas that have responded to this leader.
     NodeSet m_responsive;  ///< In the previous or the current heartbeat interval.

@@ -42,6 +42,7 @@ void Proposer::recover(Slot firstOpen, Acceptor& acceptor, const Step& step) {
 
 void Proposer::establish(const ReplicatedState& state) {
     m_phase = trace::Phase::Accept;
+    if (m_config.putsResultsInSlots) m_speculative = state;
     for (const NodeId server : m_config.membership.allMembers().nodes())
         m_origins.emplace(server, Origin{state.lastRequestOf(server)});
 }
@@ -66,6 +67,7 @@ void Proposer::onForward(const RequestPtr& request, Acceptor& acceptor, const St
 
 void Proposer::propose(Entry::Command command, Acceptor& acceptor, const Step& step) {
     Entry entry{std::move(command), m_ballot, step.wallMs, m_config.rules};
+    if (m_speculative) entry.result = execute(*m_speculative, entry).txn;
     proposeEntry(std::make_shared<const Entry>(std::move(entry)), {}, acceptor, step);
 }
 
@@ -106,6 +108,11 @@ void Proposer::retransmit(const Step& step) {
         for (const NodeId voter : m_config.membership.voters.without(proposal.acceptors).nodes())
             if (voter != m_config.self) step.send(voter, Accept{m_ballot, proposal.slot, proposal.entry});
     }
+}
+
+void Proposer::resendTo(NodeId voter, const Step& step) const {
+    for (const Proposal& proposal : m_proposals)
+        if (!proposal.acceptors.contains(voter)) step.send(voter, Accept{m_ballot, proposal.slot, proposal.entry});
 }
 
 }  // namespace qs::multipaxos

@@ -56,6 +56,8 @@ public:
     std::optional<Proposal> takeChosen();
     /// Sends each overdue proposal again to the voters that have not accepted it.
     void retransmit(const Step& step);
+    /// Sends `voter` every proposal that it has not accepted.
+    void resendTo(NodeId voter, const Step& step) const;
 
 private:
     /// The requests that one server has forwarded.
@@ -77,6 +79,8 @@ private:
     std::deque<Proposal> m_proposals;  ///< Consecutive slots, up to m_nextSlot - 1.
     Slot m_firstUnpersisted = 0;       ///< This peer's own votes in earlier slots have been counted.
     std::map<NodeId, Origin> m_origins;
+    /// The state after all proposals. Set only if Config::putsResultsInSlots is true.
+    std::optional<ReplicatedState> m_speculative;
 };
 
 }  // namespace qs::multipaxos

@@ -2,7 +2,6 @@
 
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
-#include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::multipaxos {
@@ -25,7 +24,8 @@ struct Executor {
     bool operator()(const RequestPtr& request) const {
         const NodeId server = request->id.server;
         const RequestId last = state.lastRequestOf(server);
-        if (!request->id.follows(last) && !(QS_MUTANT(MultiPaxosSkipsRequests) && request->id > last)) return false;
+        const bool ignoresOrder = entry.result || QS_MUTANT(MultiPaxosSkipsRequests);
+        if (!request->id.follows(last) && !(ignoresOrder && request->id > last)) return false;
         state.lastRequests.insert_or_assign(server, request->id);
         const auto* op = std::get_if<machine::ForwardedOp>(&request->op);
         const auto* write = std::get_if<tree::WriteRequest>(op);
@@ -40,7 +40,9 @@ struct Executor {
             txn.body = tree::ErrorTxn{owner ? tree::ErrorCode::SessionMoved : tree::ErrorCode::SessionExpired};
             return true;
         }
-        txn.body = tree::prepareTxn(state.tree, {request->session, request->identities}, *write, entry.rules);
+        txn.body = entry.result
+                       ? entry.result->body
+                       : tree::prepareTxn(state.tree, {request->session, request->identities}, *write, entry.rules);
         return true;
     }
 
@@ -73,6 +75,7 @@ RequestId ReplicatedState::lastRequestOf(NodeId server) const {
 Execution execute(ReplicatedState& state, const Entry& entry) {
     const auto txn = std::make_shared<tree::Txn>();
     txn->zxid = Zxid{state.firstOpenSlot()};
+    if (state.ensembleId == 0) state.ensembleId = entry.fingerprint() | 1U;
     txn->timeMs = entry.timeMs;
     txn->body = tree::MultiTxn{};
     const bool hasEffect = std::visit(Executor{state, entry, *txn}, entry.command);
@@ -83,8 +86,9 @@ Execution execute(ReplicatedState& state, const Entry& entry) {
     return {txn, std::move(outcome), hasEffect};
 }
 
-void writeState(codec::JuteWriter& w, const ReplicatedState& state) {
+void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state) {
     w.writeZxid(state.tree.lastZxid());
+    w.writeInt64(static_cast<std::int64_t>(state.ensembleId));
     w.writeInt64(static_cast<std::int64_t>(state.leader.value));
     w.writeInt32(static_cast<std::int32_t>(state.lastRequests.size()));
     for (const auto& [server, id] : state.lastRequests)
@@ -94,13 +98,14 @@ void writeState(codec::JuteWriter& w, const ReplicatedState& state) {
         w.writeInt64(session.value);
         w.writeInt32(owner.value);
     });
-    w.writeString(codec::encodeSnapshot(state.tree));
 }
 
-ReplicatedState readState(codec::JuteReader& r) {
+ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
     ReplicatedState out;
     const Zxid zxid = r.readZxid();
-    if (zxid != Zxid{}) out.lastTxn = tree::placeholderTxn(zxid);
+    if (static_cast<std::int64_t>(zxid.value) <= 0) r.setError("invalid slot");
+    out.lastTxn = tree::placeholderTxn(zxid);
+    out.ensembleId = static_cast<std::uint64_t>(r.readInt64());
     out.leader = Ballot{static_cast<std::uint64_t>(r.readInt64())};
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const RequestId id = readRequestId(r);
@@ -109,12 +114,6 @@ ReplicatedState readState(codec::JuteReader& r) {
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const SessionId session{r.readInt64()};
         out.sessionOwners.insertOrAssign(session, readServerId(r));
-    }
-    auto tree = codec::decodeSnapshot(r.readString(), zxid);
-    if (tree) {
-        out.tree = std::move(tree).value();
-    } else {
-        r.setError("invalid snapshot");
     }
     return out;
 }

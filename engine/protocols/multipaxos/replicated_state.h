@@ -17,6 +17,9 @@ struct ReplicatedState {
     std::map<NodeId, RequestId> lastRequests = {};        ///< The last request of each server that took effect.
     PersistentMap<SessionId, NodeId> sessionOwners = {};  ///< The server that opened or last resumed each session.
 
+    /// Distinguishes the data of different ensembles. It is derived from the entry in slot 1, and 0 before that.
+    std::uint64_t ensembleId = 0;
+
     /// The first slot that has not been executed.
     Slot firstOpenSlot() const { return tree.lastZxid().value + 1; }
     RequestId lastRequestOf(NodeId server) const;
@@ -34,12 +37,12 @@ struct Execution {
 /// Executes `entry` in the state's first open slot.
 Execution execute(ReplicatedState& state, const Entry& entry);
 
-/// Writes the state in Jute:
+/// Writes everything except the tree in Jute:
 ///
-///   state = i64 last slot, i64 leader, vector of request IDs, vector of { i64 session, i32 server },
-///           ustring tree in the format of codec/snapshot.h
-void writeState(codec::JuteWriter& w, const ReplicatedState& state);
-/// Reads the output of writeState(). Sets an error in `r` if the state is invalid.
-ReplicatedState readState(codec::JuteReader& r);
+///   state = i64 last slot, i64 ensemble ID, i64 leader, vector of request IDs, vector of { i64 session, i32 server }
+void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state);
+/// Reads the output of writeStateWithoutTree(). Sets an error in `r` if it is invalid. The caller must add the tree,
+/// whose last zxid is that of `lastTxn`.
+ReplicatedState readStateWithoutTree(codec::JuteReader& r);
 
 }  // namespace qs::multipaxos

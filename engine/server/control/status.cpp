@@ -39,7 +39,7 @@ Result<Status> parseStatus(std::string_view line) {
     };
     const auto asRole = parseEnum(role, trace::Role::Observing);
     if (!asRole) return wrong("a role", role);
-    const auto asPhase = parseEnum(phase, trace::Phase::Broadcast);
+    const auto asPhase = parseEnum(phase, trace::Phase::Accept);
     if (!asPhase) return wrong("a phase", phase);
     const auto asLeader = node(leader);
     if (!asLeader) return wrong("a server ID or -", leader);

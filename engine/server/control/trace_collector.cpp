@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
@@ -28,6 +29,10 @@ constexpr std::size_t BatchSize = 4096;
 /// predecessors. An incomplete entry is added to the shared table only when a record refers to it.
 bool isIncomplete(const trace::TxnEntry& entry) {
     return entry.treeAfterTxn || tree::isPlaceholder(*entry.txn);
+}
+
+bool isVoteOrPromise(const Record& record) {
+    return trace::as<trace::SlotAccepted>(record) || trace::as<trace::BallotPromised>(record);
 }
 
 }  // namespace
@@ -310,6 +315,10 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
             if (e->what == trace::PersistedKind::Txn) found.logTxns.push_back(e->txn);
             return 0;
         }
+        if (isVoteOrPromise(record)) {
+            run.foundVotes.push_back(record);
+            return 0;
+        }
         finishDiskReport(run);
     }
     const NodeId node = record.node;
@@ -333,7 +342,11 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
         if (e->sent == 0) return 0;
         m_waitingVotes.erase(e->sent);
     }
-    if (trace::as<trace::DiskRead>(record)) run.found.emplace();
+    if (const auto* e = trace::as<trace::DiskRead>(record)) {
+        run.found.emplace();
+        run.lastFoundSlot = e->last.value;
+    }
+    if (isVoteOrPromise(record)) m_votes[node].apply(record);
     if (trace::as<trace::DiskDamaged>(record)) m_damaged.insert(node);
     if (const auto* e = trace::as<trace::Persisted>(record)) m_disks[node].apply(*e);
     if (auto* e = std::get_if<trace::TimerSet>(&record.event)) e->due = e->due - m_origin;
@@ -344,7 +357,18 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
 void TraceCollector::finishDiskReport(Run& run) {
     const trace::RecoveredState found = *std::exchange(run.found, std::nullopt);
     const std::uint64_t cause = m_journal.cause();
-    m_disks[run.node].reconcile(run.node, found, m_damaged.erase(run.node) > 0, m_journal);
+    const bool isDamaged = m_damaged.erase(run.node) > 0;
+    m_disks[run.node].reconcile(run.node, found, isDamaged, m_journal);
+    VoteTracker& known = m_votes[run.node];
+    VoteTracker onDisk;
+    for (const Record& vote : run.foundVotes)
+        onDisk.apply(vote);
+    if (isDamaged && onDisk.isBehind(known, run.lastFoundSlot)) {
+        writeEvent(run.node, trace::DiskLost{m_journal.internText(makeText<Phrase::DiskLostVotes>())});
+        known = {};
+    }
+    for (const Record& vote : std::exchange(run.foundVotes, {}))
+        if (known.apply(vote)) writeEvent(run.node, vote.event);
     m_journal.setCause(cause);
 }
 

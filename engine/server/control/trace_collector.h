@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "engine/server/control/link_name.h"
+#include "engine/server/control/vote_tracker.h"
 #include "engine/trace/record/durable_state_tracker.h"
 #include "engine/trace/stream/stream_reader.h"
 
@@ -87,6 +88,8 @@ private:
         /// Maps the process's sequence numbers to those of the merged trace. An omitted record maps to 0.
         std::vector<std::uint64_t> seqs{0};
         std::optional<trace::RecoveredState> found;  ///< the process's disk contents, while they are being reported
+        std::uint64_t lastFoundSlot = 0;             ///< for Multi-Paxos, the last slot on that disk
+        std::vector<trace::Record> foundVotes;       ///< for Multi-Paxos, the votes and the promise on that disk
         int awaited = 0;  ///< number of takeRecords() calls that have waited for this process since its last output
         bool ended = false;
     };
@@ -181,6 +184,7 @@ private:
     std::map<NodeId, std::uint32_t> m_incarnations;
     std::set<NodeId> m_alive;
     std::map<NodeId, trace::DurableStateTracker> m_disks;
+    std::map<NodeId, VoteTracker> m_votes;
     std::set<NodeId> m_damaged;
     std::map<Lane, Messages> m_messages;
     std::set<std::pair<NodeId, NodeId>> m_cuts;

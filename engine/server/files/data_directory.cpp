@@ -393,7 +393,8 @@ std::string DataDirectory::execute(const storage::FileOp& op) {
                                      [&](const storage::Remove& e) {
                                          name = e.name;
                                          o.forget(e.name);
-                                         return ::unlink(o.pathOf(e.name).c_str()) == 0;
+                                         // prepare() may have reused a leftover temporary file.
+                                         return ::unlink(o.pathOf(e.name).c_str()) == 0 || errno == ENOENT;
                                      },
                                      [&](const storage::SyncDirectory&) { return o.syncDirectories(); },
                                  },

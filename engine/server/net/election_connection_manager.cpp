@@ -4,6 +4,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
+#include "engine/protocols/multipaxos/wire.h"
 #include "engine/server/files/log.h"
 #include "engine/zookeeper/codec/jute.h"
 
@@ -157,7 +158,9 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
         [this, stream, in](std::string_view bytes) {
             *in += bytes;
             std::size_t used = 0;
-            const auto handshake = codec::readElectionHandshake(*in, used);
+            const auto handshake = in->starts_with(multipaxos::WireMagic)
+                                       ? Error{{}, "the peer runs Multi-Paxos, but this server runs ZAB"}
+                                       : codec::readElectionHandshake(*in, used);
             if (!handshake) {
                 logLine(LogLevel::Warn,
                         fmt::format("election port, {}: {}", stream->peerAddress(), handshake.error().message()));

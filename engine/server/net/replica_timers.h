@@ -14,7 +14,7 @@ namespace qs::host {
 
 class ReplicaTimers {
 public:
-    static constexpr std::size_t TimerCount = static_cast<std::size_t>(TimerKind::ReadOnlyWait) + 1;
+    static constexpr std::size_t TimerCount = static_cast<std::size_t>(LastTimerKind) + 1;
     /// Schedules a call to onWakeUp() at the given time. An earlier request for the same timer need not be canceled.
     using WakeUpScheduler = std::function<void(TimerKind, VirtualTime)>;
 

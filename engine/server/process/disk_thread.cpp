@@ -29,162 +29,59 @@ bool syncsLog(const storage::FileOp& op) {
     return sync && sync->name.starts_with(storage::LogPrefix);
 }
 
-}  // namespace
+// What DiskThread needs to know about each protocol.
 
-DiskThread::DiskThread(DataDirectory directory, storage::Store store, Callbacks callbacks)
-    : m_directory(std::move(directory)),
-      m_store(std::move(store)),
-      m_callbacks(std::move(callbacks)),
-      m_thread([this] { run(); }) {}
+using ChunkSink = std::function<bool(std::string_view)>;
 
-DiskThread::~DiskThread() {
-    m_abandonSnapshot = true;
-    if (m_snapshotThread.joinable()) m_snapshotThread.join();
-    {
-        const std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_wake.notify_one();
-    m_thread.join();
+bool isLogEntry(const zab::Persist& persist) {
+    return std::holds_alternative<zab::AppendTxn>(persist.op);
 }
-
-void DiskThread::submit(std::vector<zab::Persist>& persists) {
-    {
-        const std::lock_guard lock(m_mutex);
-        if (!m_writing && !m_failed && m_waiting.empty() && canWriteInline(persists)) {
-            m_failed = !execute(m_store.write(persists));
-            persists.clear();
-            return;
-        }
-        for (zab::Persist& each : persists) {
-            m_urgent = m_urgent || !std::holds_alternative<zab::AppendTxn>(each.op);
-            m_waiting.emplace_back(std::move(each));
-        }
-        persists.clear();
-        if (!m_urgent && m_waiting.size() < m_wakeThreshold) return;
-    }
-    m_wake.notify_one();
+bool isLogEntry(const multipaxos::Persist& persist) {
+    return std::holds_alternative<multipaxos::SaveVote>(persist.op) ||
+           std::holds_alternative<multipaxos::SaveChosen>(persist.op);
 }
-
-/// Returns true if submit() should write these operations on the calling thread, which requires an idle disk thread.
-/// The caller must hold m_mutex.
-bool DiskThread::canWriteInline(const std::vector<zab::Persist>& persists) const {
-    return !m_directory.syncsLogs() && !m_faults.load().hasAnyFault() && m_store.hasOpenLog() &&
-           persists.size() <= MaxInlineTxns && std::ranges::all_of(persists, [](const zab::Persist& each) {
-               return std::holds_alternative<zab::AppendTxn>(each.op);
-           });
+bool replacesHistory(const zab::Persist& persist) {
+    return std::holds_alternative<zab::SaveSnapshot>(persist.op) ||
+           std::holds_alternative<zab::TruncateLog>(persist.op);
 }
-
-void DiskThread::saveSnapshot(zab::SnapshotPtr snapshot) {
-    {
-        const std::lock_guard lock(m_mutex);
-        if (std::exchange(m_snapshotting, true)) return;
-    }
-    if (m_snapshotThread.joinable()) m_snapshotThread.join();
-    m_snapshotThread = std::thread([this, snapshot = std::move(snapshot)] { writeSnapshot(snapshot); });
+bool replacesHistory(const multipaxos::Persist&) {
+    return false;
 }
-
-void DiskThread::writeSnapshot(const zab::SnapshotPtr& snapshot) {
-    const auto fill = [&](const std::function<bool(std::string_view)>& sink) {
-        codec::writeSnapshot(snapshot->tree, [&](std::string_view piece) { return !m_abandonSnapshot && sink(piece); });
-    };
-    const Time begin = std::chrono::steady_clock::now();
-    const Zxid zxid = snapshot->zxid();
-    const std::string name = storage::temporarySnapshotName(zxid);
-    std::string problem = injectedError(storage::Create{name});
-    if (problem.empty()) problem = injectedError(storage::Fsync{name});
-    if (problem.empty()) problem = m_directory.writeNewFile(name, fill);
-    if (problem.empty()) {
-        const std::lock_guard lock(m_timesMutex);
-        m_times.snapshotTimes.add(msSince(begin));
-    }
-    {
-        const std::lock_guard lock(m_mutex);
-        if (m_abandonSnapshot) return;  // the next start removes the unfinished file
-        m_waiting.emplace_back(SnapshotWritten{zxid, problem});
-    }
-    m_wake.notify_one();
+bool hasOpenLog(const storage::Store& store) {
+    return store.hasOpenLog();
 }
-
-bool DiskThread::finishSnapshot(const SnapshotWritten& written) {
-    storage::FileSteps steps;
-    if (!written.problem.empty()) {
-        m_callbacks.onFailed(written.problem);
-        return false;
-    }
-    if (std::exchange(m_snapshotIsStale, false)) {
-        steps.push_back({storage::Remove{storage::temporarySnapshotName(written.zxid)}});
-    } else {
-        steps = m_store.adoptSnapshotAndRollLog(written.zxid);
-    }
-    const bool done = execute(steps);
-    const std::lock_guard lock(m_mutex);
-    m_snapshotting = false;
-    return done;
-}
-
-void DiskThread::run() {
-    std::vector<Work> work;
-    while (waitForWork(work)) {
-        const auto begin = std::chrono::steady_clock::now();
-        const std::size_t batch = work.size();
-        if (!write(work)) return;
-        work.clear();
-        m_lastWriteEnd = std::chrono::steady_clock::now();
-        const std::lock_guard lock(m_mutex);
-        m_writing = false;
-        m_groupCommit.onSynced(batch, m_lastWriteEnd - begin, m_waiting.size());
-    }
-}
-
-/// Waits for operations and moves them to `work`. Returns false when the thread must exit.
-bool DiskThread::waitForWork(std::vector<Work>& work) {
-    std::unique_lock lock(m_mutex);
-    const auto isEnough = [this] { return m_stopping || m_urgent || m_waiting.size() >= m_wakeThreshold; };
-    if (m_directory.syncsLogs() && m_groupCommit.targetBatchSize() > 1) {
-        m_wakeThreshold = m_groupCommit.targetBatchSize();
-        m_wake.wait_until(lock, m_lastWriteEnd + m_groupCommit.maxWait(), isEnough);
-    }
-    m_wakeThreshold = 1;
-    m_wake.wait(lock, isEnough);
-    if (m_failed || m_waiting.empty()) return false;
-    std::swap(work, m_waiting);
-    m_urgent = false;
-    m_writing = true;
+bool hasOpenLog(const storage::VoteStore&) {
     return true;
 }
-
-bool DiskThread::write(std::vector<Work>& work) {
-    std::vector<zab::Persist> persists;
-    const auto writeThese = [&] {
-        if (persists.empty()) return true;
-        const bool done = execute(m_store.write(persists));
-        persists.clear();
-        return done;
-    };
-    for (Work& each : work) {
-        if (auto* persist = std::get_if<zab::Persist>(&each)) {
-            if (std::holds_alternative<zab::SaveSnapshot>(persist->op) ||
-                std::holds_alternative<zab::TruncateLog>(persist->op)) {
-                const std::lock_guard lock(m_mutex);
-                m_snapshotIsStale = m_snapshotting;
-            }
-            persists.push_back(std::move(*persist));
-        } else if (!writeThese() || !finishSnapshot(std::get<SnapshotWritten>(each))) {
-            return false;
-        }
-    }
-    return writeThese();
+void beginSnapshot(storage::Store&, const zab::Snapshot&) {}
+void beginSnapshot(storage::VoteStore& store, const multipaxos::DurableState& checkpoint) {
+    store.beginSnapshot(checkpoint);
+}
+Zxid lastZxidOf(const zab::Snapshot& snapshot) {
+    return snapshot.zxid();
+}
+Zxid lastZxidOf(const multipaxos::DurableState& checkpoint) {
+    return checkpoint.snapshot.tree.lastZxid();
+}
+void encodeSnapshotTo(const ChunkSink& sink, const zab::Snapshot& snapshot) {
+    codec::writeSnapshot(snapshot.tree, sink);
+}
+void encodeSnapshotTo(const ChunkSink& sink, const multipaxos::DurableState& checkpoint) {
+    multipaxos::writeSnapshot(checkpoint.snapshot, sink);
 }
 
-void DiskThread::setFault(trace::DiskChanged what) {
+}  // namespace
+
+// --- DiskWriter ----------------------------------------------------------------------------------------------------
+
+void DiskWriter::setFault(trace::DiskChanged what) {
     trace::DiskFaults faults = m_faults;
     faults.apply(what);
     m_faults = faults;
 }
 
 /// Returns the error that the simulated faults cause for `op`, or an empty string if there is none.
-std::string DiskThread::injectedError(const storage::FileOp& op) const {
+std::string DiskWriter::injectedError(const storage::FileOp& op) const {
     const trace::DiskFaults faults = m_faults;
     const auto fails = [](int code) { return std::string("injected fault: ") + std::strerror(code); };
     if (faults.has(trace::DiskState::Full) && storage::needsSpace(op)) return fails(ENOSPC);
@@ -193,7 +90,7 @@ std::string DiskThread::injectedError(const storage::FileOp& op) const {
     return {};
 }
 
-std::string DiskThread::execute(const storage::FileOp& op) {
+std::string DiskWriter::execute(const storage::FileOp& op) {
     std::string problem = injectedError(op);
     if (!problem.empty()) return problem;
     const auto begin = std::chrono::steady_clock::now();
@@ -209,17 +106,17 @@ std::string DiskThread::execute(const storage::FileOp& op) {
     return problem;
 }
 
-DiskThread::DiskTimings DiskThread::timings() const {
+DiskWriter::DiskTimings DiskWriter::timings() const {
     const std::lock_guard lock(m_timesMutex);
     return m_times;
 }
 
-void DiskThread::resetTimings() {
+void DiskWriter::resetTimings() {
     const std::lock_guard lock(m_timesMutex);
     m_times = {};
 }
 
-bool DiskThread::execute(const storage::FileSteps& steps) {
+bool DiskWriter::execute(const storage::FileSteps& steps) {
     for (const storage::FileStep& step : steps) {
         const std::string problem = execute(step.op);
         if (!problem.empty()) {
@@ -230,5 +127,168 @@ bool DiskThread::execute(const storage::FileSteps& steps) {
     }
     return true;
 }
+
+std::string DiskWriter::writeSnapshotFile(const std::string& name, const DataDirectory::ContentWriter& fill) {
+    const Time begin = std::chrono::steady_clock::now();
+    std::string problem = injectedError(storage::Create{name});
+    if (problem.empty()) problem = injectedError(storage::Fsync{name});
+    if (problem.empty()) problem = m_directory.writeNewFile(name, fill);
+    const std::lock_guard lock(m_timesMutex);
+    if (problem.empty()) m_times.snapshotTimes.add(msSince(begin));
+    return problem;
+}
+
+// --- DiskThread ----------------------------------------------------------------------------------------------------
+
+template <class Store>
+DiskThread<Store>::DiskThread(DataDirectory directory, Store store, Callbacks callbacks)
+    : DiskWriter(std::move(directory), std::move(callbacks)), m_store(std::move(store)), m_thread([this] { run(); }) {}
+
+template <class Store>
+DiskThread<Store>::~DiskThread() {
+    m_abandonSnapshot = true;
+    if (m_snapshotThread.joinable()) m_snapshotThread.join();
+    {
+        const std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_wake.notify_one();
+    m_thread.join();
+}
+
+template <class Store>
+void DiskThread<Store>::submit(std::vector<Persist>& persists) {
+    {
+        const std::lock_guard lock(m_mutex);
+        if (!m_writing && !m_failed && m_waiting.empty() && canWriteInline(persists)) {
+            m_failed = !execute(m_store.write(persists));
+            persists.clear();
+            return;
+        }
+        for (Persist& each : persists) {
+            m_urgent = m_urgent || !isLogEntry(each);
+            m_waiting.emplace_back(std::move(each));
+        }
+        persists.clear();
+        if (!m_urgent && m_waiting.size() < m_wakeThreshold) return;
+    }
+    m_wake.notify_one();
+}
+
+/// Returns true if submit() should write these operations on the calling thread, which requires an idle disk thread.
+/// The caller must hold m_mutex.
+template <class Store>
+bool DiskThread<Store>::canWriteInline(const std::vector<Persist>& persists) const {
+    return !m_directory.syncsLogs() && !m_faults.load().hasAnyFault() && hasOpenLog(m_store) &&
+           persists.size() <= MaxInlineTxns &&
+           std::ranges::all_of(persists, [](const Persist& each) { return isLogEntry(each); });
+}
+
+template <class Store>
+void DiskThread<Store>::saveSnapshot(SnapshotPtr snapshot) {
+    {
+        const std::lock_guard lock(m_mutex);
+        if (m_snapshotting.exchange(true)) return;
+        m_waiting.emplace_back(snapshot);
+        m_urgent = true;
+    }
+    m_wake.notify_one();
+    if (m_snapshotThread.joinable()) m_snapshotThread.join();
+    m_snapshotThread = std::thread([this, snapshot = std::move(snapshot)] { writeSnapshot(snapshot); });
+}
+
+template <class Store>
+void DiskThread<Store>::writeSnapshot(const SnapshotPtr& snapshot) {
+    const Zxid zxid = lastZxidOf(*snapshot);
+    const std::string problem = writeSnapshotFile(storage::temporarySnapshotName(zxid), [&](const ChunkSink& sink) {
+        encodeSnapshotTo([&](std::string_view piece) { return !m_abandonSnapshot && sink(piece); }, *snapshot);
+    });
+    {
+        const std::lock_guard lock(m_mutex);
+        if (m_abandonSnapshot) return;  // the next start removes the unfinished file
+        m_waiting.emplace_back(SnapshotWritten{zxid, problem});
+    }
+    m_wake.notify_one();
+}
+
+template <class Store>
+bool DiskThread<Store>::finishSnapshot(const SnapshotWritten& written) {
+    storage::FileSteps steps;
+    if (!written.problem.empty()) {
+        m_callbacks.onFailed(written.problem);
+        return false;
+    }
+    if (std::exchange(m_snapshotIsStale, false)) {
+        steps.push_back({storage::Remove{storage::temporarySnapshotName(written.zxid)}});
+    } else {
+        steps = m_store.adoptSnapshotAndRollLog(written.zxid);
+    }
+    const bool done = execute(steps);
+    m_snapshotting = false;
+    return done;
+}
+
+template <class Store>
+void DiskThread<Store>::run() {
+    std::vector<Work> work;
+    while (waitForWork(work)) {
+        const auto begin = std::chrono::steady_clock::now();
+        const std::size_t batch = work.size();
+        if (!write(work)) return;
+        work.clear();
+        m_lastWriteEnd = std::chrono::steady_clock::now();
+        const std::lock_guard lock(m_mutex);
+        m_writing = false;
+        m_groupCommit.onSynced(batch, m_lastWriteEnd - begin, m_waiting.size());
+    }
+}
+
+/// Waits for operations and moves them to `work`. Returns false when the thread must exit.
+template <class Store>
+bool DiskThread<Store>::waitForWork(std::vector<Work>& work) {
+    std::unique_lock lock(m_mutex);
+    const auto isEnough = [this] { return m_stopping || m_urgent || m_waiting.size() >= m_wakeThreshold; };
+    if (m_directory.syncsLogs() && m_groupCommit.targetBatchSize() > 1) {
+        m_wakeThreshold = m_groupCommit.targetBatchSize();
+        m_wake.wait_until(lock, m_lastWriteEnd + m_groupCommit.maxWait(), isEnough);
+    }
+    m_wakeThreshold = 1;
+    m_wake.wait(lock, isEnough);
+    if (m_failed || m_waiting.empty()) return false;
+    std::swap(work, m_waiting);
+    m_urgent = false;
+    m_writing = true;
+    return true;
+}
+
+template <class Store>
+bool DiskThread<Store>::write(std::vector<Work>& work) {
+    std::vector<Persist> persists;
+    const auto writeThese = [&] {
+        if (persists.empty()) return true;
+        const bool done = execute(m_store.write(persists));
+        persists.clear();
+        return done;
+    };
+    for (Work& each : work) {
+        if (auto* persist = std::get_if<Persist>(&each)) {
+            if (replacesHistory(*persist)) {
+                const std::lock_guard lock(m_mutex);
+                m_snapshotIsStale = m_snapshotting;
+            }
+            persists.push_back(std::move(*persist));
+        } else if (!writeThese()) {
+            return false;
+        } else if (const auto* snapshot = std::get_if<SnapshotPtr>(&each)) {
+            beginSnapshot(m_store, **snapshot);
+        } else if (!finishSnapshot(std::get<SnapshotWritten>(each))) {
+            return false;
+        }
+    }
+    return writeThese();
+}
+
+template class DiskThread<storage::Store>;
+template class DiskThread<storage::VoteStore>;
 
 }  // namespace qs::host

@@ -1,4 +1,4 @@
-// The disk writer thread. It executes the replica's zab::Persist operations in order and reports the last durable one.
+// The disk writer thread. It executes the replica's Persist operations in order and reports the last durable one.
 // Operations that queue up while the disk is busy share one sync (group commit), and GroupCommitPolicy decides how long
 // to wait for more. If logs are not synced, submit() writes small batches inline, which is faster than waking the
 // thread.
@@ -15,12 +15,14 @@
 #include "engine/server/files/data_directory.h"
 #include "engine/server/process/group_commit_policy.h"
 #include "engine/server/replica/statistics.h"
-#include "engine/server/storage/store.h"
+#include "engine/server/storage/vote_store.h"
 #include "engine/trace/record/disk_faults.h"
 
 namespace qs::host {
 
-class DiskThread {
+/// The part of a DiskThread that does not depend on the protocol. It executes and times file operations, and injects
+/// faults.
+class DiskWriter {
 public:
     /// Callbacks that run on the disk thread or inside submit(). They must not call submit().
     struct Callbacks {
@@ -28,16 +30,7 @@ public:
         std::function<void(std::uint64_t id)> onDurable;
         std::function<void(const std::string& reason)> onFailed;  ///< the disk has failed; nothing more is written
     };
-    DiskThread(DataDirectory directory, storage::Store store, Callbacks callbacks);
-    /// Waits until everything submitted has been written and reported, or the disk has failed, and then stops the
-    /// thread. Abandons any snapshot in progress.
-    ~DiskThread();
 
-    /// Submits the operations, to be written in order, and clears the vector.
-    void submit(std::vector<zab::Persist>& persists);
-    /// Writes a snapshot on a separate thread, so that other operations do not wait for it. Does nothing if a snapshot
-    /// is already in progress. The snapshot's last transaction must already have been submitted.
-    void saveSnapshot(zab::SnapshotPtr snapshot);
     /// Adds a simulated disk fault or clears all faults. With Full, operations that need space fail. With NoFiles, no
     /// file can be created. With Failing, syncs fail. With Slow, each sync takes `factor` times as long.
     void setFault(trace::DiskChanged what);
@@ -49,43 +42,74 @@ public:
     DiskTimings timings() const;
     void resetTimings();
 
+protected:
+    DiskWriter(DataDirectory directory, Callbacks callbacks)
+        : m_directory(std::move(directory)), m_callbacks(std::move(callbacks)) {}
+    /// Executes the steps and calls the callbacks. Returns false if the disk has failed.
+    bool execute(const storage::FileSteps& steps);
+    /// Writes and syncs a snapshot file. Returns an error message, or an empty string on success.
+    std::string writeSnapshotFile(const std::string& name, const DataDirectory::ContentWriter& fill);
+
+    DataDirectory m_directory;
+    Callbacks m_callbacks;
+    std::atomic<trace::DiskFaults> m_faults{};  ///< written by only one thread
+
+private:
+    std::string execute(const storage::FileOp& op);
+    std::string injectedError(const storage::FileOp& op) const;
+
+    mutable std::mutex m_timesMutex;
+    DiskTimings m_times;  ///< guarded by m_timesMutex
+};
+
+/// `Store` is storage::Store or storage::VoteStore.
+template <class Store>
+class DiskThread : public DiskWriter {
+public:
+    using Persist = typename Store::Persist;
+    using SnapshotPtr = typename Store::SnapshotPtr;
+
+    DiskThread(DataDirectory directory, Store store, Callbacks callbacks);
+    /// Waits until everything submitted has been written and reported, or the disk has failed, and then stops the
+    /// thread. Abandons any snapshot in progress.
+    ~DiskThread();
+
+    /// Submits the operations, to be written in order, and clears the vector.
+    void submit(std::vector<Persist>& persists);
+    /// Writes a snapshot on a separate thread, so that other operations do not wait for it. Does nothing if a snapshot
+    /// is already in progress. The snapshot's last transaction must already have been submitted.
+    void saveSnapshot(SnapshotPtr snapshot);
+    bool isSavingSnapshot() const { return m_snapshotting; }
+
 private:
     struct SnapshotWritten {
         Zxid zxid;
         std::string problem;  ///< error message, or empty on success
     };
-    using Work = std::variant<zab::Persist, SnapshotWritten>;
+    using Work = std::variant<Persist, SnapshotPtr, SnapshotWritten>;  // A SnapshotPtr marks the start of a snapshot.
 
     void run();
     bool waitForWork(std::vector<Work>& work);
-    bool canWriteInline(const std::vector<zab::Persist>& persists) const;
-    bool execute(const storage::FileSteps& steps);
-    std::string execute(const storage::FileOp& op);
-    std::string injectedError(const storage::FileOp& op) const;
+    bool canWriteInline(const std::vector<Persist>& persists) const;
     bool write(std::vector<Work>& work);
     bool finishSnapshot(const SnapshotWritten& written);
-    void writeSnapshot(const zab::SnapshotPtr& snapshot);
+    void writeSnapshot(const SnapshotPtr& snapshot);
 
-    DataDirectory m_directory;
-    storage::Store m_store;
-    Callbacks m_callbacks;
+    Store m_store;
     std::mutex m_mutex;
     std::condition_variable m_wake;
     std::vector<Work> m_waiting;      ///< work queue; guarded by m_mutex
     std::size_t m_wakeThreshold = 1;  ///< queue length that wakes the disk thread; guarded by m_mutex
-    bool m_urgent = false;            ///< an operation other than AppendTxn is queued; guarded by m_mutex
+    bool m_urgent = false;            ///< an operation other than a log entry is queued; guarded by m_mutex
     bool m_writing = false;           ///< the disk thread is writing or has stopped after an error; guarded by m_mutex
     bool m_failed = false;            ///< a write performed directly by submit() has failed; guarded by m_mutex
     bool m_stopping = false;          ///< the disk thread must exit once the queue is empty; guarded by m_mutex
-    bool m_snapshotting = false;      ///< a snapshot is being written or has not been renamed yet; guarded by m_mutex
+    std::atomic<bool> m_snapshotting = false;  ///< a snapshot is being written or has not been renamed yet
     /// The history was truncated or replaced while a snapshot of it was being written, so the snapshot must be dropped.
     bool m_snapshotIsStale = false;
     GroupCommitPolicy m_groupCommit;                       ///< accessed only by the disk thread
     std::chrono::steady_clock::time_point m_lastWriteEnd;  ///< accessed only by the disk thread
     std::atomic<bool> m_abandonSnapshot = false;
-    mutable std::mutex m_timesMutex;
-    DiskTimings m_times;                        ///< guarded by m_timesMutex
-    std::atomic<trace::DiskFaults> m_faults{};  ///< written by only one thread
     std::thread m_snapshotThread;
     std::thread m_thread;
 };

@@ -1,5 +1,6 @@
 // A server process. It runs the same node::Replica as the simulator, but with real sockets, a real disk and the
-// monotonic clock. One thread runs the event loop, and DiskThread uses two more.
+// monotonic clock. One thread runs the event loop, and DiskThread uses two more. This class handles clients, timers,
+// the trace and the supervisor. ZabServer and MultiPaxosServer add the peer connections and the files.
 #pragma once
 
 #include <array>
@@ -8,18 +9,13 @@
 #include <memory>
 
 #include "engine/base/result.h"
-#include "engine/protocols/common/outbox.h"
 #include "engine/server/control/status.h"
 #include "engine/server/net/client_connection_manager.h"
-#include "engine/server/net/election_connection_manager.h"
+#include "engine/server/net/link_faults.h"
 #include "engine/server/net/peer_address_book.h"
-#include "engine/server/net/quorum_connection_manager.h"
 #include "engine/server/net/replica_timers.h"
-#include "engine/server/net/socket_transport.h"
 #include "engine/server/net/time_slicer.h"
-#include "engine/server/process/commit_batcher.h"
 #include "engine/server/process/disk_thread.h"
-#include "engine/server/process/startup_election_wait.h"
 #include "engine/server/process/trace_recorder.h"
 #include "engine/server/replay/input_log.h"
 
@@ -38,10 +34,11 @@ public:
         trace::TraceLevel traceLevel = trace::TraceLevel::Off;
         std::vector<control::ControlCommand> startupCommands = {};  ///< applied at startup
         /// Receives each input of the replica, as a frame of engine/server/replay/input_log.h. May be empty.
+        /// Only ZAB supports this.
         std::function<void(const std::string&)> onInputFrame = {};
     };
 
-    /// How much of the log start() keeps in memory: only the newest transactions, which followers may need, or
+    /// How much of the log a ZAB server keeps in memory: only the newest transactions, which followers may need, or
     /// everything after the snapshot.
     enum class HistoryScope : std::uint8_t { Recent, Whole };
 
@@ -50,7 +47,7 @@ public:
     /// trace describes a fixed ensemble. Errors identify the offending file, address or setting.
     static Result<std::unique_ptr<Server>> start(asio::io_context& loop, config::ZooConfig config, NodeId self,
                                                  HistoryScope scope, SupervisorHooks supervisor);
-    ~Server();
+    virtual ~Server();
     Server(const Server&) = delete;
     Server& operator=(const Server&) = delete;
 
@@ -63,69 +60,85 @@ public:
     /// restart.
     std::optional<zab::RestartReplica::HistorySource> restartRequest() const { return m_restartRequest; }
 
-private:
-    using Clock = std::chrono::steady_clock;
+protected:
+    /// What start() has prepared for either protocol.
+    struct Startup {
+        asio::io_context& loop;
+        config::ZooConfig config;
+        node::ReplicaConfig replica;
+        DataDirectory files;
+        SupervisorHooks supervisor;
+        std::unique_ptr<TraceRecorder> recorder;  ///< null if tracing is off
+    };
 
-    Server(asio::io_context& loop, const config::ZooConfig& config, const node::ReplicaConfig& replica,
-           const storage::RecoveryResult& found, SupervisorHooks supervisor, std::unique_ptr<TraceRecorder> recorder);
+    /// Takes the supervisor and the recorder from `startup`.
+    Server(Startup& startup, node::Replica&& replica);
+    /// Opens the peer ports and the client port. Returns an error message, or an empty string on success.
     std::string listen();
+    /// Prefixes an error message with its address. An empty message stays empty.
+    static std::string errorAt(const config::HostPort& address, const std::string& problem);
     config::HostPort clientAddress() const;
-    void onEnsembleChanged(const zab::EnsembleChanged& ensemble);
-    void begin(DataDirectory files, storage::Store store);
-
+    DiskWriter::Callbacks diskCallbacks();
+    /// Starts the replica. disk() must be available.
+    void begin();
+    /// Steps the replica and executes its effects. The caller records a protocol's input in the trace first.
     void feed(const node::Input& input);
-    void record(const zab::Input& input);
-    void execute(node::Effect& effect);
-    void replyWithEnvironment(const node::EnvironmentRequest& request);
-    void transmit(const zab::Send& send);
-    void submit(zab::Persist&& persist);
-    void onDurable(std::uint64_t id);
-    bool reportDurable();
-    bool runDeferredWork();
-    void wakeAt(TimerKind kind, VirtualTime time);
-    void backUpDivergedData();
-    void updateStatus();
     void flushSoon();
-    void flush();
     void flushTrace();
-    void saveSnapshotWhenDue();
     void fail(const std::string& reason);
     VirtualTime now() const;
 
     asio::io_context& m_loop;
-    ReadPoller& m_poller;
     const config::ZooConfig m_config;
+    PeerAddressBook m_members;
+    node::Replica m_replica;
+    ClientConnectionManager m_clients;
+    TimeSlicer m_timeSlicer;
+    LinkFaults m_faults;
+    std::uint64_t m_durable = 0;  ///< ID of the last durable disk write, which the replica may not know about yet
+    SupervisorHooks m_supervisor;
+    std::unique_ptr<TraceRecorder> m_recorder;                 ///< null if tracing is off
+    std::unique_ptr<replay::InputLogHeader> m_inputLogHeader;  ///< first frame of the input log; null after begin()
+    std::optional<zab::RestartReplica::HistorySource> m_restartRequest;
+
+private:
+    using Clock = std::chrono::steady_clock;
+
+    /// Called only in an ensemble. Returns an error message, or an empty string on success.
+    virtual std::string listenForPeers() = 0;
+    virtual void applyLinkFaults(NodeId peer) = 0;
+    virtual void resetConnections(NodeId peer) = 0;
+    /// Processes the peer messages that are left over from the last time slice. Returns true if more remain.
+    virtual bool resumePausedConnections() = 0;
+    virtual DiskWriter& disk() = 0;
+    /// Reports the disk writes up to m_durable to the replica until the time slice is used up. Returns true if more
+    /// remain.
+    virtual bool reportDurable() = 0;
+    virtual void onTimerFired(TimerKind timer) = 0;
+    /// Executes an effect that concerns the peers or the disk.
+    virtual void executeProtocolEffect(node::Effect& effect) = 0;
+    /// Called after every step. Returns the protocol's status.
+    virtual control::Status afterStep() = 0;
+    /// Submits the buffered disk writes and sends the buffered peer messages.
+    virtual void flushProtocol() = 0;
+
+    void execute(node::Effect& effect);
+    void replyWithEnvironment(const node::EnvironmentRequest& request);
+    bool runDeferredWork();
+    void wakeAt(TimerKind kind, VirtualTime time);
+    void updateStatus();
+    void flush();
+
+    ReadPoller& m_poller;
     const Clock::time_point m_begin;
     std::int64_t m_originMs = 0;  ///< wall clock time of m_begin; changes if the wall clock is set
     /// Value of now() when m_originMs was last refreshed; refreshed at most once per millisecond.
     std::int64_t m_originReadMs = -1;
-    wire::SenderInfo m_sender;
-    PeerAddressBook m_members;
-    node::Replica m_replica;
     ReplicaTimers m_timers;
     std::array<std::optional<asio::steady_timer>, ReplicaTimers::TimerCount> m_wakeUps;
-    ClientConnectionManager m_clients;
-    TimeSlicer m_timeSlicer;
-    LinkFaults m_faults;
-    StartupElectionWait m_startupWait;
-    SocketTransport m_electionPort;
-    std::unique_ptr<ElectionConnectionManager> m_election;
-    std::unique_ptr<QuorumConnectionManager> m_quorum;
-    std::unique_ptr<DiskThread> m_disk;           ///< null until begin()
-    std::vector<zab::Persist> m_pendingPersists;  ///< disk writes not yet submitted to the disk thread
-    machine::Outbox<zab::PeerMessage> m_outbox;
-    std::uint64_t m_durable = 0;  ///< ID of the last durable disk write, which the replica may not know about yet
-    CommitBatcher m_commitBatcher{ClientConnectionManager::SliceBudget};
-    std::size_t m_sinceSnapshot = 0;
     bool m_flushing = false;
     control::Status m_status;
-    bool m_loggedDivergence = false;   ///< the current divergence from the leader has been logged
-    bool m_loggedForeignData = false;  ///< the ensemble ID mismatch has been logged
-    SupervisorHooks m_supervisor;
-    std::unique_ptr<TraceRecorder> m_recorder;                 ///< null if tracing is off
-    std::unique_ptr<replay::InputLogHeader> m_inputLogHeader;  ///< first frame of the input log; null after begin()
     std::string m_failure;
-    std::optional<zab::RestartReplica::HistorySource> m_restartRequest;
     node::Effects m_effects;  ///< empty buffer, reused to avoid allocations
 };
 

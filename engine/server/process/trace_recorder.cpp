@@ -29,12 +29,23 @@ void TraceRecorder::onRecovered(const storage::RecoveryResult& found) {
     m_persists.recordRecovery(m_self, found.state, false, m_journal);
 }
 
-void TraceRecorder::onReceived(NodeId from, std::uint32_t connection, const zab::PeerMessage& message) {
+void TraceRecorder::onRecovered(const storage::RecoveredVotes& found) {
+    updateClock();
+    m_journal.setCause(m_started);
+    const multipaxos::ReplicatedState& snapshot = found.state.snapshot;
+    m_journal.write(m_self, Event{trace::DiskRead{snapshot.tree.lastZxid(), Zxid{found.state.lastSlot()}, 1,
+                                                  found.hadTornWrite, false}});
+    if (snapshot.lastTxn)
+        m_lastExecuted = m_journal.internTxn(snapshot.lastTxn, {}, std::make_shared<const tree::Tree>(snapshot.tree));
+    for (const multipaxos::DurableOp& op : found.state.operations())
+        if (const auto event = multipaxos::describeDurable(op)) m_journal.write(m_self, *event);
+}
+
+void TraceRecorder::onReceived(NodeId from, std::uint32_t connection, MessageKind kind) {
     const bool vote = connection == 0;
     Link& link = vote ? m_voteLinks[from] : m_links[connection];
     const control::WireMessageId name{link.name, ++link.received};
-    const trace::MessageReceived record{name.packedValue(), from, zab::kindOf(message),
-                                        vote ? Channel::Election : Channel::Quorum};
+    const trace::MessageReceived record{name.packedValue(), from, kind, vote ? Channel::Election : Channel::Quorum};
     m_journal.setCause(m_journal.write(m_self, Event{record}));
 }
 
@@ -64,6 +75,11 @@ void TraceRecorder::onConnectionClosed(NodeId peer, std::uint32_t connection) {
 
 void TraceRecorder::onPersistsDurable(std::uint64_t id) {
     m_persists.recordDurable(m_self, id, m_journal);
+    for (; !m_pendingVotes.empty() && m_pendingVotes.front().persist.id <= id; m_pendingVotes.pop_front()) {
+        m_journal.setCause(m_pendingVotes.front().cause);
+        if (const auto event = multipaxos::describeDurable(m_pendingVotes.front().persist.op))
+            m_journal.setCause(m_journal.write(m_self, *event));
+    }
 }
 
 /// Only the first SnapData packet of a snapshot is recorded, because a real connection sends the whole snapshot as one
@@ -73,10 +89,19 @@ void TraceRecorder::onPacketSent(NodeId to, std::uint32_t connection, const zab:
     const auto* piece = std::get_if<zab::SnapData>(&packet);
     if (link == m_links.end() || (piece && piece->pieceNumber > 1)) return;
     trace::EmittedEvent described = zab::describe(packet);
+    std::get<trace::MessageSent>(described.event).opensSession = zab::opensSession(packet, m_journal.tables());
+    writeSent(std::move(described), to, link->second);
+}
+
+void TraceRecorder::onMessageSent(NodeId to, std::uint32_t connection, const multipaxos::Message& message) {
+    writeSent(multipaxos::describe(message), to, m_links.at(connection));
+}
+
+void TraceRecorder::writeSent(trace::EmittedEvent described, NodeId to, const Link& link) {
     auto& event = std::get<trace::MessageSent>(described.event);
     event.to = to;
-    event.connection = link->second.name.packedValue;
-    event.opensSession = zab::opensSession(packet, m_journal.tables());
+    event.channel = Channel::Quorum;
+    event.connection = link.name.packedValue;
     event.expectedAt = m_journal.now();
     m_journal.write(m_self, described);
 }
@@ -109,6 +134,10 @@ void TraceRecorder::onPersistSubmitted(const zab::Persist& persist) {
     m_persists.recordSubmitted(m_self, persist, m_journal);
 }
 
+void TraceRecorder::onPersistSubmitted(const multipaxos::Persist& persist) {
+    m_pendingVotes.push_back({persist, m_journal.cause()});
+}
+
 void TraceRecorder::onTimerSet(const zab::SetTimer& set) {
     const auto [it, isNew] = m_timers.try_emplace(set.timer);
     if (isNew) it->second = m_journal.write(m_self, Event{trace::TimerSet{set.timer, m_journal.now() + set.delay}});
@@ -122,6 +151,10 @@ void TraceRecorder::onEventEmitted(const trace::EmittedEvent& what) {
     const bool called = std::holds_alternative<trace::ClientCall>(what.event);
     // If several client requests arrive together, do not record one request as the cause of the next.
     if (called && m_journal.cause() == m_lastCall) m_journal.setCause(0);
+    if (what.txn && m_setting.protocol == Protocol::MultiPaxos) {
+        const bool isNext = m_journal.tables().zxid(m_lastExecuted).value + 1 == what.txn->zxid.value;
+        m_lastExecuted = m_journal.internTxn(what.txn, isNext ? m_lastExecuted : trace::TxnRef{});
+    }
     const std::uint64_t seq = m_journal.write(m_self, what, m_persists.lastSubmittedTxn());
     if (called && m_journal.cause() == 0) m_journal.setCause(m_lastCall = seq);
 }
@@ -147,6 +180,9 @@ void TraceRecorder::startNewStream() {
     trace::Journal next;
     next.setTime(m_journal.now());
     m_persists.switchJournal(next, m_journal.tables(), m_committed);
+    if (m_lastExecuted) m_lastExecuted = next.internTxn(m_journal.tables().txn(m_lastExecuted), {});
+    for (PendingVote& vote : m_pendingVotes)
+        vote.cause = 0;
     m_journal = std::move(next);
     for (auto& [timer, setBy] : m_timers)
         setBy = 0;

@@ -9,7 +9,7 @@
 #include "engine/protocols/zab/persist_tracer.h"
 #include "engine/server/control/link_name.h"
 #include "engine/server/replica/replica.h"
-#include "engine/server/storage/recover.h"
+#include "engine/server/storage/vote_store.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace qs::host {
@@ -24,15 +24,15 @@ public:
     /// Records what the process found on disk, using one timestamp for all records. Until the next updateClock(), all
     /// records have the process start as their cause.
     void onRecovered(const storage::RecoveryResult& found);
+    void onRecovered(const storage::RecoveredVotes& found);
     /// Sets the time of subsequent records to now and clears their cause.
     void updateClock();
 
     // The following functions record replica inputs. Each input becomes the cause of the records that follow it. The
     // exception is onPersistsDurable(), after which records inherit the cause of the operation that became durable.
     //
-    // For onReceived(), `connection` is 0 if the message is a vote.
-    /// `connection` is 0 for votes.
-    void onReceived(NodeId from, std::uint32_t connection, const zab::PeerMessage& message);
+    // For onReceived(), `connection` is 0 if the message is a ZAB vote.
+    void onReceived(NodeId from, std::uint32_t connection, MessageKind kind);
     void onTimerFired(TimerKind timer);
     /// Records that a quorum connection to `peer` was opened by either side.
     void onConnectionOpened(NodeId peer, std::uint32_t connection, control::LinkName link);
@@ -42,7 +42,9 @@ public:
 
     // The following functions record replica effects, snapshots and fatal errors.
     void onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
+    void onMessageSent(NodeId to, std::uint32_t connection, const multipaxos::Message& message);
     void onPersistSubmitted(const zab::Persist& persist);
+    void onPersistSubmitted(const multipaxos::Persist& persist);
     void onTimerSet(const zab::SetTimer& set);
     void onTimerCanceled(TimerKind timer);
     /// Records a trace event from the replica. If the event is a client request and no cause is set, the event becomes
@@ -69,6 +71,12 @@ private:
         std::uint32_t received = 0;  ///< number of messages received on the connection
     };
 
+    struct PendingVote {
+        multipaxos::Persist persist;
+        std::uint64_t cause = 0;
+    };
+
+    void writeSent(trace::EmittedEvent described, NodeId to, const Link& link);
     void startNewStream();
 
     NodeId m_self;
@@ -87,6 +95,8 @@ private:
     std::string m_out;
     std::optional<trace::StreamWriter> m_writer;
     zab::PersistTracer m_persists;
+    std::deque<PendingVote> m_pendingVotes;  ///< the Multi-Paxos disk writes that are not durable yet
+    trace::TxnRef m_lastExecuted;            ///< the transaction of the last executed Multi-Paxos slot
     /// Maps each running timer to the sequence number of its TimerSet record, or to 0 if that record is in an earlier
     /// stream.
     std::map<TimerKind, std::uint64_t> m_timers;

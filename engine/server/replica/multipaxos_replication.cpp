@@ -23,14 +23,16 @@ bool touchResumed(const multipaxos::ClientRequest& request, StepContext& ctx) {
 
 MultiPaxosReplication::MultiPaxosReplication(const ReplicaConfig& config, const multipaxos::DurableState& durable)
     : m_peer({config.peer.self, config.peer.membership, config.peer.tickTime, config.peer.initTimeout(),
-              config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions},
-             durable) {}
+              config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions,
+              config.putsResultsInSlots, config.hasReliableConnections},
+             durable),
+      m_configText(config.peer.ensemble ? config.peer.ensemble->text : std::string()) {}
 
 ReplicationStatus MultiPaxosReplication::status() const {
     return {m_peer.role(),
             m_peer.phase(),
             m_peer.config().membership,
-            {},
+            m_configText,
             m_peer.responsiveReplicas(),
             0,
             m_leadingSince.value_or(VirtualTime{})};

@@ -35,6 +35,7 @@ private:
     void onContainerTick(StepContext& ctx);
 
     multipaxos::Peer m_peer;
+    std::string m_configText;  ///< See ReplicationStatus::configText.
     /// The peer's unhandled effects. Handling one can submit a request, whose effects are then appended.
     multipaxos::Effects m_effects;
     bool m_isHandlingEffects = false;

@@ -40,8 +40,10 @@ struct ReplicaConfig {
     std::string superDigest;    ///< the superuser's digest identity, "super:hash"; empty if there is none
     std::string sessionSecret;  ///< secret from which session passwords are derived; see codec::sessionPassword()
     PasswordHashAlgorithm passwordHashAlgorithm =
-        PasswordHashAlgorithm::Sha1;  ///< hash algorithm for digest identities
-    bool acceptsHashedAuth = false;   ///< accept credentials that are already hashed; see tree::HashedAuthScheme
+        PasswordHashAlgorithm::Sha1;      ///< hash algorithm for digest identities
+    bool acceptsHashedAuth = false;       ///< accept credentials that are already hashed; see tree::HashedAuthScheme
+    bool putsResultsInSlots = false;      ///< see ProtocolVariant::ResultsInSlots
+    bool hasReliableConnections = false;  ///< see multipaxos::Config::hasReliableConnections
     /// The size of a time slice in work units (see WorkBudget). The default disables time slicing, which the simulator
     /// does not need.
     std::size_t sliceBudget = std::numeric_limits<std::size_t>::max();

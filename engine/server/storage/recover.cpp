@@ -7,6 +7,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
+#include "engine/protocols/multipaxos/files.h"
 #include "engine/server/storage/gap_checker.h"
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/file_window.h"
@@ -86,6 +87,9 @@ private:
     void classifyFiles() {
         std::string marker;
         for (const std::string& name : m_names) {
+            if (name == multipaxos::LogFileName || name == multipaxos::SnapshotFileName)
+                fail(name,
+                     {{}, "this is Multi-Paxos data. Set consensus=multipaxos in zoo.cfg, or use an empty directory"});
             const auto install = zxidFromName(name, InstallSnapshotPrefix);
             const auto limit = zxidFromName(name, TruncatePrefix);
             if (!install && !limit) continue;

@@ -40,6 +40,9 @@ struct LogSegment {
 /// An index of the files on disk, without their contents. Copies share the record index.
 class Store {
 public:
+    using Persist = zab::Persist;
+    using SnapshotPtr = zab::SnapshotPtr;
+
     /// Minimum number of snapshots on disk: the newest, plus two fallbacks in case a truncation removes it.
     static constexpr std::size_t MinRetainedSnapshots = 3;
 

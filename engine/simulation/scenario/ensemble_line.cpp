@@ -80,7 +80,7 @@ private:
             const bool known = replicaSetting() ||
                                number("startCounter", c.zxidCounterAtEpochStart, bounds::InitialZxidCounterRange) ||
                                boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWaitRange) ||
-                               flag("readonly", "on", "off", c.isReadOnlyModeEnabled) || zabVariant();
+                               flag("readonly", "on", "off", c.isReadOnlyModeEnabled) || replicaVariant();
             if (known) continue;
             m_in.failExpected(m_token,
                               "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
@@ -92,10 +92,10 @@ private:
 
     void readMultiPaxos() {
         while (nextSetting()) {
-            if (replicaSetting()) continue;
+            if (replicaSetting() || replicaVariant()) continue;
             m_in.failExpected(m_token,
                               "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
-                              "snapCount=, commitLogCount=, firstSequence=, weights= or groups=");
+                              "snapCount=, commitLogCount=, firstSequence=, variant=, weights= or groups=");
         }
         checkMembership();
     }
@@ -183,11 +183,12 @@ private:
         out = found.value_or(range.min);
         return true;
     }
-    bool zabVariant() {
+    bool replicaVariant() {
         if (!LineReader::hasKey(m_token, "variant")) return false;
         const auto found = parseProtocolVariant(value("variant"));
         if (!found || !supportsVariant(m_config.protocol, *found))
-            m_in.failInvalidValue(m_token, "variant", "none or early-ack");
+            m_in.failInvalidValue(m_token, "variant",
+                                  m_config.protocol == Protocol::Zab ? "none or early-ack" : "none or results");
         m_config.variant = found.value_or(ProtocolVariant::None);
         return true;
     }

@@ -80,11 +80,13 @@ public:
             return affectsPath(s.path, txn) && (!s.zxid || m_probe.tables().zxid(txn) == *s.zxid);
         };
         if (s.eventKind > WaitForEvent::EventKind::Applied) return matchesOther(s, r, nodes);
-        // A Multi-Paxos entry is not a transaction until it is executed. Its label ends with its path, if it has one.
+        // A Multi-Paxos entry is not a transaction until it is executed. Its label is "OPERATION PATH[=DATA]".
         const auto aboutSlot = [&](WaitForEvent::EventKind what, std::uint64_t slot, trace::TextRef label) {
             const std::string_view text = m_probe.tables().text(label);
+            const std::string_view target = text.substr(text.find(' ') + 1);
             return s.eventKind == what && std::ranges::count(nodes, r.node) > 0 && (!s.zxid || s.zxid->value == slot) &&
-                   (s.path.empty() || tree::matchesPattern(text.substr(text.find(' ') + 1), s.path));
+                   (s.path.empty() || tree::matchesPattern(target, s.path) ||
+                    tree::matchesPattern(target.substr(0, target.rfind('=')), s.path));
         };
         if (const auto* e = trace::as<trace::SlotProposed>(r))
             return aboutSlot(WaitForEvent::EventKind::Proposed, e->slot, e->label);

@@ -9,9 +9,13 @@ namespace qs::sim {
 
 namespace {
 
-/// Returns true if the payload carries a transaction that changes a znode matching the pattern.
+/// Returns true if the payload carries a transaction or a proposed request that changes a znode matching the pattern.
 bool carriesTxnAbout(const NetworkPayload& payload, std::string_view pattern) {
     const auto* message = std::get_if<Message>(&payload);
+    const auto* accept =
+        message ? std::get_if<multipaxos::Accept>(std::get_if<multipaxos::Message>(&message->content)) : nullptr;
+    if (const multipaxos::ClientRequest* request = accept ? accept->entry->request() : nullptr)
+        return !request->path().empty() && tree::affectsPath(tree::DeleteTxn{std::string(request->path())}, pattern);
     return message && message->txn && tree::affectsPath(message->txn->body, pattern);
 }
 

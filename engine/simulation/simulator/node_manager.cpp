@@ -72,6 +72,7 @@ void NodeManager::start(NodeId id) {
     m_chosenValueDetector.observe(before, *m_journal);
     if (!durable) return onDiskFailure(id);
     node.process.emplace(m_config, id, node.wallClockOffset, *durable, node.monotonicTime(m_journal->now()));
+    if (node.incarnation > 1) m_peers->onNodeRestarted(id);
     EffectList effects;
     node.process->start(effects);
     apply(id, node, effects);

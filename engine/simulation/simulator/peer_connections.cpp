@@ -105,10 +105,10 @@ void PeerConnections::handle(const MessageArrival& due) {
     std::visit(overload{
                    [&](Message& message) { receive(flight, message); },
                    [&](const DialAccepted&) {
-                       if (!isOpen(flight.connection, flight.to)) return;
+                       if (flight.connection != 0 && !isOpen(flight.connection, flight.to)) return;
                        const trace::ConnectionOpened opened{flight.from, Channel::Quorum, flight.connection};
                        m_journal->setCause(flight.causeSeq);
-                       m_journal->setCause(m_journal->write(flight.to, opened));
+                       if (flight.connection != 0) m_journal->setCause(m_journal->write(flight.to, opened));
                        m_nodes->feed(flight.to, machine::ConnectionUp{flight.from, flight.connection});
                    },
                    [&](const DialRefused&) {
@@ -168,6 +168,18 @@ void PeerConnections::onNodeDown(NodeId id, bool powerFailure) {
     std::erase_if(m_dials, [&](const auto& d) { return d.second.from == id; });
     for (const std::uint32_t connection : openAt(id))
         closeEnd(id, connection, powerFailure);
+    if (!powerFailure) notifyMultiPaxosPeers(id, DialRefused{});
+}
+
+void PeerConnections::onNodeRestarted(NodeId id) {
+    notifyMultiPaxosPeers(id, DialAccepted{});
+}
+
+/// Multi-Paxos messages are simulated as datagrams, but real servers notice when a peer's connection opens or closes.
+void PeerConnections::notifyMultiPaxosPeers(NodeId id, const NetworkPayload& notice) {
+    if (m_nodes->config().protocol != Protocol::MultiPaxos) return;
+    for (const NodeId peer : m_nodes->config().membership().allMembers().nodes())
+        if (peer != id) sendControl(id, peer, 0, m_journal->cause(), NetworkPayload(notice));
 }
 
 void PeerConnections::reset(NodeId from, NodeId to, std::uint32_t afterMessages) {

@@ -16,6 +16,7 @@ public:
     void close(NodeId id, const machine::CloseConnection& effect);
     /// Closes the node's connections. After a `powerFailure`, its peers are not notified.
     void onNodeDown(NodeId id, bool powerFailure);
+    void onNodeRestarted(NodeId id);
     /// Retries pending connection attempts between the two nodes if the link is no longer cut in either direction.
     void resumeDials(NodeId a, NodeId b);
     /// Breaks the connections between the two nodes after `afterMessages` more messages from `from` have arrived.
@@ -57,6 +58,7 @@ private:
     std::vector<std::uint32_t> openAt(NodeId id);
     bool isBlocked(const Dial& dial) const;
     void receive(InFlightMessage& flight, Message& message);
+    void notifyMultiPaxosPeers(NodeId id, const NetworkPayload& notice);
     void sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause, NetworkPayload&& payload);
     std::uint64_t closeEnd(NodeId id, std::uint32_t connection, bool silently = false);
 

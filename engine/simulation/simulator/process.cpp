@@ -1,7 +1,6 @@
 #include "engine/simulation/simulator/process.h"
 
 #include "engine/base/format.h"
-#include "engine/zookeeper/config/server_list.h"
 
 namespace qs::sim {
 
@@ -22,6 +21,7 @@ node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, Virtual
     out.peer.commitLogCount = config.commitLogCount;
     out.peer.zxidCounterAtEpochStart = config.zxidCounterAtEpochStart;
     if (config.variant == ProtocolVariant::EarlyAck) out.peer.acksBeforeFsync = true;
+    out.putsResultsInSlots = config.variant == ProtocolVariant::ResultsInSlots;
     out.readOnlyMode = config.isReadOnlyModeEnabled;
     out.acceptsHashedAuth = true;
     out.clockOriginMs = clockOrigin(config, wallClockOffset);
@@ -149,11 +149,9 @@ std::string SimulatedProcess::describe(bool frozen) const {
     if (store())
         return fmt::format("{} serving {} versions{}", store()->config().self, store()->versions().size(), suffix);
     if (!replica()) return describePaxos(std::get<paxos::Node>(m_machine)) + suffix;
-    if (const multipaxos::Peer* peer = multiPaxosPeer()) {
-        return fmt::format("{} {} ballot {} slot {}{}{}", peer->config().self,
-                           config::toLowerAscii(trace::toString(peer->role())), peer->ballot(),
-                           peer->state().firstOpenSlot() - 1, serving() ? " serving" : "", suffix);
-    }
+    if (const multipaxos::Peer* peer = multiPaxosPeer())
+        return trace::formatNodeStatus(peer->config().self, peer->role(), peer->ballot(), peer->state().tree.lastZxid(),
+                                       serving(), frozen);
     const zab::Peer& peer = replica()->peer();
     return trace::formatNodeStatus(peer.core().config.self, peer.role(), peer.epoch(), peer.core().history().lastZxid(),
                                    serving(), frozen);

@@ -191,21 +191,14 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
 // --- Multi-Paxos ---------------------------------------------------------------------------------------------------
 
 Result<storage::FileSteps> MultiPaxosStorage::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
-    const auto file = files.find(multipaxos::LogFileName);
-    m_recovered = {{fresh}};
-    m_hasTornWrite = false;
-    if (file == files.end()) return stepsToReplace(multipaxos::LogFileName, multipaxos::encodeLog(m_recovered));
-    const auto recovered = multipaxos::decodeLog(file->second);
+    auto recovered = storage::recoverVotes(storage::InMemoryReader(files), {}, fresh);
     if (!recovered) return recovered.error();
-    m_recovered = recovered->state;
-    m_hasTornWrite = recovered->validBytes < file->second.size();
-    return stepsToReopen(file->first, recovered->validBytes, file->second.size());
+    m_recovered.emplace(std::move(recovered).value());
+    return std::exchange(m_recovered->repairSteps, {});
 }
 
 std::string MultiPaxosStorage::validate(const storage::FileContentMap& files) const {
-    const auto file = files.find(multipaxos::LogFileName);
-    if (file == files.end()) return {};
-    const auto recovered = multipaxos::decodeLog(file->second);
+    const auto recovered = storage::recoverVotes(storage::InMemoryReader(files), {});
     return recovered ? std::string() : recovered.error().message();
 }
 
@@ -216,26 +209,27 @@ StartupState MultiPaxosStorage::open(NodeId node, bool damaged, Journal& journal
         const auto vote = state.votes.find(slot);
         return vote == state.votes.end() ? Ballot{} : vote->second.ballot;
     };
-    const Zxid snapshot = m_recovered.snapshot.tree.lastZxid();
-    const Zxid last = m_recovered.votes.empty() ? snapshot : Zxid{m_recovered.votes.rbegin()->first};
-    journal.write(node, trace::DiskRead{snapshot, last, 1, m_hasTornWrite, false});
-    const bool lacks =
-        m_recovered.promised < m_known.promised || m_recovered.boot < m_known.boot ||
-        std::ranges::any_of(m_known.votes, [&](const auto& known) {
-            return known.first > snapshot.value && ballotIn(m_recovered, known.first) < known.second.ballot;
-        });
+    storage::RecoveredVotes recovered = std::exchange(m_recovered, std::nullopt).value();
+    const multipaxos::DurableState& found = recovered.state;
+    const Zxid snapshot = found.snapshot.tree.lastZxid();
+    journal.write(node, trace::DiskRead{snapshot, Zxid{found.lastSlot()}, 1, recovered.hadTornWrite, false});
+    const bool lacks = found.promised < m_known.promised || found.boot < m_known.boot ||
+                       std::ranges::any_of(m_known.votes, [&](const auto& known) {
+                           return known.first > snapshot.value && ballotIn(found, known.first) < known.second.ballot;
+                       });
     if (damaged && lacks)
         journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVotes>()});
-    std::vector<multipaxos::SaveVote> untraced;
-    for (const auto& [slot, vote] : m_recovered.votes)
-        if (slot >= m_known.snapshot.firstOpenSlot() && vote.ballot > ballotIn(m_known, slot))
-            untraced.push_back({slot, vote});
-    std::ranges::stable_sort(untraced, {}, [](const multipaxos::SaveVote& saved) { return saved.vote.ballot; });
-    for (const multipaxos::SaveVote& saved : untraced)
-        recordDurable(node, saved, journal);
-    if (m_recovered.promised > m_known.promised) journal.write(node, trace::BallotPromised{m_recovered.promised});
-    m_known = m_recovered;
-    return std::exchange(m_recovered, {});
+    const auto isUntraced = overload{
+        [&](const multipaxos::SaveVote& saved) {
+            return saved.slot >= m_known.snapshot.firstOpenSlot() && saved.vote.ballot > ballotIn(m_known, saved.slot);
+        },
+        [&](const multipaxos::SavePromise& saved) { return saved.ballot > m_known.promised; },
+        [](const OneOf<multipaxos::SaveBootNumber, multipaxos::SaveChosen> auto&) { return false; },
+    };
+    for (const multipaxos::DurableOp& op : found.operations())
+        if (std::visit(isUntraced, op)) recordDurable(node, op, journal);
+    m_known = found;
+    return std::move(recovered.state);
 }
 
 trace::TxnRef MultiPaxosStorage::predecessorOf(const tree::TxnPtr& txn, const trace::Interner& known) const {
@@ -243,21 +237,14 @@ trace::TxnRef MultiPaxosStorage::predecessorOf(const tree::TxnPtr& txn, const tr
 }
 
 storage::FileSteps MultiPaxosStorage::write(const Journal&) {
-    std::string records;
-    writeWaiting([&](const multipaxos::Persist& persist) { records += multipaxos::encodeRecord(persist.op); });
-    return {{storage::Append{multipaxos::LogFileName, machine::encodeRecordBatch(records)}},
-            {storage::Fsync{multipaxos::LogFileName}, lastQueuedId()}};
+    std::vector<multipaxos::Persist> persists;
+    writeWaiting([&](const multipaxos::Persist& persist) { persists.push_back(persist); });
+    return m_store.write(persists);
 }
 
 void MultiPaxosStorage::recordDurable(NodeId node, const multipaxos::DurableOp& op, Journal& journal) {
     m_known.apply(op);
-    if (const auto* promise = std::get_if<multipaxos::SavePromise>(&op)) {
-        journal.write(node, trace::BallotPromised{promise->ballot});
-    } else if (const auto* saved = std::get_if<multipaxos::SaveVote>(&op)) {
-        const auto& [ballot, entry] = saved->vote;
-        journal.write(node, trace::EmittedEvent{trace::SlotAccepted{ballot, saved->slot, entry->fingerprint(), {}},
-                                                nullptr, entry->label()});
-    }
+    if (const auto event = multipaxos::describeDurable(op)) journal.write(node, *event);
 }
 
 std::uint64_t MultiPaxosStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {
@@ -270,7 +257,7 @@ std::uint64_t MultiPaxosStorage::snapshotIfDue(NodeId node, const SimulatedProce
     const multipaxos::ReplicatedState& state = process.multiPaxosPeer()->state();
     if (state.firstOpenSlot() < m_known.snapshot.firstOpenSlot() + snapCount) return 0;
     m_known.compact(state);
-    const storage::FileSteps steps = stepsToReplace(multipaxos::LogFileName, multipaxos::encodeLog(m_known));
+    const storage::FileSteps steps = m_store.snapshotAndRollLog(m_known);
     out.insert(out.end(), steps.begin(), steps.end());
     return journal.write(node, trace::SnapshotStarted{state.tree.lastZxid()});
 }

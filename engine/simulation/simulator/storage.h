@@ -12,10 +12,9 @@
 #include <vector>
 
 #include "engine/protocols/eventual/log_file.h"
-#include "engine/protocols/multipaxos/log_file.h"
 #include "engine/protocols/paxos/state_file.h"
 #include "engine/protocols/zab/persist_tracer.h"
-#include "engine/server/storage/recover.h"
+#include "engine/server/storage/vote_store.h"
 #include "engine/simulation/simulator/process.h"
 #include "engine/trace/record/journal.h"
 
@@ -159,7 +158,7 @@ private:
     paxos::PaxosDurableState m_known;  ///< The durable state according to the trace.
 };
 
-/// Stores a Multi-Paxos replica's snapshot, promise and votes in a log that is compacted periodically.
+/// Stores a Multi-Paxos replica's snapshot, promise and votes in the same files as a server.
 class MultiPaxosStorage : public PersistQueue<multipaxos::Persist> {
 public:
     Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
@@ -176,8 +175,8 @@ public:
 private:
     void recordDurable(NodeId node, const multipaxos::DurableOp& op, Journal& journal);
 
-    multipaxos::DurableState m_recovered;  ///< The result of read(), until open().
-    bool m_hasTornWrite = false;           ///< Whether read() discarded a write.
+    std::optional<storage::RecoveredVotes> m_recovered;  ///< The result of read(), until open().
+    storage::VoteStore m_store{{}};                      ///< The files name no owner, so disks can be swapped.
     /// The durable state according to the trace. Its snapshot may still be on its way to the disk.
     multipaxos::DurableState m_known;
 };

@@ -15,13 +15,24 @@ std::string_view toString(Role v) {
     return enumName(v, Names);
 }
 
-std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen) {
+namespace {
+
+std::string formatStatusLine(NodeId node, Role role, std::string_view position, bool serving, bool frozen) {
     std::string out = toString(node) + ' ';
     for (const char c : toString(role))
         out += static_cast<char>(c | 0x20);
     if (role == Role::Down) return out;
-    return fmt::format("{} epoch {} zxid {}{}{}", out, epoch, lastZxid, serving ? " serving" : "",
-                       frozen ? " frozen" : "");
+    return fmt::format("{} {}{}{}", out, position, serving ? " serving" : "", frozen ? " frozen" : "");
+}
+
+}  // namespace
+
+std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen) {
+    return formatStatusLine(node, role, fmt::format("epoch {} zxid {}", epoch, lastZxid), serving, frozen);
+}
+
+std::string formatNodeStatus(NodeId node, Role role, Ballot ballot, Zxid slot, bool serving, bool frozen) {
+    return formatStatusLine(node, role, fmt::format("ballot {} slot {}", ballot, slot.value), serving, frozen);
 }
 
 std::string_view toString(Phase v) {

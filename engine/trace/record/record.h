@@ -691,6 +691,8 @@ std::string_view toString(AbandonReason v);
 std::string_view toString(ClientProcessState v);  ///< Returns "running", "frozen" or "dead".
 /// Formats a replica's state for the `status` command: "2 following epoch 1 zxid 1:5 serving frozen" or "2 down".
 std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen);
+/// The same for Multi-Paxos: "2 following ballot 1.3 slot 5 serving". `slot` is the last executed one.
+std::string formatNodeStatus(NodeId node, Role role, Ballot ballot, Zxid slot, bool serving, bool frozen);
 /// Returns the name of the event's type, such as "MessageSent".
 std::string_view eventName(const Event& event);
 

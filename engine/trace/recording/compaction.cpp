@@ -24,10 +24,12 @@ using TransientEvents =
     EventFamily<MessageDuplicated, ConnectionOpened, ConnectionClosed, DiskRead, DiskFailed, Notice, SnapshotStarted,
                 Applied, TreeReset, UnsupportedOpcode, Authenticated, WatchRestored, ResponseReceived, RequestAbandoned,
                 EpochProposed, EpochEstablished, SyncChosen, PacketRejected, VersionsRead, HandoffChanged,
-                RequestDeclined, SlotProposed, SlotAccepted, SlotExecuted, RequestExecuted>;
+                RequestDeclined, RequestExecuted>;
 
 /// The number of committed proposals whose records are retained.
 constexpr std::size_t RetainedCommits = 4;
+/// The maximum number of Multi-Paxos slots whose records are retained.
+constexpr std::size_t MaxRetainedSlots = 4096;
 
 /// The records that set a connection's watches on one path. A server has one table for data watches and one for child
 /// watches.
@@ -89,6 +91,7 @@ private:
             found->second.records.push_back(m_record);
     }
     void endLeadership();
+    void addToSlot(std::uint64_t slot, const Record* record);
 
     /// Applies the rule for the event's type. A type without a rule is a compile error.
     template <class E>
@@ -106,7 +109,9 @@ private:
     std::map<Key, Records> m_latest;
     std::map<std::uint64_t, MessageRecords> m_messages;  ///< The messages in flight, by MessageSent record.
     std::map<Zxid, ProposalRecords> m_proposals;
-    std::vector<Zxid> m_committed;  ///< The committed proposals in m_proposals, oldest first.
+    std::vector<Zxid> m_committed;             ///< The committed proposals in m_proposals, oldest first.
+    std::map<std::uint64_t, Records> m_slots;  ///< The open Multi-Paxos slots, and the last executed ones.
+    std::uint64_t m_lastExecutedSlot = 0;
     std::map<std::pair<NodeId, Zxid>, const Record*> m_versions;  ///< The versions on each disk of an AP store.
     std::vector<ConnectionRecords> m_connections;                 ///< In the order of opening.
     std::map<ConnectionId, std::size_t> m_open;                   ///< Indices into m_connections.
@@ -169,6 +174,9 @@ void Compactor::on([[maybe_unused]] const E& e) {
         if (e.what == PersistedKind::Txn) addToProposal(e.zxid);
     } else if constexpr (IsOneOf<E, Committed>) {
         onCommitted(e);
+    } else if constexpr (IsOneOf<E, SlotProposed, SlotAccepted, SlotExecuted>) {
+        if (IsOneOf<E, SlotExecuted>) m_lastExecutedSlot = std::max(m_lastExecutedSlot, e.slot);
+        addToSlot(e.slot, m_record);
     } else if constexpr (IsOneOf<E, VersionStored>) {
         m_versions.erase({m_record->node, e.replaced});
         m_versions[{m_record->node, m_segment.tables.zxid(e.txn)}] = m_record;
@@ -218,6 +226,9 @@ void Compactor::onReceived(const MessageReceived& e) {
     const auto message = m_messages.extract(e.sent);
     if (!message) return;
     const auto& sent = std::get<MessageSent>(message.mapped().sent->event);
+    if (sent.slot() && sent.kind == MessageKind::Accepted)
+        for (const Record* each : {message.mapped().sent, m_record})
+            addToSlot(sent.slot()->slot, each);
     if (sent.vote() || sent.ballot() || sent.kind == MessageKind::Ack)
         retainAs(keyOf(e.from.toByte(), static_cast<std::uint64_t>(e.kind))).push_back(message.mapped().sent);
 }
@@ -231,6 +242,13 @@ void Compactor::onCommitted(const Committed& e) {
     if (m_committed.size() <= RetainedCommits) return;
     m_proposals.erase(m_committed.front());
     m_committed.erase(m_committed.begin());
+}
+
+void Compactor::addToSlot(std::uint64_t slot, const Record* record) {
+    m_slots[slot].push_back(record);
+    while (!m_slots.empty() && m_slots.begin()->first + RetainedCommits <= m_lastExecutedSlot)
+        m_slots.erase(m_slots.begin());
+    if (m_slots.size() > MaxRetainedSlots) m_slots.erase(std::prev(m_slots.end()));
 }
 
 void Compactor::endLeadership() {
@@ -318,6 +336,8 @@ std::vector<Record> Compactor::retained(const tree::Tree& committed) const {
         addAll({message.sent, message.held, message.released});
     for (const auto& [zxid, proposal] : m_proposals)
         addAll(proposal.records);
+    for (const auto& [slot, records] : m_slots)
+        addAll(records);
     for (const auto& [key, stored] : m_versions)
         if (stored->seq > lostDisks[stored->node]) all.push_back(stored);
     for (const auto& [name, start] : m_clientStarts)

@@ -293,6 +293,10 @@ public:
     Description operator()(const Proposed& e) const { return tr("proposed %1", txnWithClient(e.txn)); }
     Description operator()(const ProposalAcked& e) const { return tr("received ack for %1 from %2", e.zxid, e.by); }
     Description operator()(const Committed& e) const {
+        // A ZAB leader commits in an epoch from 1 on. A Multi-Paxos zxid has no epoch.
+        if (const tree::TxnPtr& content = m_tables.txn(e.txn); content && e.zxid.epoch() == Epoch{0})
+            return tr("learned from the votes of %1 that slot %2 is chosen: %3", names(e.acks, ","), e.zxid.value,
+                      describeTxn(content->body));
         return tr("committed %1 with acks from %2", txnWithClient(e.txn), names(e.acks, ","));
     }
     Description operator()(const Applied& e) const { return tr("applied %1", txn(e.txn)); }
@@ -310,7 +314,7 @@ public:
         if (e.phase == Phase::PreVote) return tr("hears no leader");
         if (e.phase == Phase::Prepare) return tr("is in phase 1 of ballot %1", ballot);
         if (e.phase == Phase::Recovery)
-            return tr("has a quorum of promises for ballot %1, and recovers the open slots", ballot);
+            return tr("has completed phase 1 of ballot %1, and has proposed the open slots", ballot);
         if (e.role == Role::Leading) return tr("is leading ballot %1", ballot);
         return e.role == Role::Observing ? tr("is observing %1 in ballot %2", e.leader, ballot)
                                          : tr("is following %1 in ballot %2", e.leader, ballot);

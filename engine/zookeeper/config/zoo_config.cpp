@@ -188,6 +188,11 @@ private:
             m_dynamicFile = {m_line, p.value};
             return;
         }
+        if (key == "consensus") {
+            m_out.protocol = parseProtocol(p.value).value_or(Protocol::Paxos);
+            if (!traitsOf(m_out.protocol).hasLeader) failValue(p, "zab or multipaxos");
+            return;
+        }
         if (parseTimeSetting(key, p) || parseStorageSetting(key, p) || parseClientSetting(key, p) ||
             parseBoolSetting(key, p))
             return;

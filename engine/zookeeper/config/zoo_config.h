@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "engine/base/password_hash.h"
+#include "engine/base/protocol.h"
 #include "engine/base/result.h"
 #include "engine/base/virtual_time.h"
 #include "engine/zookeeper/config/server_list.h"
@@ -29,6 +30,8 @@ using FourLetterWordSet = std::set<std::string, std::less<>>;
 
 struct ZooConfig {
     std::string filePath;
+    /// The replication protocol, which has ProtocolTraits::hasLeader. Its key, "consensus", is a Quorumscope extension.
+    Protocol protocol = Protocol::Zab;
     VirtualTime tickTime = VirtualTime::ofMs(3000);
     /// The timeout for discovery and synchronization, in ticks. 0 means unset, which is an error in an ensemble.
     int initLimit = 0;

@@ -126,9 +126,6 @@ private slots:
         QTest::newRow("protocol with a scenario") << u"a --protocol eventual"_s << u"--protocol"_s;
         QTest::newRow("AP store on a local cluster")
             << u"--headless --protocol eventual --backend local --data-dir d"_s << u"--backend sim"_s;
-        QTest::newRow("Multi-Paxos in the window") << u"--protocol multipaxos"_s << u"--headless"_s;
-        QTest::newRow("Multi-Paxos on servers")
-            << u"--headless --protocol multipaxos --backend local --data-dir d"_s << u"--backend sim"_s;
         QTest::newRow("AP store with observers") << u"--headless --protocol eventual --observers 1"_s << u"observers"_s;
         QTest::newRow("port 0") << u"--client-port 0"_s << u"--client-port"_s;
         QTest::newRow("port range overflows") << u"--client-port 65535"_s << u"65535"_s;

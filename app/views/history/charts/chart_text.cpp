@@ -51,7 +51,7 @@ QString ChartText::unit(ChartKind kind) {
         case ChartKind::Lag:
             return tr("transactions behind");
         case ChartKind::Elections:
-            return tr("epochs established");
+            return tr("leaders established");
         case ChartKind::Queues:
             return tr("messages in flight");
         case ChartKind::Availability:
@@ -74,7 +74,9 @@ QString ChartText::description(ChartKind kind) {
                 "the transactions missed so far. After a node starts, all transactions count as unapplied until it "
                 "syncs with the leader.");
         case ChartKind::Elections:
-            return tr("Number of epochs established since the run started. Each one is marked with a vertical line.");
+            return tr(
+                "Number of leaders that have taken over since the run started. Each one is marked with a vertical "
+                "line.");
         case ChartKind::Queues:
             return tr(
                 "Messages in flight to each node (excluding heartbeats) and uncommitted proposals. Shows the maximum "
@@ -96,7 +98,7 @@ QString ChartText::placeholder(ChartKind kind) {
         case ChartKind::Lag:
             return tr("No node lagged in this time range.");
         case ChartKind::Elections:
-            return tr("No leader has established an epoch yet.");
+            return tr("No leader has taken over yet.");
         case ChartKind::Queues:
             return tr("Only heartbeats were sent in this time range.");
         case ChartKind::Availability:

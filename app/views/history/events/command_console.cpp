@@ -194,10 +194,8 @@ void CommandConsole::showResponse(const QString& response) {
 /// Returns the state of each node at the displayed time, one line per node.
 QString CommandConsole::statusText() const {
     QStringList out;
-    for (const auto& [id, node] : m_index.nodes()) {
-        out << QString::fromStdString(trace::formatNodeStatus(id, node.zab.role, node.zab.epoch, node.lastLoggedZxid,
-                                                              node.isServing, node.isFrozen));
-    }
+    for (const auto& [id, node] : m_index.nodes())
+        out << QString::fromStdString(m_index.shownState().statusLine(id));
     return out.join(u'\n');
 }
 

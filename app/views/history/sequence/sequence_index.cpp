@@ -22,10 +22,25 @@ bool isInEventFamily(const trace::Record& record) {
     return std::visit([]<class E>(const E&) { return trace::InFamily<E, Family>; }, record.event);
 }
 
+/// Whether the record is a vote that became durable, a step of a leader's recovery, or a skipped slot.
+bool isNotableSlotEvent(const trace::Record& record) {
+    const auto* proposed = trace::as<trace::SlotProposed>(record);
+    const auto* executed = trace::as<trace::SlotExecuted>(record);
+    return trace::as<trace::SlotAccepted>(record) || (executed && !executed->hasEffect) ||
+           (proposed && (proposed->from || proposed->kind == trace::EntryKind::Gap));
+}
+
+/// Returns the vote in a notification or a pre-vote, or nullopt for any other message.
+std::optional<trace::SentVote> voteIn(const trace::MessageSent& message) {
+    if (message.kind == MessageKind::PreVote && message.slot())
+        return trace::SentVote{message.zxid(), {}, message.slot()->ballot.round(), trace::Role::Looking, {}};
+    return message.vote() ? std::optional(*message.vote()) : std::nullopt;
+}
+
 }  // namespace
 
 SequenceIndex::SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings)
-    : m_records(records), m_protocol(settings.protocol), m_foldsPings(foldsPings) {
+    : m_records(records), m_traits(traitsOf(settings.protocol)), m_foldsPings(foldsPings) {
     // The retained records provide the initial roles, but get no rows.
     for (const trace::Record& r : records.checkpoint().retained)
         if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r) || trace::as<trace::RoleChanged>(r))
@@ -53,7 +68,6 @@ trace::Role SequenceIndex::roleOf(const SequenceRow& row, NodeId node) const {
 
 void SequenceIndex::apply(const trace::Record& r) {
     using enum SequenceRow::Kind;
-    const bool isZab = m_protocol == Protocol::Zab;
     if (const auto* sent = trace::as<trace::MessageSent>(r)) {
         addMessage(r, *sent);
     } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
@@ -73,13 +87,13 @@ void SequenceIndex::apply(const trace::Record& r) {
     } else if (trace::as<trace::MessageHeld>(r) || trace::as<trace::MessageReleased>(r)) {
         ++m_revision;
     } else if (trace::as<trace::NodeStarted>(r)) {
-        setRole(r.node, isZab ? trace::Role::Looking : trace::Role::Following);
+        setRole(r.node, m_traits.hasLeader ? trace::Role::Looking : trace::Role::Following);
         addRow(r.seq, Note, SequencePhase::None);
     } else if (trace::as<trace::NodeKilled>(r)) {
         setRole(r.node, trace::Role::Down);
         addRow(r.seq, Note, SequencePhase::None);
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
-        if (setRole(r.node, role->role)) addRow(r.seq, Note, SequencePhase::Election);
+        if (setRole(r.node, role->role)) addRow(r.seq, Note, m_traits.hasSlots ? lastPhase() : SequencePhase::Election);
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
         const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
                              persisted->what == trace::PersistedKind::CurrentEpoch;
@@ -90,15 +104,19 @@ void SequenceIndex::apply(const trace::Record& r) {
             !m_rows.empty() && m_rows.back().kind == Network && m_records.at(m_rows.back().seq).cause == r.cause;
         if (!isSameCommand) addRow(r.seq, Network, SequencePhase::None);
     } else if (isInEventFamily<ClientArrowEvents>(r)) {
-        addRow(r.seq, Client, isZab ? SequencePhase::Broadcast : SequencePhase::None);
-    } else if (isInEventFamily<NotedEvents>(r)) {
+        addRow(r.seq, Client,
+               m_traits.hasSlots    ? lastPhase()
+               : m_traits.hasLeader ? SequencePhase::Broadcast
+                                    : SequencePhase::None);
+    } else if (isInEventFamily<NotedEvents>(r) || isNotableSlotEvent(r)) {
         addRow(r.seq, Note, lastPhase());
     }
 }
 
 void SequenceIndex::addMessage(const trace::Record& r, const trace::MessageSent& message) {
     const bool isPing = m_foldsPings && trace::isHeartbeat(message.kind);
-    if (isPing || (message.vote() && isRepeatedVote({r.node, message.to}, *message.vote()))) {
+    const std::optional<trace::SentVote> vote = voteIn(message);
+    if (isPing || (vote && isRepeatedVote({r.node, message.to}, *vote))) {
         // During a burst of other messages, add to the previous fold instead of interrupting the burst.
         const bool isLast = m_lastFold && *m_lastFold + 1 == m_rows.size();
         if (!isLast && (!m_lastFold || r.at - m_records.at(m_rows.back().seq).at > BurstGap)) {
@@ -150,8 +168,9 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
     using enum MessageKind;
     switch (message.kind) {
         case Notification:
-        case PreVote:
             return SequencePhase::Election;
+        case PreVote:
+            return SequencePhase::PreVote;
         case FollowerInfo:
         case ObserverInfo:
         case LeaderInfo:
@@ -186,6 +205,7 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
         case Accepted:
             return SequencePhase::Accept;
         case Chosen:
+            return m_traits.hasSlots ? SequencePhase::Accept : SequencePhase::Learn;
         case Ask:
         case Entries:
         case Snapshot:

@@ -22,6 +22,7 @@ enum class SequencePhase : std::uint8_t {
     Discovery,
     Synchronization,
     Broadcast,
+    PreVote,
     Prepare,
     Accept,
     Learn
@@ -76,7 +77,7 @@ private:
     SequencePhase lastPhase() const { return m_rows.empty() ? SequencePhase::None : m_rows.back().phase; }
 
     const RecordStore& m_records;
-    const Protocol m_protocol;
+    const ProtocolTraits m_traits;
     const bool m_foldsPings;
     std::deque<SequenceRow> m_rows;
     std::vector<std::map<NodeId, trace::Role>> m_roles{1};          ///< The roles of all nodes after each change.

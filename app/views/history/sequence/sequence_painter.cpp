@@ -22,6 +22,7 @@ QColor colorOf(SequencePhase phase, const Theme& theme) {
         case SequencePhase::None:
             break;
         case SequencePhase::Election:
+        case SequencePhase::PreVote:
         case SequencePhase::Prepare:
             return theme.vote;
         case SequencePhase::Discovery:
@@ -250,7 +251,7 @@ void SequencePainter::paintHeader() {
     const std::size_t reached = m_sequence.rowCountAt(m_index.shownState().seq());
     const bool showsRoles =
         reached > m_geometry.firstRow && reached <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
-    const bool isZab = m_index.settings().protocol == Protocol::Zab;
+    const bool hasRoles = traitsOf(m_index.settings().protocol).hasLeader;
     for (const auto& [id, x] : m_geometry.lifelines) {
         QStringList titles{tr("Clients")};
         QColor color = m_theme.request;
@@ -258,11 +259,11 @@ void SequencePainter::paintHeader() {
             const NodeState& node = m_index.node(id);
             const QString name = nodeDisplayName(id, m_index.tables());
             titles = {name.front().isDigit() ? tr("Node %1").arg(name) : name, name};
-            if (showsRoles && (isZab || !node.isAlive || node.isFrozen))
+            if (showsRoles && (hasRoles || !node.isAlive || node.isFrozen))
                 titles.prepend(tr("%1: %2").arg(titles.first(), roleText(node)));
             color = !showsRoles ? m_theme.text
                                 : colorOf(!node.isAlive ? trace::Role::Down
-                                          : isZab       ? node.zab.role
+                                          : hasRoles    ? node.zab.role
                                                         : trace::Role::Following,
                                           m_theme);
         }

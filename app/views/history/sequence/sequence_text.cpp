@@ -7,6 +7,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
+#include "app/model/text/slot_text.h"
 
 namespace qs::app {
 
@@ -58,6 +59,7 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
 
 QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     const trace::Tables& tables = m_index.tables();
+    if (message.slot()) return slotMessageDetail(message.kind, *message.slot(), tables);
     QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
     if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
         return tr("for node %1, zxid %2").arg(toQString(vote->voteFor), toQString(vote->zxid));
@@ -88,7 +90,8 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
                 tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
     const auto& response = std::get<trace::ClientReturn>(record.event);
     const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);
-    const QString zxid = response.zxid == Zxid{} ? QString() : toQString(response.zxid);  // an AP store sends none
+    // An AP store sends no zxid. That of Multi-Paxos is a slot, which the adjacent rows show.
+    const QString zxid = response.zxid.epoch() == Epoch{0} ? QString() : toQString(response.zxid);
     return {record.node, {}, result, tr("%1 to %2").arg(zxid, nameOf(response.session)).trimmed()};
 }
 
@@ -119,6 +122,8 @@ QString SequenceText::phaseName(SequencePhase phase) {
             return tr("Synchronization");
         case SequencePhase::Broadcast:
             return tr("Broadcast");
+        case SequencePhase::PreVote:
+            return tr("Pre-vote");
         case SequencePhase::Prepare:
             return tr("Phase 1: prepare");
         case SequencePhase::Accept:
@@ -141,6 +146,8 @@ QString SequenceText::phaseSummary(SequencePhase phase) {
             return tr("Followers catch up with the leader");
         case SequencePhase::Broadcast:
             return tr("The leader orders all writes");
+        case SequencePhase::PreVote:
+            return tr("Nodes confirm that they have no leader");
         case SequencePhase::Prepare:
             return tr("The proposer collects promises");
         case SequencePhase::Accept:

@@ -39,7 +39,7 @@ double sinceMark(const std::vector<TimeBandEvent>& events, std::size_t event) {
 /// Returns true if the transaction changes znodes. Session transactions are not shown.
 bool changesZnodes(const tree::TxnBody& body) {
     const auto* multi = std::get_if<tree::MultiTxn>(&body);
-    if (multi && multi->hasFailed()) return false;
+    if (multi && (multi->parts.empty() || multi->hasFailed())) return false;
     return !std::holds_alternative<tree::CreateSessionTxn>(body) &&
            !std::holds_alternative<tree::CloseSessionTxn>(body) && !std::holds_alternative<tree::ErrorTxn>(body);
 }
@@ -76,8 +76,10 @@ void TimeBandIndex::apply(const trace::Record& r) {
     if (command && command->source == trace::CommandSource::User) m_command = r.seq;
     if (trace::as<trace::SessionExpired>(r)) trackSessionExpiry(r);
     const auto* proposed = trace::as<trace::Proposed>(r);
-    if (proposed && !opensSession(proposed->txn, m_records.tables()) && !reachesQuorum(r.node))
-        add(TimeBandEvent::Kind::NoQuorum, r);
+    const auto* slot = trace::as<trace::SlotProposed>(r);
+    const bool isWrite =
+        proposed ? !opensSession(proposed->txn, m_records.tables()) : slot && slot->kind == trace::EntryKind::Request;
+    if (isWrite && !reachesQuorum(r.node)) add(TimeBandEvent::Kind::NoQuorum, r);
     const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
     if (!gaveUp) return;
     const std::size_t before = m_events.size();
@@ -191,6 +193,8 @@ void TimeBandIndex::trackLeader(const trace::Record& r) {
 void TimeBandIndex::trackBallot(const trace::Record& r) {
     constexpr std::size_t Lanes = 2;
     if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
+        // Multi-Paxos nodes have roles, and their leaders are drawn instead of their ballots.
+        if (m_intervals.spanAt(r.node, r.seq).role != trace::Role::Down) return;
         endBallot(r.node, r);
         if (m_ballots.size() == Lanes)
             endBallot(std::ranges::min_element(m_ballots, {}, [](const auto& each) { return each.second; })->first, r);
@@ -243,7 +247,10 @@ void TimeBandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r)
 
 void TimeBandIndex::trackCommit(const trace::Record& r) {
     const trace::TxnRef txn = std::get<trace::Committed>(r.event).txn;
-    if (!changesZnodes(m_records.tables().txn(txn)->body)) return;
+    // A new Multi-Paxos leader commits again the slots that it has recovered. Only ZAB has Proposed records.
+    const bool isRepeated = txn <= m_lastCommitted && m_records.proposalSeqOf(txn) == 0;
+    m_lastCommitted = std::max(m_lastCommitted, txn);
+    if (isRepeated || !changesZnodes(m_records.tables().txn(txn)->body)) return;
     TimeBandEvent& last = m_events.back();
     const VirtualTime since = r.at - last.endTime;
     const bool follows = last.kind == TimeBandEvent::Kind::Committed && since < BurstWindow;

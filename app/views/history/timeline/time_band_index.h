@@ -144,7 +144,8 @@ private:
     std::size_t m_pinnedIndex = 0;  ///< Index of the Pinned event, or 0 if there is none.
     /// Maps each proposer with an open ballot to its index in m_leaderSpans.
     std::map<NodeId, std::size_t> m_ballots;
-    std::uint64_t m_command = 0;   ///< Sequence number of the user's last command.
+    std::uint64_t m_command = 0;  ///< Sequence number of the user's last command.
+    trace::TxnRef m_lastCommitted;
     int m_consecutiveCommits = 0;  ///< Number of commit events in the current burst of closely spaced commits.
     bool m_changed = false;
 };

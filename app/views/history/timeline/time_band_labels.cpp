@@ -123,6 +123,9 @@ QString TimeBandLabels::spanLabel(const LeaderSpan& span) const {
     if (m_index.settings().protocol == Protocol::Paxos)
         return span.ballot ? tr("ballot %1").arg(toQString(span.ballot)) : tr("no ballot yet");
     if (m_index.liveState().isLeaderless()) return tr("leaderless");
+    if (span.leader && m_index.liveState().slotLog())
+        return tr("node %1 leads, ballot %2")
+            .arg(toQString(span.leader), toQString(Ballot::of(span.epoch.value, span.leader)));
     return span.leader ? tr("node %1 leads, epoch %2").arg(toQString(span.leader), toQString(span.epoch))
                        : tr("no leader");
 }

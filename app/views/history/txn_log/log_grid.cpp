@@ -16,7 +16,8 @@
 #include "app/model/text/role_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/views/common/catching_up.h"
-#include "app/views/history/txn_log/log_grid_text.h"
+#include "app/views/history/txn_log/slot_log_content.h"
+#include "app/views/history/txn_log/zab_log_content.h"
 
 namespace qs::app {
 
@@ -27,13 +28,15 @@ constexpr std::array<int, 4> CellWidths{6, 64, 150, 280};
 constexpr int RowStatusWidth = 210;
 constexpr int MinWidthForRowStatus = 800;
 
+std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
+    if (index.liveState().slotLog()) return std::make_unique<SlotLogContent>(index);
+    return std::make_unique<ZabLogContent>(index);
+}
+
 }  // namespace
 
 LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : QAbstractScrollArea(parent),
-      m_index(index),
-      m_state(state),
-      m_logIndex(index.records(), index.intervals(), index.settings()) {
+    : QAbstractScrollArea(parent), m_index(index), m_state(state), m_content(makeLogContent(index)) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
     setAccessibleName(tr("Transaction log"));
@@ -45,9 +48,9 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     m_catchUpTimer.setSingleShot(true);
     connect(&m_catchUpTimer, &QTimer::timeout, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::restarted, this, [this] {
-        reconstruct(m_logIndex, m_index.records(), m_index.intervals(), m_index.settings());
-        m_logIndex.readNewRecords();
-        m_txn = {};
+        m_content = makeLogContent(m_index);
+        m_content->readNewRecords();
+        m_columnKey = 0;
         m_follow = true;
         updateScrollBars();
     });
@@ -56,7 +59,7 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     connect(&state, &ViewState::selectionChanged, this, &LogGrid::syncSelection);
     connect(&state, &ViewState::cursorChanged, this, [this] {
         // Returning to the current time deselects the cell that was selected at an earlier time.
-        if (!m_state.cursor()) m_txn = {};
+        if (!m_state.cursor()) m_columnKey = 0;
     });
     updateMetrics();
 }
@@ -68,13 +71,13 @@ void LogGrid::setTheme(const Theme& theme) {
 
 void LogGrid::paintEvent(QPaintEvent*) {
     QPainter p(viewport());
-    m_showsPlaceholder = m_catchUpTimer.isActive() && m_logIndex.lastActivitySeq() + MaxRecordsBehind < shownSeq();
+    m_showsPlaceholder = m_catchUpTimer.isActive() && m_content->lastActivitySeq() + MaxRecordsBehind < shownSeq();
     if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), m_theme);
     const GridPainter painter = gridPainter();
     painter.paintColumns(p);
     if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
     painter.paintRowLabels(p, m_state.selectedNode());
-    if (m_logIndex.columnCountAt(shownSeq()) > 0) return;
+    if (m_content->shownColumnCount() > 0) return;
     p.setPen(m_theme.mutedText);
     constexpr int TextInset = 8;
     p.drawText(gridGeometry().bodyRect().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
@@ -86,8 +89,8 @@ void LogGrid::paintEvent(QPaintEvent*) {
 GridGeometry LogGrid::gridGeometry() const {
     return {m_metrics,
             viewport()->size(),
-            m_logIndex.replicas().size(),
-            m_logIndex.columns().size(),
+            m_content->replicas().size(),
+            m_content->columnCount(),
             horizontalScrollBar()->value(),
             verticalScrollBar()->value()};
 }
@@ -95,7 +98,7 @@ GridGeometry LogGrid::gridGeometry() const {
 void LogGrid::updateMetrics() {
     const QFontMetrics metrics(uiFont(FontSize::Small, true));
     m_metrics.cellWidth = scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
-    m_metrics.rowHeight = scaled(m_logIndex.replicas().size() > 6 ? 16 : 20);
+    m_metrics.rowHeight = scaled(m_content->replicas().size() > 6 ? 16 : 20);
     m_metrics.headerHeight = scaled(19);
     m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? scaled(8) : scaled(RowStatusWidth);
     m_metrics.rowHeaderWidth = 0;
@@ -123,7 +126,7 @@ void LogGrid::updateScrollBars() {
 }
 
 void LogGrid::followLatest() {
-    const std::size_t known = m_logIndex.columnCountAt(shownSeq());
+    const std::size_t known = m_content->shownColumnCount();
     GridGeometry grid = gridGeometry();
     const int end = static_cast<int>(known) * m_metrics.cellWidth;
     horizontalScrollBar()->setValue(std::clamp(end - grid.bodyRect().width(), 0, grid.maxScrollX()));
@@ -144,7 +147,7 @@ void LogGrid::zoomBy(int steps, int x) {
 
 void LogGrid::scrollContentsBy(int, int) {
     const GridGeometry grid = gridGeometry();
-    const int newest = static_cast<int>(m_logIndex.columnCountAt(shownSeq())) * m_metrics.cellWidth;
+    const int newest = static_cast<int>(m_content->shownColumnCount()) * m_metrics.cellWidth;
     m_follow = grid.scrollX >= std::min(newest - grid.bodyRect().width(), grid.maxScrollX());
     viewport()->update();
 }
@@ -169,9 +172,9 @@ void LogGrid::changeEvent(QEvent* event) {
 /// A hidden grid catches up when it is shown.
 void LogGrid::onUpdated() {
     if (!isVisible()) return;
-    const std::uint64_t before = m_logIndex.lastActivitySeq();
-    if (!m_logIndex.readNewRecords()) m_catchUpTimer.start();
-    if (m_logIndex.lastActivitySeq() == before && !std::exchange(m_showsPlaceholder, false)) return;
+    const std::uint64_t before = m_content->lastActivitySeq();
+    if (!m_content->readNewRecords()) m_catchUpTimer.start();
+    if (m_content->lastActivitySeq() == before && !std::exchange(m_showsPlaceholder, false)) return;
     updateScrollBars();
     viewport()->update();
 }
@@ -187,11 +190,10 @@ void LogGrid::syncSelection() {
     viewport()->update();
     if (!m_index.records().contains(seq)) return;
     const trace::Record& record = m_index.records().at(seq);
-    const trace::TxnRef txn = m_logIndex.transactionOf(record);
-    const auto column = m_logIndex.columnOf(txn);
+    const auto column = m_content->columnOf(m_content->keyOf(record));
     if (!column) return;
     const auto* acked = trace::as<trace::ProposalAcked>(record);
-    const auto& replicas = m_logIndex.replicas();
+    const auto& replicas = m_content->replicas();
     const auto row = std::find(replicas.begin(), replicas.end(), acked ? acked->by : record.node);
     if (row == replicas.end()) return;
     const GridCell cell{static_cast<std::size_t>(row - replicas.begin()), *column};
@@ -199,41 +201,35 @@ void LogGrid::syncSelection() {
 }
 
 std::optional<GridCell> LogGrid::currentCell() const {
-    const auto column = m_logIndex.columnOf(m_txn);
+    const auto column = m_content->columnOf(m_columnKey);
     if (!column) return std::nullopt;
     return GridCell{m_row, *column};
-}
-
-std::uint64_t LogGrid::recordSeqOf(GridCell cell) const {
-    const EntryHistory f = m_logIndex.entryHistory(shownSeq(), cell.row, txnAt(cell.column));
-    const std::uint64_t own = std::max({f.loggedSeq, f.durableSeq, f.ackedSeq, f.appliedSeq, f.removedSeq});
-    return f.appliedSeq > f.removedSeq || f.removedSeq == 0 ? own : f.removedSeq;
 }
 
 // --- Mouse and keyboard --------------------------------------------------------------------------------------------
 
 void LogGrid::setCurrent(GridCell cell) {
     m_row = cell.row;
-    m_txn = txnAt(cell.column);
+    m_columnKey = m_content->keyOf(cell.column);
     const QPoint scroll = gridGeometry().scrollPositionFor(cell);
     horizontalScrollBar()->setValue(scroll.x());
     verticalScrollBar()->setValue(scroll.y());
-    setAccessibleDescription(LogGridText(m_logIndex, m_index.records()).toolTip(shownSeq(), m_row, m_txn));
+    setAccessibleDescription(m_content->details(cell).toolTip);
     viewport()->update();
 }
 
 void LogGrid::moveCurrent(int rows, int columns) {
     const auto cell = currentCell();
     if (!cell) {
-        const std::size_t known = m_logIndex.columnCountAt(shownSeq());
+        const std::size_t known = m_content->shownColumnCount();
         if (known != 0) setCurrent({0, known - 1});
     } else {
         const auto moved = [](std::size_t at, int by, std::size_t count) {
             const auto last = static_cast<qint64>(count) - 1;
             return static_cast<std::size_t>(std::clamp<qint64>(static_cast<qint64>(at) + by, 0, last));
         };
-        setCurrent({moved(cell->row, rows, m_logIndex.replicas().size()),
-                    moved(cell->column, columns, m_logIndex.columns().size())});
+        setCurrent({moved(cell->row, rows, m_content->replicas().size()),
+                    moved(cell->column, columns, m_content->columnCount())});
     }
     selectCurrent();
 }
@@ -242,8 +238,8 @@ void LogGrid::moveCurrent(int rows, int columns) {
 void LogGrid::selectCurrent() {
     const auto cell = currentCell();
     if (!cell) return;
-    m_state.selectNode(m_logIndex.replicas()[cell->row]);
-    if (const std::uint64_t seq = recordSeqOf(*cell)) m_state.selectRecord(seq);
+    m_state.selectNode(m_content->replicas()[cell->row]);
+    if (const std::uint64_t seq = m_content->details(*cell).recordSeq) m_state.selectRecord(seq);
 }
 
 void LogGrid::goTo(std::uint64_t seq) {
@@ -261,7 +257,7 @@ void LogGrid::mousePressEvent(QMouseEvent* event) {
 
 void LogGrid::mouseDoubleClickEvent(QMouseEvent* event) {
     const auto cell = gridGeometry().cellAt(event->position().toPoint());
-    if (cell) goTo(recordSeqOf(*cell));
+    if (cell) goTo(m_content->details(*cell).recordSeq);
 }
 
 /// The vertical wheel scrolls horizontally if all rows fit in the view.
@@ -304,7 +300,7 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
             return zoomBy(-1, middle);
         case Qt::Key_Return:
         case Qt::Key_Enter:
-            if (const auto cell = currentCell()) goTo(recordSeqOf(*cell));
+            if (const auto cell = currentCell()) goTo(m_content->details(*cell).recordSeq);
             return;
         default:
             QAbstractScrollArea::keyPressEvent(event);
@@ -312,10 +308,10 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
 }
 
 void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
-    const LogGridText gridText(m_logIndex, m_index.records());
-    menu.addSection(toButtonText(gridText.title(txnAt(cell.column))));
-    for (const LogGridText::HistoryLine& line : gridText.history(shownSeq(), cell.row, txnAt(cell.column)))
-        menu.addAction(tr("Go to: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
+    const LogCellDetails details = m_content->details(cell);
+    menu.addSection(toButtonText(details.title));
+    for (const LogHistoryLine& line : details.history)
+        menu.addAction(toButtonText(tr("Go to: %1").arg(line.text)), this, [this, seq = line.seq] { goTo(seq); });
     menu.addSeparator();
     QAction* newest = menu.addAction(tr("Follow latest"), QKeySequence(Qt::Key_End), this, &LogGrid::followLatest);
     newest->setEnabled(!m_follow);
@@ -338,9 +334,7 @@ bool LogGrid::viewportEvent(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const GridGeometry grid = gridGeometry();
     if (const auto cell = grid.cellAt(help->pos())) {
-        const LogGridText gridText(m_logIndex, m_index.records());
-        QToolTip::showText(help->globalPos(), gridText.toolTip(shownSeq(), cell->row, txnAt(cell->column)), viewport(),
-                           grid.cellRect(*cell));
+        QToolTip::showText(help->globalPos(), m_content->details(*cell).toolTip, viewport(), grid.cellRect(*cell));
     } else {
         QToolTip::hideText();
     }

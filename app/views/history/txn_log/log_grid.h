@@ -1,15 +1,15 @@
-// Shows the transaction logs of all replicas at the cursor, with one row per replica and one column per transaction.
-// Only visible cells are painted, so painting does not slow down as the logs grow.
+// Shows the transaction logs of all replicas at the cursor, with one row per replica and one column per transaction or
+// slot. Only visible cells are painted, so painting does not slow down as the logs grow.
 #pragma once
 
 #include <QAbstractScrollArea>
 #include <QTimer>
+#include <memory>
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
 #include "app/views/history/txn_log/grid_painter.h"
-#include "app/views/history/txn_log/txn_log_index.h"
 
 class QMenu;
 
@@ -21,19 +21,19 @@ public:
     LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
-    const TxnLogIndex& logIndex() const { return m_logIndex; }
+    const LogContent& content() const { return *m_content; }
     GridGeometry gridGeometry() const;
     /// Returns true if the grid scrolls automatically to the latest transaction at the cursor.
     bool isFollowing() const { return m_follow; }
     /// Makes the cells wider (+1) or narrower (-1), keeping the content at viewport coordinate `x` in place. If
     /// isFollowing() is true, keeps the latest transaction in view instead.
     void zoomBy(int steps, int x);
-    std::vector<EpochHeader> epochHeaders() const { return gridPainter().epochHeaders(); }
+    std::vector<ColumnHeader> headers() const { return gridPainter().headers(); }
     /// Returns the cell with keyboard focus, or nullopt if none has been selected.
     std::optional<GridCell> currentCell() const;
 
     /// The preferred height fits all rows, and the minimum height fits one.
-    QSize sizeHint() const override { return {700, heightFor(m_logIndex.replicas().size())}; }
+    QSize sizeHint() const override { return {700, heightFor(m_content->replicas().size())}; }
     QSize minimumSizeHint() const override { return {m_metrics.rowHeaderWidth, heightFor(1)}; }
 
 protected:
@@ -64,17 +64,12 @@ private:
     void selectCurrent();
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
-    /// Returns the sequence number of the last record, up to the displayed time, that changed the state of the cell's
-    /// transaction on the cell's replica. Returns 0 if there is none. Commit records are ignored because they are not
-    /// specific to one replica.
-    std::uint64_t recordSeqOf(GridCell cell) const;
-    trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
-    GridPainter gridPainter() const { return {m_index, m_logIndex, gridGeometry(), m_theme}; }
+    GridPainter gridPainter() const { return {m_index, *m_content, gridGeometry(), m_theme}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    TxnLogIndex m_logIndex;
+    std::unique_ptr<LogContent> m_content;
     QTimer m_catchUpTimer;  ///< Calls onUpdated() again while there are records left to index.
     Theme m_theme = lightTheme();
     GridMetrics m_metrics;
@@ -82,7 +77,7 @@ private:
     bool m_follow = true;
     bool m_showsPlaceholder = false;  ///< Whether the last frame said "Catching up".
     std::size_t m_row = 0;
-    trace::TxnRef m_txn;  ///< The current cell's transaction. m_row is its row.
+    std::uint64_t m_columnKey = 0;  ///< The current cell's LogContent::keyOf(), or 0. m_row is its row.
 };
 
 }  // namespace qs::app

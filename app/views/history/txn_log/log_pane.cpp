@@ -8,6 +8,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/history/txn_log/slot_log_content.h"
 #include "app/views/history/txn_log/version_grid.h"
 
 namespace qs::app {
@@ -18,6 +19,7 @@ LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
     : QWidget(parent),
       m_title(makeToolButton(u"logTitle"_s, tr("Transaction log"), tr("Show or hide each node's writes"), this)),
       m_isStore(index.liveState().isLeaderless()),
+      m_hasSlots(index.liveState().slotLog() != nullptr),
       m_grid(m_isStore ? static_cast<QWidget*>(new VersionGrid(index, this)) : new LogGrid(index, state, this)) {
     if (m_isStore) m_title->setText(VersionGrid::tr("Stored writes"));
     m_title->setAutoRaise(true);
@@ -63,6 +65,7 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     // Absent stands for the commit mark.
     const auto nameOf = [this](CellState state) {
         return m_isStore         ? VersionGrid::stateName(state)
+               : m_hasSlots      ? SlotLogContent::stateName(state)
                : state == Absent ? tr("Commit point")
                                  : LogSnapshot::stateName(state);
     };
@@ -71,7 +74,8 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     };
     std::vector<CellState> entries;
     int x = area.right();
-    for (const CellState state : {Committed, Logged, InFlight, Truncated, Absent, Unsynced}) {
+    for (const CellState state : {Committed, Logged, InFlight, Gap, Truncated, Absent, Unsynced}) {
+        if (state == Gap && !m_hasSlots) continue;
         if (m_isStore && (state == Logged || state == Absent || state == Unsynced)) continue;
         if (x - widthOf(state) < area.left()) break;
         x -= widthOf(state);

@@ -24,7 +24,8 @@ private:
     Theme m_theme = lightTheme();
     QToolButton* m_title;
     const bool m_isStore;  ///< The ensemble is an AP store.
-    QWidget* m_grid;       ///< A VersionGrid for an AP store, and a LogGrid otherwise.
+    const bool m_hasSlots;
+    QWidget* m_grid;  ///< A VersionGrid for an AP store, and a LogGrid otherwise.
 };
 
 }  // namespace qs::app

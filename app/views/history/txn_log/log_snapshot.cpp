@@ -29,6 +29,7 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
 QString LogSnapshot::stateName(CellState state) {
     switch (state) {
         case CellState::Absent:
+        case CellState::Gap:
             break;
         case CellState::InFlight:
             return tr("In flight");
@@ -73,7 +74,7 @@ QString LogSnapshot::statusText(std::size_t row) const {
     const CellState tail = cellState(row, replica.lastLoggedTxn);
     if (replica.isAlive && tail == CellState::Unsynced) return tr("Syncing %1 to disk").arg(last);
     if (traffic.broadcast) return describe(*traffic.broadcast);
-    if (m_index.shownState().zab().uncommittedProposalCount(replica.id) > 0) return tr("Waiting for a quorum of ACKs");
+    if (m_index.shownState().uncommittedProposalCount(replica.id) > 0) return tr("Waiting for a quorum of ACKs");
     // If the transaction was proposed before the trace began, it is unknown whether it was committed.
     const bool isUncommitted = tail == CellState::Logged &&
                                m_index.records().proposalSeqOf(replica.lastLoggedTxn) != 0 &&

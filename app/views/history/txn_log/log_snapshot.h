@@ -17,6 +17,7 @@ enum class CellState : std::uint8_t {
     Logged,     ///< On disk. The node has not seen the transaction committed.
     Committed,  ///< At or before the node's commit point.
     Truncated,  ///< Removed during synchronization, by TRUNC or SNAP.
+    Gap,        ///< Multi-Paxos: the node has no vote in this slot, but has one in a later slot.
 };
 
 class LogSnapshot {

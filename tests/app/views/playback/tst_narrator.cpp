@@ -62,12 +62,16 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
             return all(c.nodes, p, [&](const NodeState& n) { return n.isServing && n.zab.leader == c.otherNode; });
         case CaptionKind::FirstProposal:
         case CaptionKind::ProposalWithoutQuorum: {
-            const ProposalState* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
             const bool linked = membership.isQuorum(reachableVoters(c.node, p, p.cutLinks()));
-            return proposal && !proposal->isCommitted && linked == (c.kind == CaptionKind::FirstProposal);
+            if (linked != (c.kind == CaptionKind::FirstProposal)) return false;
+            if (p.slotLog()) return c.event<trace::SlotProposed>().slot > p.slotLog()->node(c.node).lastExecutedSlot;
+            const ProposalState* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
+            return proposal && !proposal->isCommitted;
         }
         case CaptionKind::Committed:
         case CaptionKind::SessionClosed: {
+            if (p.slotLog())
+                return p.slotLog()->node(c.node).lastExecutedSlot == c.event<trace::Committed>().zxid.value;
             const ProposalState* proposal = proposalOf(std::get<trace::Committed>(c.record.event).txn, p);
             return proposal && proposal->isCommitted && c.hasQuorum == membership.isQuorum(c.nodes);
         }
@@ -117,6 +121,14 @@ StepDownReason notedReason(const Caption& c, const TraceIndex& index) {
 /// Returns true if the caption gives the reason that the replica recorded. The caption may omit the reason if the
 /// connection broke while the replica was handling a message.
 bool reasonHolds(const Caption& c, const TraceIndex& index) {
+    if (index.shownState().slotLog()) {  // A Multi-Paxos replica records no reason.
+        const auto* fired =
+            trace::as<trace::TimerFired>(index.records().at(std::max<std::uint64_t>(c.record.cause, 1)));
+        if (c.reason == StepDownReason::ConnectionLost) return !index.node(c.otherNode).isAlive;
+        if (c.reason == StepDownReason::LeaderTimeout) return fired && fired->timer == TimerKind::Election;
+        return c.reason ==
+               (c.previousRole == trace::Role::Leading ? StepDownReason::QuorumLost : StepDownReason::Unknown);
+    }
     const StepDownReason noted = notedReason(c, index);
     if (c.reason == noted) return true;
     const bool inPacket = c.record.cause != 0 && trace::as<trace::MessageReceived>(index.records().at(c.record.cause));
@@ -173,7 +185,6 @@ private slots:
         QVERIFY(in.open(QIODevice::ReadOnly));
         const auto parsed = scenario::parse(in.readAll().toStdString(), file.toStdString());
         QVERIFY(parsed.ok());
-        if (!traitsOf(parsed->config.protocol).hasViews) QSKIP("the GUI cannot show this protocol");
         if (parsed->config.protocol == Protocol::Eventual) QSKIP("the GUI does not play AP store scenarios");
         static const QRegularExpression Unfilled(u"%[0-9n]"_s);
         for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {

@@ -9,6 +9,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
 #include "app/views/history/txn_log/log_snapshot.h"
+#include "app/views/history/txn_log/slot_log_content.h"
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/client_card_layer.h"
 #include "app/views/topology/message_card_layer.h"
@@ -64,6 +65,34 @@ QString checkLog(const TraceIndex& index, const TxnLogIndex& logIndex, const Top
     return {};
 }
 
+/// The same for a Multi-Paxos log. In addition, all rows must show the same entry in an executed slot.
+QString checkSlots(const TraceIndex& index, const TopologyScene& scene) {
+    const SlotLogContent log(index);
+    const LogFrame frame = log.frame(0, log.shownColumnCount(), true);
+    std::map<std::size_t, QString> chosen;
+    for (std::size_t row = 0; row < frame.rows.size(); ++row) {
+        const NodeState& node = index.node(log.replicas()[row]);
+        const std::vector<LogFrame::Cell>& cells = frame.rows[row].cells;
+        std::size_t executed = 0;
+        for (std::size_t column = 0; column < cells.size(); ++column) {
+            const LogFrame::Cell& cell = cells[column];
+            if (cell.state != CellState::Committed && cell.state != CellState::Truncated) continue;
+            if (executed++ != column) return u"row %1 has executed past a gap"_s.arg(row);
+            if (chosen.emplace(column, cell.content).first->second != cell.content)
+                return u"row %1 has a different entry in slot %2"_s.arg(row).arg(column + 1);
+        }
+        const QString onCard = std::ranges::find(scene.nodes, node.id, &NodeItem::id)->data.fields[1].value;
+        if (onCard != (executed == 0 ? u"–"_s : u"slot %1"_s.arg(executed)) ||
+            (node.isServing && node.tree.lastZxid() != Zxid{executed}))
+            return u"row %1 has executed %2 slots, but its card has %3"_s.arg(row).arg(executed).arg(onCard);
+        for (const ProposalItem& tally : scene.proposals)
+            if (node.id == tally.leader && tally.title != (tally.isCommitted ? u"slot %1 chosen"_s.arg(executed)
+                                                                             : u"slot %1 proposed"_s.arg(executed + 1)))
+                return u"the leader's row contradicts \"%1\""_s.arg(tally.title);
+    }
+    return {};
+}
+
 /// Returns true if the cards and the log show what the caption claims.
 bool isCaptionTrue(const Caption& caption, const TraceIndex& index, const TxnLogIndex& logIndex,
                    const TopologyScene& scene) {
@@ -72,6 +101,7 @@ bool isCaptionTrue(const Caption& caption, const TraceIndex& index, const TxnLog
         return std::ranges::all_of(caption.nodes.nodes(), [&](NodeId id) { return card(id).alive && claim(card(id)); });
     };
     const auto isCommitted = [&](Zxid zxid) {
+        if (index.shownState().slotLog()) return zxid <= index.node(caption.node).tree.lastZxid();
         const LogSnapshot log(index, logIndex);
         for (std::size_t row = 0; row < logIndex.replicas().size(); ++row)
             for (const trace::TxnRef txn : logIndex.columns())
@@ -99,7 +129,13 @@ bool isCaptionTrue(const Caption& caption, const TraceIndex& index, const TxnLog
                 [](const NodeItem& node) { return node.role == Role::Following || node.role == Role::Observing; });
         case CaptionKind::FirstProposal:
         case CaptionKind::ProposalWithoutQuorum:
+            if (const auto* proposed = trace::as<trace::SlotProposed>(caption.record))
+                return !isCommitted(Zxid{proposed->slot});
             return !isCommitted(caption.event<trace::Proposed>().zxid);
+        case CaptionKind::SlotStep: {
+            const auto* changed = trace::as<trace::RoleChanged>(caption.record);
+            return !changed || card(caption.node).role == changed->role;
+        }
         case CaptionKind::Committed:
             return isCommitted(caption.event<trace::Committed>().zxid);
         case CaptionKind::Killed:
@@ -228,7 +264,8 @@ private:
         while (!logIndex.readNewRecords()) {
         }
         Canvas canvas(run, size);
-        bool hasGuarantees = index.settings().protocol == Protocol::Zab;
+        const bool hasSlots = index.settings().protocol == Protocol::MultiPaxos;
+        bool hasGuarantees = hasSlots || index.settings().protocol == Protocol::Zab;
         for (std::uint64_t seq = 1; seq < std::min(MaxRecords, index.records().lastSeq()); ++seq) {
             const trace::Record& record = index.records().at(seq);
             // Logs can disagree once a disk has lost durable data, or a deliberately broken protocol has lost a write.
@@ -241,7 +278,9 @@ private:
             index.seekToRecord(seq);
             TopologyScene scene = buildScene(index, run.viewState, {}, run.clients.requests);
             if (!scene.paxos) addNodeCardData(scene, index, run.viewState);
-            QString problem = hasGuarantees ? checkLog(index, logIndex, scene) : QString();
+            QString problem = !hasGuarantees ? QString()
+                              : hasSlots     ? checkSlots(index, scene)
+                                             : checkLog(index, logIndex, scene);
             const Caption* caption = index.captions().unmergedCaptionAt(seq);
             if (problem.isEmpty() && hasGuarantees && caption && !isCaptionTrue(*caption, index, logIndex, scene))
                 problem = u"the caption \"%1\" is out of date"_s.arg(

@@ -132,8 +132,9 @@ private slots:
     void eachButtonEmitsItsRequest() {
         QStringList requests;
         const auto note = [&](const QString& what) { return [&requests, what] { requests << what; }; };
-        connect(m_page.get(), &StartPage::ensembleRequested, this,
-                [&](int voters) { requests << QString::number(voters); });
+        connect(m_page.get(), &StartPage::ensembleRequested, this, [&](int voters, qs::Protocol protocol) {
+            requests << (protocol == qs::Protocol::Zab ? QString::number(voters) : u"multipaxos"_s);
+        });
         connect(m_page.get(), &StartPage::paxosEnsembleRequested, this, note(u"paxos"_s));
         connect(m_page.get(), &StartPage::customEnsembleRequested, this, note(u"ensemble"_s));
         connect(m_page.get(), &StartPage::comparisonRequested, this, note(u"compare"_s));
@@ -149,8 +150,8 @@ private slots:
             QTest::keyClick(button, Qt::Key_Tab);
         }
         QCOMPARE(requests,
-                 QStringList({u"3"_s, u"5"_s, u"paxos"_s, u"ensemble"_s, u"compare"_s, u"servers"_s, u"other servers"_s,
-                              u"open"_s, u"/r/friday"_s, u"/r/billing"_s, u"/r/three"_s}));
+                 QStringList({u"ensemble"_s, u"3"_s, u"5"_s, u"multipaxos"_s, u"paxos"_s, u"compare"_s, u"servers"_s,
+                              u"other servers"_s, u"open"_s, u"/r/friday"_s, u"/r/billing"_s, u"/r/three"_s}));
     }
 
     void showsLessonProgressNextToQuestion() {

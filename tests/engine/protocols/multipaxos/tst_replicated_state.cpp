@@ -1,45 +1,14 @@
-// Tests the execution of Multi-Paxos entries, and the file that stores them.
+// Tests the execution of Multi-Paxos entries.
 #include <QTest>
 
-#include "engine/protocols/common/record_log.h"
-#include "engine/protocols/multipaxos/log_file.h"
+#include "tests/engine/protocols/multipaxos/samples.h"
 
 namespace tst_replicated_state {
 
 using namespace qs;
 using namespace qs::multipaxos;
+using namespace qs::multipaxos::samples;
 using tree::ErrorCode;
-
-constexpr NodeId One{1};
-constexpr NodeId Two{2};
-constexpr SessionId Session{7};
-const Ballot First = Ballot::of(1, One);
-const Ballot Second = Ballot::of(2, Two);
-
-Entry entryOf(Entry::Command command, Ballot origin = First, std::int64_t timeMs = 1000) {
-    return {std::move(command), origin, timeMs, {}};
-}
-
-/// All requests have the same xid, as those of a client that restarts its xids on every connection may.
-Entry write(RequestId id, tree::WriteRequest request) {
-    return entryOf(makeRequest({id, Session, 1, machine::ForwardedOp{std::move(request)}, {}}));
-}
-
-Entry resume(RequestId id) {
-    return entryOf(makeRequest({id, Session, 0, ResumeSession{4000}, {}}));
-}
-
-tree::CreateRequest create(const char* path, tree::CreateMode mode = tree::CreateMode::Persistent) {
-    return {path, tree::Data("x"), *tree::openAcl(), static_cast<std::int32_t>(mode)};
-}
-
-/// Returns a state in which the first request of server 1 has opened the session.
-ReplicatedState withSession() {
-    ReplicatedState out;
-    execute(out, entryOf(Leads{}));
-    execute(out, write({One, 1, 1}, tree::CreateSessionRequest{4000}));
-    return out;
-}
 
 class TestReplicatedState : public QObject {
     Q_OBJECT
@@ -111,35 +80,6 @@ private slots:
         ReplicatedState state = withSession();
         QVERIFY(execute(state, write({One, 1, 2}, tree::ReconfigRequest{})).outcome.code ==
                 ErrorCode::ReconfigDisabled);
-    }
-
-    void logFileRoundTrips() {
-        DurableState state{withSession(), 3, Second};
-        Slot slot = 5;
-        for (const Entry& entry : {entryOf(NoOp{}), entryOf(Leads{}), write({One, 1, 2}, create("/a")),
-                                   resume({Two, 1, 1}), entryOf(ExpireSession{Session}), entryOf(CleanUp{"/c"})})
-            state.apply(SaveVote{slot++, {First, std::make_shared<const Entry>(entry)}});
-        const std::string file = encodeLog(state);
-        DurableState read = decodeLog(file).value().state;
-        QCOMPARE(encodeLog(read), file);
-        QCOMPARE(read.votes.size(), std::size_t{6});
-        QVERIFY(execute(read.snapshot, *read.votes.at(7).entry).outcome.path == "/a");
-    }
-
-    void discardsTornWriteButRefusesCorruption() {
-        const std::string start = encodeLog({withSession(), 1, First});
-        const std::string appended = machine::encodeRecordBatch(encodeRecord(SavePromise{Second}));
-        QVERIFY(decodeLog(start + appended).value().state.promised == Second);
-        for (std::size_t size = 0; size < appended.size(); ++size) {
-            const DecodedLog torn = decodeLog(start + appended.substr(0, size)).value();
-            QCOMPARE(torn.validBytes, start.size());
-            QVERIFY(torn.state.promised == First);
-        }
-        for (std::size_t at = 0; at < start.size() + appended.size(); ++at) {
-            std::string file = start + appended + appended;
-            file[at] = static_cast<char>(file[at] ^ 1);
-            QVERIFY2(!decodeLog(file), qPrintable(QString::number(at)));
-        }
     }
 };
 

@@ -44,7 +44,7 @@ public:
     Disk(const QTemporaryDir& folder, bool forceSync) {
         DataDirectory directory = opened(folder, forceSync);
         storage::Store store = recovered(directory).store;
-        DiskThread::Callbacks reports;
+        DiskWriter::Callbacks reports;
         reports.onDurable = [this](std::uint64_t id) {
             const std::lock_guard lock(m_mutex);
             m_durable.push_back(id);
@@ -56,7 +56,8 @@ public:
             m_failures.push_back(why);
             m_reported.notify_all();
         };
-        m_thread = std::make_unique<DiskThread>(std::move(directory), std::move(store), std::move(reports));
+        m_thread =
+            std::make_unique<DiskThread<storage::Store>>(std::move(directory), std::move(store), std::move(reports));
         submit(zab::SaveAcceptedEpoch{Epoch{1}});
     }
 
@@ -105,7 +106,7 @@ private:
     bool m_bySubmitter = false;
     std::uint64_t m_last = 0;
     std::uint64_t m_appended = 0;
-    std::unique_ptr<DiskThread> m_thread;
+    std::unique_ptr<DiskThread<storage::Store>> m_thread;
 };
 
 /// Limits the size of files written by this process for the lifetime of the object.

@@ -46,7 +46,7 @@ private slots:
         pass(recorder, collector);
         for (std::uint32_t i = 1; i <= 3; ++i) {
             recorder.updateClock();
-            recorder.onPersistSubmitted({i, zab::AppendTxn{txn(i)}});
+            recorder.onPersistSubmitted(zab::Persist{i, zab::AppendTxn{txn(i)}});
             pass(recorder, collector);  // no new stream starts while a persist is in flight
             recorder.updateClock();
             recorder.onPersistsDurable(i);
@@ -54,7 +54,7 @@ private slots:
             pass(recorder, collector);
         }
         recorder.updateClock();
-        recorder.onPersistSubmitted({4, zab::TruncateLog{txn(1)->zxid}});
+        recorder.onPersistSubmitted(zab::Persist{4, zab::TruncateLog{txn(1)->zxid}});
         recorder.onPersistsDurable(4);
         recorder.onTimerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});  // already running, so no new record
         recorder.onTimerFired(TimerKind::LeaderTimeout);
@@ -94,7 +94,7 @@ private slots:
         std::size_t totalBytes = 0;
         const auto persist = [&](std::uint64_t id, const zab::DurableOp& op) {
             recorder.updateClock();
-            recorder.onPersistSubmitted({id, op});
+            recorder.onPersistSubmitted(zab::Persist{id, op});
             recorder.onPersistsDurable(id);
             const std::string sections = recorder.takeSections();
             totalBytes += sections.size();

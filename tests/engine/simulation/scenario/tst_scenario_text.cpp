@@ -366,7 +366,7 @@ private slots:
         row("message of an event", "on 1 received WRITE\n",
             "f.scenario:1:15: WRITE applies only to the AP store, but this ensemble runs ZAB");
         row("content of an event", "ensemble paxos\non P1 sent ACCEPT path=/a\n",
-            "f.scenario:2:19: path applies only to ZAB and the AP store, but this ensemble runs Paxos");
+            "f.scenario:2:19: path applies only to ZAB, Multi-Paxos and the AP store, but this ensemble runs Paxos");
         row("expectation of another protocol", "ensemble eventual\nexpect no leader\n",
             "f.scenario:2:11: leader applies only to ZAB and Multi-Paxos, but this ensemble runs the AP store");
         row("role of another protocol", "ensemble eventual\nexpect role 1 leading\n",

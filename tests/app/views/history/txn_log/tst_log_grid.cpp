@@ -146,7 +146,7 @@ private slots:
             f.write();
         const GridMetrics metrics = f.grid.gridGeometry().metrics;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - 3);
-        const auto heads = f.grid.epochHeaders();
+        const auto heads = f.grid.headers();
         QCOMPARE(heads.size(), std::size_t{2});
         QCOMPARE(heads[0].rect.width(), 3);
         QVERIFY(heads[0].label.isEmpty());
@@ -155,8 +155,8 @@ private slots:
         // After scrolling back so that more of epoch 1 is visible, each epoch has its own heading.
         const int half = f.grid.gridGeometry().bodyRect().width() / 2;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
-        QCOMPARE(f.grid.epochHeaders()[0].label, QStringLiteral("Epoch 1, led by node 1"));
-        QCOMPARE(f.grid.epochHeaders()[1].label, QStringLiteral("Epoch 2, led by node 1"));
+        QCOMPARE(f.grid.headers()[0].label, QStringLiteral("Epoch 1, led by node 1"));
+        QCOMPARE(f.grid.headers()[1].label, QStringLiteral("Epoch 2, led by node 1"));
     }
 
     void showsHistoricalState() {

@@ -1,0 +1,184 @@
+#include "app/model/text/slot_text.h"
+
+#include <QCoreApplication>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/write_availability_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class SlotText {
+    Q_DECLARE_TR_FUNCTIONS(SlotText)
+public:
+    SlotText(const Caption& caption, const TraceIndex& index)
+        : m_c(caption), m_index(index), m_log(*index.shownState().slotLog()) {}
+
+    std::optional<CaptionText> format() const {
+        switch (m_c.kind) {
+            case CaptionKind::SlotStep:
+                return step();
+            case CaptionKind::FirstProposal:
+            case CaptionKind::ProposalWithoutQuorum:
+                return proposal();
+            case CaptionKind::Committed:
+                return chosen();
+            case CaptionKind::LeaderFound:
+                return {{tr("Node %1 found a leader").arg(node()),
+                         tr("It has heard from node %1.").arg(toQString(m_c.otherNode)), status()}};
+            case CaptionKind::Restarted:
+                return {{tr("Node %1 restarted").arg(node()),
+                         tr("The votes on its disk may not be chosen, so it must learn their outcome first."),
+                         status()}};
+            default:
+                return std::nullopt;
+        }
+    }
+
+private:
+    QString node() const { return toQString(m_c.node); }
+    QString status() const { return writeAvailabilityText(m_index.shownState(), m_index.membership()); }
+    int voterCount() const { return m_index.membership().voters.size(); }
+
+    CaptionText step() const {
+        if (const auto* started = trace::as<trace::BallotStarted>(m_c.record))
+            return {tr("Node %1 starts ballot %2").arg(node(), toQString(started->ballot)),
+                    tr("A quorum has no leader, so it runs phase 1 once for all open slots."),
+                    tr("Any node may become the leader, even one that lacks some entries.")};
+        if (const auto* promised = trace::as<trace::BallotPromised>(m_c.record))
+            return {(m_c.nodes.size() == 1 ? tr("Node %1 promises ballot %2") : tr("Nodes %1 promise ballot %2"))
+                        .arg(nodeListPhrase(m_c.nodes), toQString(promised->ballot)),
+                    tr("A promise reports the node's vote in every open slot."),
+                    tr("Once a quorum has promised, no lower ballot can choose anything new.")};
+        if (const auto* abandoned = trace::as<trace::BallotAbandoned>(m_c.record))
+            return {tr("Node %1 abandons ballot %2").arg(node(), toQString(abandoned->ballot)),
+                    tr("Node %1 has seen the higher ballot %2.")
+                        .arg(toQString(abandoned->by), toQString(abandoned->promised)),
+                    status()};
+        if (const auto* executed = trace::as<trace::SlotExecuted>(m_c.record))
+            return {tr("Slot %1 is skipped").arg(executed->slot),
+                    executed->kind == trace::EntryKind::Request
+                        ? tr("Its request is a duplicate or is out of order, so it has no effect.")
+                        : tr("The leader's decision in this slot is out of date, so it has no effect."),
+                    tr("Every node skips the same slots, so their data stays identical.")};
+        if (const auto* sent = trace::as<trace::MessageSent>(m_c.record)) return catchUp(*sent);
+        return leadership(m_c.event<trace::RoleChanged>());
+    }
+
+    CaptionText leadership(const trace::RoleChanged& e) const {
+        const QString ballot = toQString(Ballot::of(e.epoch.value, e.leader));
+        if (e.phase == trace::Phase::Accept)
+            return {tr("Node %1 leads ballot %2").arg(node(), ballot),
+                    tr("Its \"leads\" entry is chosen, and so is every slot before it."),
+                    tr("From now on, each request needs only phase 2.")};
+        const SlotNodeState& leader = m_log.node(m_c.node);
+        QString what = tr("The promises report no open slots, so it proposes only a \"leads\" entry.");
+        if (leader.adoptedCount > 0) what = tr("It proposes %n reported entry(s) again.", nullptr, leader.adoptedCount);
+        if (leader.gapCount > 0)
+            what = tr("%1 %2", "two sentences")
+                       .arg(what, tr("It fills %n gap(s) with a no-op.", nullptr, leader.gapCount));
+        return {tr("Node %1 has a quorum of promises").arg(node()), what,
+                leader.adoptedCount > 0 ? tr("A reported entry may already be chosen, so the leader must keep it.")
+                                        : tr("It accepts requests once that entry is chosen.")};
+    }
+
+    CaptionText catchUp(const trace::MessageSent& sent) const {
+        const trace::SentSlot& content = *sent.slot();
+        return {tr("Node %1 catches up").arg(toQString(sent.to)),
+                sent.kind == MessageKind::Snapshot
+                    ? tr("Node %1 sends it a snapshot of the state after slot %2.").arg(node()).arg(content.slot)
+                    : tr("Node %1 sends it %n chosen entry(s), starting at slot %2.", nullptr,
+                         static_cast<int>(content.count))
+                          .arg(node())
+                          .arg(content.slot),
+                tr("A node executes only entries that it knows to be chosen.")};
+    }
+
+    CaptionText proposal() const {
+        const auto& e = m_c.event<trace::SlotProposed>();
+        const QString entry = slotEntrySummary(e.label, m_index.tables());
+        if (m_c.kind == CaptionKind::ProposalWithoutQuorum)
+            return {tr("Node %1 cannot get slot %2 chosen").arg(node()).arg(e.slot),
+                    tr("It proposes %1 but can reach only %2.")
+                        .arg(entry, minorityVotersText(m_c.nodes, m_index.membership())),
+                    tr("The client gets no response, but the write may still be chosen later.")};
+        return {tr("Node %1 proposes slot %2").arg(node()).arg(e.slot),
+                tr("%1, in ballot %2.").arg(entry, toQString(e.ballot)),
+                tr("The entry is chosen once a quorum has accepted it.")};
+    }
+
+    /// Returns nullopt for a failed write, which is described as for ZAB.
+    std::optional<CaptionText> chosen() const {
+        const auto& e = m_c.event<trace::Committed>();
+        const tree::TxnBody& body = m_index.tables().txn(e.txn)->body;
+        const auto* multi = std::get_if<tree::MultiTxn>(&body);
+        const bool hasFailed = std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->hasFailed());
+        if (hasFailed && m_c.recordCount == 1) return std::nullopt;
+        // The votes that arrived after the decision are included, as in the tally.
+        NodeSet acceptors = m_c.nodes;
+        if (const SlotProposal* proposal = m_log.voteOf(m_c.node, e.zxid.value))
+            acceptors =
+                proposal->ballot.proposer() == m_c.node ? acceptors.unite(proposal->acknowledgedBy()) : acceptors;
+        const QString who = tr("%1 of %2 nodes accepted it (%3)")
+                                .arg(acceptors.size())
+                                .arg(voterCount())
+                                .arg(nodeListPhrase(acceptors));
+        const QString why = tr("Any two quorums overlap, so every future leader will find this entry.");
+        if (m_c.recordCount > 1)
+            return {{tr("%n write(s) chosen", nullptr, m_c.recordCount),
+                     tr("The latest is in slot %1; %2.").arg(e.zxid.value).arg(who), why}};
+        return {
+            {tr("Slot %1 is chosen").arg(e.zxid.value), tr("%1: %2.").arg(TxnText::describeOutcome(body), who), why}};
+    }
+
+    const Caption& m_c;
+    const TraceIndex& m_index;
+    const SlotState& m_log;
+};
+
+}  // namespace
+
+std::optional<CaptionText> slotCaptionText(const Caption& caption, const TraceIndex& index) {
+    return SlotText(caption, index).format();
+}
+
+QString uncommittedProposalsText(const Caption& caption, const TraceIndex& index) {
+    const int count = caption.uncommittedProposalCount;
+    return index.shownState().slotLog()
+               ? SlotText::tr("Its %n open proposal(s) may still be chosen, or be overruled.", nullptr, count)
+               : SlotText::tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, count);
+}
+
+QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables) {
+    const QString text = abbreviated(toQString(tables.text(label)), 80);
+    if (text == u"createSession") return TxnText::summarize(tree::CreateSessionTxn{});
+    if (text == u"closeSession") return TxnText::summarize(tree::CloseSessionTxn{});
+    if (text == u"resumeSession") return SlotText::tr("resume session");
+    if (text == u"expireSession") return SlotText::tr("expire session");
+    return text.startsWith(u"create /") || text.startsWith(u"setData /") ? text.section(u' ', 1) : text;
+}
+
+QString slotMessageDetail(MessageKind kind, const trace::SentSlot& content, const trace::Tables& tables) {
+    using enum MessageKind;
+    const QString ballot = toQString(content.ballot);
+    const QString slot = QString::number(content.slot);
+    const int count = static_cast<int>(content.count);
+    if (kind == Forward) return slotEntrySummary(content.label, tables);
+    if (kind == Prepare) return SlotText::tr("%1, from slot %2").arg(ballot, slot);
+    if (kind == Promise) return SlotText::tr("%1, reports %n vote(s)", nullptr, count).arg(ballot);
+    if (kind == Reject) return SlotText::tr("has seen ballot %1").arg(ballot);
+    if (kind == Accept)
+        return SlotText::tr("slot %1 in %2: %3").arg(slot, ballot, slotEntrySummary(content.label, tables));
+    if (kind == Accepted) return SlotText::tr("slot %1 in %2").arg(slot, ballot);
+    if (kind == Chosen || kind == Snapshot) return SlotText::tr("up to slot %1").arg(slot);
+    if (kind == Ask) return SlotText::tr("from slot %1").arg(slot);
+    if (kind == Entries) return SlotText::tr("%n slot(s), from %1", nullptr, count).arg(slot);
+    return {};
+}
+
+}  // namespace qs::app

@@ -1,0 +1,49 @@
+// The logs of a Multi-Paxos ensemble, with one column per slot. The cells of a column can differ, because each shows
+// the ballot and the entry of one node's vote.
+#pragma once
+
+#include "app/views/history/txn_log/log_content.h"
+
+namespace qs::app {
+
+class SlotLogContent final : public LogContent {
+    Q_DECLARE_TR_FUNCTIONS(SlotLogContent)
+public:
+    explicit SlotLogContent(const TraceIndex& index);
+
+    /// Returns the name of a state in the legend. Executed slots use CellState::Committed, and skipped slots use
+    /// CellState::Truncated. CellState::Absent stands for the mark after the last executed slot.
+    static QString stateName(CellState state);
+
+    bool readNewRecords() override;
+    std::uint64_t lastActivitySeq() const override { return m_lastActivity; }
+    const std::vector<NodeId>& replicas() const override { return m_replicas; }
+    std::size_t columnCount() const override { return columnsUpTo(m_index.liveState().slotLog()->lastSlot()); }
+    std::size_t shownColumnCount() const override { return columnsUpTo(shownLog().lastSlot()); }
+    std::uint64_t keyOf(std::size_t column) const override { return firstSlot() + column; }
+    std::optional<std::size_t> columnOf(std::uint64_t key) const override;
+    std::uint64_t keyOf(const trace::Record& record) const override;
+    LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;
+    LogCellDetails details(GridCell cell) const override;
+
+private:
+    /// A cell's state, and the proposal that it shows, if that is known.
+    struct Entry {
+        CellState state = CellState::Absent;
+        const SlotProposal* proposal = nullptr;
+    };
+
+    const SlotState& shownLog() const { return *m_index.shownState().slotLog(); }
+    std::uint64_t firstSlot() const;
+    std::size_t columnsUpTo(std::uint64_t slot) const;
+    /// Ignores the messages in flight.
+    Entry entryAt(NodeId node, std::uint64_t slot) const;
+    QString statusText(NodeId node) const;
+
+    const TraceIndex& m_index;
+    std::vector<NodeId> m_replicas;
+    std::uint64_t m_lastRead = 0;
+    std::uint64_t m_lastActivity = 0;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,143 @@
+#include "engine/protocols/multipaxos/files.h"
+
+#include "engine/base/format.h"
+#include "engine/base/overload.h"
+#include "engine/protocols/common/record_log.h"
+#include "engine/zookeeper/codec/snapshot.h"
+
+namespace qs::multipaxos {
+
+namespace {
+
+constexpr std::string_view LogMagic = "QSPXLOG1";
+constexpr std::string_view SnapshotMagic = "QSPXSNP1";
+constexpr std::int32_t BootRecord = 0;
+constexpr std::int32_t PromiseRecord = 1;
+constexpr std::int32_t VoteRecord = 2;
+constexpr std::int32_t HeaderRecord = 3;
+constexpr std::int32_t ChosenRecord = 4;
+
+struct LogHeader {
+    std::string owner;
+    Zxid snapshotSlot;
+    std::uint64_t ensembleId = 0;
+};
+
+void executeVotes(const SaveChosen& chosen, DurableState& state) {
+    for (Slot slot = state.snapshot.firstOpenSlot(); slot >= chosen.first && slot <= chosen.last; ++slot) {
+        const auto vote = state.votes.extract(slot);
+        if (!vote) return;
+        execute(state.snapshot, *vote.mapped().entry);
+    }
+}
+
+/// Returns false if the record is malformed.
+bool applyRecord(std::string_view content, DurableState& state, std::optional<LogHeader>& header) {
+    codec::JuteReader r(content);
+    const auto number = [&r] { return static_cast<std::uint64_t>(r.readInt64()); };
+    switch (r.readInt32()) {
+        case BootRecord:
+            state.apply(SaveBootNumber{static_cast<std::uint32_t>(r.readInt32())});
+            break;
+        case PromiseRecord:
+            state.apply(SavePromise{Ballot{number()}});
+            break;
+        case VoteRecord:
+            state.apply(SaveVote{number(), {Ballot{number()}, readEntry(r)}});
+            break;
+        case ChosenRecord:
+            executeVotes({number(), number()}, state);
+            break;
+        case HeaderRecord:
+            header = {r.readString(), r.readZxid(), number()};
+            break;
+        default:
+            return false;
+    }
+    return header && r.ok() && r.remaining() == 0;
+}
+
+}  // namespace
+
+std::string encodeRecord(const DurableOp& op) {
+    codec::JuteWriter w;
+    std::visit(overload{
+                   [&](const SaveBootNumber& saved) {
+                       w.writeInt32(BootRecord);
+                       w.writeInt32(static_cast<std::int32_t>(saved.boot));
+                   },
+                   [&](const SavePromise& saved) {
+                       w.writeInt32(PromiseRecord);
+                       w.writeInt64(static_cast<std::int64_t>(saved.ballot.value));
+                   },
+                   [&](const SaveVote& saved) {
+                       w.writeInt32(VoteRecord);
+                       w.writeInt64(static_cast<std::int64_t>(saved.slot));
+                       w.writeInt64(static_cast<std::int64_t>(saved.vote.ballot.value));
+                       writeEntry(w, *saved.vote.entry);
+                   },
+                   [&](const SaveChosen& saved) {
+                       w.writeInt32(ChosenRecord);
+                       w.writeInt64(static_cast<std::int64_t>(saved.first));
+                       w.writeInt64(static_cast<std::int64_t>(saved.last));
+                   },
+               },
+               op);
+    return machine::encodeRecord(w.bytes());
+}
+
+std::string encodeLog(const DurableState& state, std::string_view owner) {
+    codec::JuteWriter header;
+    header.writeInt32(HeaderRecord);
+    header.writeString(owner);
+    header.writeZxid(state.snapshot.tree.lastZxid());
+    header.writeInt64(static_cast<std::int64_t>(state.snapshot.ensembleId));
+    std::string records = machine::encodeRecord(header.bytes());
+    for (const DurableOp& op : state.operations())
+        records += encodeRecord(op);
+    return std::string(LogMagic) + machine::encodeRecordBatch(records);
+}
+
+Result<DecodedLog> decodeLog(std::string_view bytes, const ReplicatedState& snapshot, std::string_view owner) {
+    if (!bytes.starts_with(LogMagic)) return Error{LogFileName, "not a Multi-Paxos log file of version 1"};
+    DecodedLog out{{snapshot}};
+    std::optional<LogHeader> header;
+    const auto apply = [&](std::string_view content) { return applyRecord(content, out.state, header); };
+    const auto validBytes = machine::readRecordLog(bytes, LogMagic.size(), LogFileName, apply);
+    if (!validBytes) return validBytes.error();
+    out.validBytes = *validBytes;
+    if (header.value().owner != owner)
+        return Error{LogFileName, fmt::format("the data belongs to {}, but this is {}. The members of a Multi-Paxos "
+                                              "ensemble cannot be changed",
+                                              header->owner, owner)};
+    if (snapshot.tree.lastZxid() < header->snapshotSlot)
+        return Error{SnapshotFileName, fmt::format("the snapshot is missing or outdated. {} continues from slot {}",
+                                                   LogFileName, header->snapshotSlot.value)};
+    if (header->ensembleId != 0 && header->ensembleId != snapshot.ensembleId)
+        return Error{SnapshotFileName,
+                     fmt::format("the snapshot belongs to a different ensemble than {}", LogFileName)};
+    return out;
+}
+
+void writeSnapshot(const ReplicatedState& state, const std::function<bool(std::string_view)>& sink) {
+    codec::JuteWriter header;
+    writeStateWithoutTree(header, state);
+    if (sink(std::string(SnapshotMagic) + machine::encodeRecordBatch(header.bytes())))
+        codec::writeSnapshot(state.tree, sink);
+}
+
+Result<ReplicatedState> decodeSnapshot(std::string_view bytes) {
+    if (!bytes.starts_with(SnapshotMagic)) return Error{SnapshotFileName, "not a Multi-Paxos snapshot of version 1"};
+    const std::string_view header = machine::decodeRecordBatch(bytes.substr(SnapshotMagic.size()));
+    codec::JuteReader r(header);
+    ReplicatedState out = readStateWithoutTree(r);
+    if (!r.ok()) return Error{fmt::format("{}, byte {}", SnapshotFileName, SnapshotMagic.size()), "corrupt header"};
+    const std::size_t treeOffset = SnapshotMagic.size() + machine::BatchHeaderBytes + header.size();
+    auto tree = codec::decodeSnapshot(bytes.substr(treeOffset), out.lastTxn->zxid);
+    if (!tree)
+        return Error{fmt::format("{}, in the tree at byte {}", SnapshotFileName, treeOffset), tree.error().message()};
+    out.tree = std::move(tree).value();
+    return out;
+}
+
+}  // namespace qs::multipaxos

@@ -1,0 +1,262 @@
+#include "engine/server/net/mesh_connection_manager.h"
+
+#include <asio/post.hpp>
+
+#include "engine/base/format.h"
+#include "engine/base/printable.h"
+#include "engine/server/files/log.h"
+
+namespace qs::host {
+
+namespace {
+
+constexpr int KeepAlivesPerTimeout = 8;
+constexpr std::chrono::milliseconds MinRedialDelay{5};
+constexpr std::chrono::milliseconds MaxRedialDelay{100};
+constexpr std::size_t MaxUnidentifiedLinks = 64;
+constexpr std::size_t MaxLoggedRefusals = 256;
+/// A connection with more unsent bytes is congested. It drops a PROMISE, which can be large and is requested again.
+constexpr std::size_t CongestionBytes = std::size_t{4} << 20U;
+/// A connection with more unsent bytes is closed. Its peer catches up when it reconnects.
+constexpr std::size_t MaxBacklogBytes = std::size_t{256} << 20U;
+
+}  // namespace
+
+MeshConnectionManager::MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, NodeId self,
+                                             const LinkFaults& faults, Callbacks callbacks)
+    : m_loop(loop),
+      m_config(config),
+      m_self(self),
+      m_members(multipaxos::describeMembers(config.ensemble.membership())),
+      m_faults(faults),
+      m_callbacks(std::move(callbacks)),
+      m_keepAliveTimer(loop) {
+    for (const auto& [id, line] : config.ensemble.servers)
+        if (id != self) m_peers.emplace(id, Peer{.redialTimer = asio::steady_timer(loop)});
+}
+
+std::string MeshConnectionManager::listen() {
+    const auto at = resolveListenAddress(m_loop, m_config.ensemble.servers.at(m_self).electionAddress,
+                                         m_config.listenOnAllAddresses);
+    if (!at) return at.error().message();
+    for (const auto& [id, peer] : m_peers)
+        redialLater(id);
+    keepAlive();
+    return Listener::open(
+        m_loop, *at, [this](const StreamPtr& stream) { adopt(stream, {}); }, m_listener);
+}
+
+// --- Opening and closing -------------------------------------------------------------------------------------------
+
+void MeshConnectionManager::dial(NodeId id) {
+    Peer& peer = m_peers.at(id);
+    const bool hasLink = std::ranges::any_of(m_links, [id](const auto& link) { return link.second.peer == id; });
+    if (id > m_self || hasLink || peer.dialer || m_faults.blocksDialing(id)) return;
+    const config::HostPort& at = m_config.ensemble.servers.at(id).electionAddress;
+    peer.dialer = std::make_unique<Dialer>(m_loop, at.host, at.port, DialTimeout, [this, id](const StreamPtr& stream) {
+        stream ? adopt(stream, id) : redialLater(id);
+        m_peers.at(id).dialer.reset();
+    });
+}
+
+void MeshConnectionManager::redialLater(NodeId id) {
+    Peer& peer = m_peers.at(id);
+    peer.redialTimer.expires_after(peer.redialDelay);
+    peer.redialTimer.async_wait([this, id](const asio::error_code& error) {
+        if (!error) dial(id);
+    });
+    peer.redialDelay = std::clamp(2 * peer.redialDelay, MinRedialDelay, MaxRedialDelay);
+}
+
+/// `dialed` is the server at the other end, or unset for an accepted connection.
+void MeshConnectionManager::adopt(const StreamPtr& stream, NodeId dialed) {
+    if (m_links.size() >= m_peers.size() + MaxUnidentifiedLinks)
+        close(std::ranges::find_if(m_links, [](const auto& link) { return !link.second.peer; })->first);
+    const std::uint32_t connection = ++m_lastConnection;
+    Link& link = m_links.emplace(connection, Link{stream, dialed}).first->second;
+    const auto onBytes = [this, connection](std::string_view bytes) {
+        Link& source = m_links.at(connection);
+        source.silentIntervals = 0;
+        source.decoder.feed(bytes);
+        processFrames(connection);
+    };
+    stream->start(onBytes, [this, connection](const std::string&) { close(connection); });
+    if (dialed) sendHello(link, true);
+}
+
+void MeshConnectionManager::sendHello(Link& link, bool isFirst) {
+    const std::string frame = multipaxos::encodeFrame({m_self, m_members, m_callbacks.ensembleId()});
+    write(link, std::string(isFirst ? multipaxos::WireMagic : "") + frame);
+}
+
+void MeshConnectionManager::onHello(std::uint32_t connection, const multipaxos::Hello& hello) {
+    Link& link = m_links.at(connection);
+    const auto peer = m_peers.find(hello.sender);
+    if (peer == m_peers.end() || (link.peer ? link.peer != hello.sender : hello.sender < m_self))
+        return refuse(connection, fmt::format("it has the unexpected server ID {}", hello.sender));
+    const bool isNew = peer->second.connection != connection;
+    // An open connection is never replaced. Otherwise, anyone could disconnect a server by claiming its ID.
+    if (isNew && peer->second.connection != 0)
+        return refuse(connection, fmt::format("server {} is already connected", hello.sender));
+    // The response goes out even before a refusal, so that both servers log the reason.
+    if (!std::exchange(link.peer, hello.sender)) sendHello(link, true);
+    if (hello.members != m_members)
+        return refuse(connection, fmt::format("its zoo.cfg has {}, but ours has {}", hello.members, m_members));
+    if (const std::uint64_t own = m_callbacks.ensembleId();
+        own != 0 && hello.ensembleId != 0 && hello.ensembleId != own)
+        return refuse(connection,
+                      "its data belongs to a different ensemble. Restart the server that has the wrong data with its "
+                      "own data or with an empty directory");
+    if (!isNew) return;
+    peer->second.connection = connection;
+    peer->second.redialDelay = MinRedialDelay;
+    applyFaults(link);
+    m_callbacks.onInput(machine::ConnectionUp{hello.sender, connection});
+}
+
+void MeshConnectionManager::refuse(std::uint32_t connection, const std::string& reason) {
+    const Link& link = m_links.at(connection);
+    const std::string peer = link.peer ? fmt::format("server {}", link.peer) : link.stream->peerAddress();
+    const std::string line = fmt::format("refusing the connection with {}: {}", peer, toPrintable(reason));
+    if (m_loggedRefusals.size() >= MaxLoggedRefusals) m_loggedRefusals.clear();
+    if (m_loggedRefusals.insert(line).second) logLine(LogLevel::Error, line);
+    close(connection);
+}
+
+void MeshConnectionManager::close(std::uint32_t connection) {
+    const auto closed = m_links.extract(connection);
+    if (!closed) return;
+    const Link& link = closed.mapped();
+    link.stream->unsentBytes() > CongestionBytes ? link.stream->close() : link.stream->closeGracefully();
+    if (!link.peer) return;
+    redialLater(link.peer);
+    Peer& peer = m_peers.at(link.peer);
+    if (peer.connection != connection) return;
+    peer.connection = 0;
+    m_callbacks.onInput(machine::ConnectionDown{link.peer, connection});
+}
+
+void MeshConnectionManager::resetConnection(NodeId id) {
+    if (const auto peer = m_peers.find(id); peer != m_peers.end()) close(peer->second.connection);
+}
+
+/// Counts intervals instead of measuring time, so that a server that was frozen first reads what has arrived.
+void MeshConnectionManager::keepAlive() {
+    std::vector<std::uint32_t> silent;
+    for (auto& [connection, link] : m_links) {
+        const bool isReading = !link.isPaused || m_faults.isInboundCut(link.peer);
+        if (isReading && ++link.silentIntervals > KeepAlivesPerTimeout) silent.push_back(connection);
+        if (link.peer) sendHello(link, false);
+    }
+    for (const std::uint32_t connection : silent)
+        close(connection);
+    const std::chrono::microseconds timeout(m_config.tickTime.us * m_config.syncLimit);
+    m_keepAliveTimer.expires_after(timeout / KeepAlivesPerTimeout);
+    m_keepAliveTimer.async_wait([this](const asio::error_code& error) {
+        if (!error) keepAlive();
+    });
+}
+
+void MeshConnectionManager::applyFaults(NodeId id) {
+    const auto peer = m_peers.find(id);
+    if (peer == m_peers.end()) return;
+    if (peer->second.connection != 0) applyFaults(m_links.at(peer->second.connection));
+    if (m_faults.blocksDialing(id)) peer->second.dialer.reset();
+    dial(id);
+}
+
+void MeshConnectionManager::applyFaults(const Link& link) const {
+    link.stream->setReadPaused(link.isPaused || m_faults.isInboundCut(link.peer));
+    link.stream->setReadDelay(m_faults.delayFrom(link.peer));
+}
+
+control::LinkName MeshConnectionManager::linkNameOf(std::uint32_t connection) const {
+    const Link& link = m_links.at(connection);
+    return link.peer < m_self ? control::LinkName::of(m_self, link.stream->localPort())
+                              : control::LinkName::of(link.peer, link.stream->peerPort());
+}
+
+// --- Receiving -----------------------------------------------------------------------------------------------------
+
+void MeshConnectionManager::processFrames(std::uint32_t connection) {
+    // The connection is looked up each time, because handling an input can close it.
+    for (auto it = m_links.find(connection); it != m_links.end(); it = m_links.find(connection)) {
+        Link& link = it->second;
+        if (link.peer && !m_callbacks.canReceive()) {
+            link.isPaused = true;
+            return applyFaults(link);
+        }
+        auto next = link.decoder.next();
+        if (!next) return refuse(connection, next.error().message());
+        std::optional<multipaxos::WireDecoder::Item> item = std::move(next).value();
+        if (!item) return;
+        if (auto* message = std::get_if<multipaxos::Message>(&*item)) {
+            m_callbacks.onInput(multipaxos::Received{link.peer, connection, std::move(*message)});
+        } else {
+            onHello(connection, std::get<multipaxos::Hello>(*item));
+        }
+    }
+}
+
+/// Takes the connections in turn, so that a busy peer does not starve the others.
+bool MeshConnectionManager::resumePausedConnections() {
+    const auto isWaiting = [this](const auto& link) {
+        return link.second.isPaused && !m_faults.isInboundCut(link.second.peer);
+    };
+    for (std::size_t left = m_links.size(); left > 0 && !m_links.empty() && m_callbacks.canReceive(); --left) {
+        auto next = m_links.upper_bound(m_lastResumed);
+        if (next == m_links.end()) next = m_links.begin();
+        m_lastResumed = next->first;
+        if (!isWaiting(*next)) continue;
+        next->second.isPaused = false;
+        applyFaults(next->second);
+        processFrames(m_lastResumed);
+    }
+    return std::ranges::any_of(m_links, isWaiting);
+}
+
+// --- Sending -------------------------------------------------------------------------------------------------------
+
+void MeshConnectionManager::send(NodeId to, const multipaxos::Message& message) {
+    const auto peer = m_peers.find(to);
+    if (peer == m_peers.end() || peer->second.connection == 0) return;
+    const std::uint32_t connection = peer->second.connection;
+    Link& link = m_links.at(connection);
+    if (const auto* snapshot = std::get_if<multipaxos::Snapshot>(&message)) {
+        if (link.snapshot) return;
+        link.snapshot.emplace(*snapshot);
+        link.stream->setDrainedCallback(
+            [this, connection] { asio::post(m_loop, [this, connection] { continueSnapshot(connection); }); });
+        return continueSnapshot(connection);
+    }
+    if (std::holds_alternative<multipaxos::Promise>(message) && link.stream->unsentBytes() > CongestionBytes) return;
+    m_callbacks.onSent(to, connection, message);
+    write(link, multipaxos::encodeFrame(message));
+}
+
+/// Runs whenever the kernel has accepted all data, so the transfer uses little memory and does not delay heartbeats.
+void MeshConnectionManager::continueSnapshot(std::uint32_t connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end() || !it->second.snapshot) return;
+    Link& link = it->second;
+    write(link, link.snapshot->nextFrame());
+    if (!link.snapshot->isDone()) return;
+    m_callbacks.onSent(link.peer, connection, link.snapshot->snapshot());
+    link.snapshot.reset();
+    link.stream->setDrainedCallback(nullptr);
+}
+
+void MeshConnectionManager::write(Link& link, std::string&& bytes) {
+    if (!link.stream->hasBufferedData()) m_unflushed.push_back(link.stream);
+    link.stream->writeOwned(std::move(bytes));
+    m_callbacks.flushSoon();
+}
+
+void MeshConnectionManager::flush() {
+    flushAll(m_unflushed);
+    const auto lags = [](const auto& link) { return link.second.stream->unsentBytes() > MaxBacklogBytes; };
+    if (const auto slow = std::ranges::find_if(m_links, lags); slow != m_links.end())
+        refuse(slow->first, "it has fallen too far behind");
+}
+
+}  // namespace qs::host

@@ -1,0 +1,74 @@
+// Fuzzes the decoders for the traffic and the files of Multi-Paxos servers. The first byte selects a connection, a log
+// or a snapshot, and whether the target adds the magic and the checksum, which the fuzzer would rarely get right. A
+// decoded message must round-trip, and a decoded entry must be safe to execute.
+#include "engine/protocols/common/record_log.h"
+#include "engine/protocols/multipaxos/files.h"
+#include "engine/protocols/multipaxos/wire.h"
+#include "tests/engine/protocols/multipaxos/samples.h"
+#include "tests/fuzz/target.h"
+
+using namespace qs;
+using namespace qs::multipaxos;
+
+namespace {
+
+std::vector<Message> decodeStream(std::string_view stream) {
+    WireDecoder decoder;
+    std::vector<Message> out;
+    for (const std::string_view half : {stream.substr(0, stream.size() / 2), stream.substr(stream.size() / 2)}) {
+        decoder.feed(half);
+        for (;;) {
+            const auto item = decoder.next();
+            if (!item) return out;
+            if (!*item) break;
+            if (const auto* message = std::get_if<Message>(&**item)) out.push_back(*message);
+        }
+    }
+    return out;
+}
+
+void executeVotes(ReplicatedState state, const std::map<Slot, Vote>& votes) {
+    for (const auto& [slot, vote] : votes)
+        execute(state, *vote.entry);
+}
+
+void readConnection(std::string_view stream) {
+    const std::string greeting = std::string(WireMagic) + encodeFrame(Hello{samples::One, "voters 1"});
+    for (const Message& message :
+         decodeStream(stream.starts_with(WireMagic) ? stream : greeting + std::string(stream))) {
+        describe(message);
+        if (const auto* snapshot = std::get_if<Snapshot>(&message)) {
+            executeVotes(*snapshot->state, samples::withVotes().votes);
+        } else if (!stream.starts_with(WireMagic)) {
+            const std::string frame = encodeFrame(message);
+            QS_CHECK(encodeFrame(decodeStream(greeting + frame).at(0)) == frame);
+        }
+        if (const auto* accept = std::get_if<Accept>(&message))
+            executeVotes(samples::withSession(), {{accept->slot, {accept->ballot, accept->entry}}});
+    }
+}
+
+/// Makes a checksummed write of each piece. A piece starts with its length in two big-endian bytes.
+std::string withChecksums(std::string_view pieces) {
+    std::string out;
+    while (pieces.size() > 2) {
+        const std::size_t length = 256U * static_cast<unsigned char>(pieces[0]) + static_cast<unsigned char>(pieces[1]);
+        const std::string_view piece = pieces.substr(2, std::max<std::size_t>(length, 1));
+        out += machine::encodeRecordBatch(piece);
+        pieces.remove_prefix(2 + piece.size());
+    }
+    return out;
+}
+
+}  // namespace
+
+void fuzz::run(std::string_view bytes) {
+    if (bytes.empty()) return;
+    const unsigned kind = static_cast<unsigned char>(bytes.front()) % 5U;
+    bytes.remove_prefix(1);
+    if (kind < 2) return readConnection(kind == 0 ? std::string(bytes) : withChecksums(bytes));
+    if (kind == 4) return static_cast<void>(decodeSnapshot(bytes));
+    const std::string file = kind == 2 ? std::string(bytes) : "QSPXLOG1" + withChecksums(bytes);
+    if (const auto log = decodeLog(file, samples::withSession(), "owner"))
+        executeVotes(log->state.snapshot, log->state.votes);
+}
