@@ -81,7 +81,8 @@ Ensemble::Ensemble(EnsembleOptions options) : m_options(std::move(options)) {
         std::ofstream config(data / "zoo.cfg");
         config << "tickTime=2000\ninitLimit=10\nsyncLimit=5\nmaxClientCnxns=0\nadmin.enableServer=false\n"
                << "4lw.commands.whitelist=*\ndataDir=" << data.string() << "\nclientPort=" << port(server)
-               << "\nclientPortAddress=127.0.0.1\nforceSync=" << (m_options.forceSync ? "yes" : "no") << "\n";
+               << "\nclientPortAddress=127.0.0.1\nforceSync=" << (m_options.forceSync ? "yes" : "no") << "\n"
+               << m_options.settings;
         for (int each = 0; each < m_options.servers && m_options.servers > 1; ++each) {
             config << "server." << each + 1 << "=127.0.0.1:" << port(each) + 1 << ":" << port(each) + 2 << "\n";
         }

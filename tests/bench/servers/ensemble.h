@@ -20,7 +20,8 @@ struct EnsembleOptions {
     Program program;
     int servers = 3;  ///< number of servers; 1 starts a standalone server
     bool forceSync = true;
-    std::string folder;  ///< existing directory on the disk under test; data goes in a new subdirectory
+    std::string settings;  ///< additional lines for zoo.cfg
+    std::string folder;    ///< existing directory on the disk under test; data goes in a new subdirectory
     std::uint16_t firstPort = 0;
 };
 

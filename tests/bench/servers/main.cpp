@@ -1,5 +1,6 @@
-// bench_servers measures quorumscope-replica and Apache ZooKeeper alternately and prints a table of the results. Exit
-// status: 0 on success, 1 if a server fails, 2 for invalid arguments.
+// bench_servers measures quorumscope-replica and Apache ZooKeeper alternately and prints a table of the results. With
+// --multipaxos, it compares the replica's two protocols instead. Exit status: 0 on success, 1 if a server fails, 2 for
+// invalid arguments.
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -25,6 +26,7 @@ struct Options {
     std::vector<std::string> groups;
     int pairs = 5;
     bool withoutApache = false;
+    bool multiPaxos = false;
     Durations durations;
 };
 
@@ -44,8 +46,10 @@ std::string number(double value) {
 
 /// Runs one measurement and appends the results to `into`. Throws std::runtime_error if a server fails, leaving `into`
 /// unchanged.
-void take(const Program& program, const Group& group, const Options& options, Samples& into) {
+void take(const Program& program, const Group& group, const Options& options, Samples& into,
+          const std::string& settings = {}) {
     EnsembleOptions ensemble;
+    ensemble.settings = settings;
     ensemble.program = program;
     ensemble.folder = options.folder;
     ensemble.firstPort = freePorts(9);
@@ -53,16 +57,17 @@ void take(const Program& program, const Group& group, const Options& options, Sa
         into[key].push_back(value);
 }
 
-void print(const Samples& ours, const Samples& apache) {
-    std::printf("| figure | unit | ours | Apache | ratio | bar |\n|---|---|---|---|---|---|\n");
+void print(const Samples& ours, const Samples& baseline, bool isMultiPaxos) {
+    std::printf("| figure | unit | %s | ratio | bar |\n|---|---|---|---|---|---|\n",
+                isMultiPaxos ? "Multi-Paxos | ZAB" : "ours | Apache");
     for (const Figure& f : allFigures()) {
         const auto mine = ours.find(f.key);
         if (mine == ours.end()) continue;
         const double value = median(mine->second);
-        const auto theirs = apache.find(f.key);
+        const auto theirs = baseline.find(f.key);
         std::string other = "-";
         std::string ratio = "-";
-        if (theirs != apache.end()) {
+        if (theirs != baseline.end()) {
             const double with = median(theirs->second);
             other = number(with);
             if (value > 0 && with > 0) ratio = number(f.higherIsBetter ? value / with : with / value) + "x";
@@ -70,20 +75,20 @@ void print(const Samples& ours, const Samples& apache) {
         const std::string bar =
             f.targetRatio > 0 ? "at least " + number(f.targetRatio) + "x" : "at most " + number(f.limit);
         std::printf("| %s | %s | %s | %s | %s | %s |\n", f.description, f.unit, number(value).c_str(), other.c_str(),
-                    ratio.c_str(), bar.c_str());
+                    ratio.c_str(), isMultiPaxos ? "-" : bar.c_str());
     }
 }
 
 int measure(const Options& options) {
     const Program apacheServer = options.withoutApache ? Program() : apacheProgram();
     Samples ours;
-    Samples apache;
+    Samples baseline;
     int skipped = 0;
     std::vector<std::string> failures;
     const auto takeApache = [&](const Group& group) {
         for (;;) {
             try {
-                return take(apacheServer, group, options, apache);
+                return take(apacheServer, group, options, baseline);
             } catch (const std::runtime_error& problem) {
                 failures.push_back(std::string(group.description) + ": " + problem.what());
                 std::fprintf(stderr, "retrying the Apache measurement: %s\n", problem.what());
@@ -96,15 +101,17 @@ int measure(const Options& options) {
         if (!wanted.empty() && std::find(wanted.begin(), wanted.end(), group.name) == wanted.end()) continue;
         for (int pair = 0; pair < options.pairs; ++pair) {
             std::fprintf(stderr, "%s, pair %d of %d\n", group.description, pair + 1, options.pairs);
-            take({options.replica}, group, options, ours);
-            if (apacheServer.empty()) {
+            take({options.replica}, group, options, ours, options.multiPaxos ? "consensus=multipaxos\n" : "");
+            if (options.multiPaxos) {
+                take({options.replica}, group, options, baseline);
+            } else if (apacheServer.empty()) {
                 ++skipped;
             } else {
                 takeApache(group);
             }
         }
     }
-    print(ours, apache);
+    print(ours, baseline, options.multiPaxos);
     if (skipped > 0)
         std::printf("\nApache: %d measurements skipped, %s\n", skipped,
                     options.withoutApache ? "as requested" : "Java or zookeeper.jar was not found");
@@ -138,6 +145,7 @@ int main(int argc, char** argv) {
         ->check(CLI::ExistingDirectory);
     app.add_option("--group", options.groups, "Groups to run: serving, nosync, many, million (default: all)");
     app.add_flag("--without-apache", options.withoutApache, "Measure only quorumscope-replica");
+    app.add_flag("--multipaxos", options.multiPaxos, "Compare Multi-Paxos with ZAB, both in quorumscope-replica");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& e) {
