@@ -51,7 +51,8 @@ qs_interop_tests("interop;full" inspect_external attach)
 qs_interop_tests(interop quorumscope kazoo_multipaxos kills_multipaxos)
 qs_interop_tests("interop;zookeeper" quorumscope c_client_multipaxos java_client_multipaxos)
 qs_interop_tests("interop;zookeeper" quorumscope-replica multipaxos)
-qs_interop_tests("interop;full" quorumscope code_multipaxos lock_multipaxos recipes_multipaxos oracle_multipaxos)
+qs_interop_tests("interop;full" quorumscope code_multipaxos lock_multipaxos recipes_multipaxos oracle_multipaxos
+                 faults_multipaxos)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_multipaxos)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.

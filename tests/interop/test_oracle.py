@@ -3,6 +3,7 @@ responses are recorded in oracle_responses.txt. Run `test_oracle.py --record POR
 server. DIFFERENCES lists the responses that are expected to differ, with the reasons."""
 
 import os
+import re
 import sys
 import unittest
 
@@ -328,7 +329,7 @@ class Oracle(unittest.TestCase):
     maxDiff = None
 
     def test_responses_match_recording(self):
-        from harness import Headless
+        from harness import PROTOCOL, Headless
         with open(ANSWERS) as file:
             expected = file.read().splitlines()
         with Headless(replicas=3) as sim:
@@ -336,11 +337,15 @@ class Oracle(unittest.TestCase):
             got = play(sim.port)
         problems = []
         self.assertEqual(len(got), len(expected), "\n".join(got))
+        has_synced = False
         for want, have in zip(expected, got):
-            if want == have:
-                continue
             name = want.split(":")[0]
-            if DIFFERENCES.get(name, ("",))[0] != have:
+            accepted = [want, DIFFERENCES.get(name, ("",))[0]]
+            has_synced = name.startswith("sync") or (has_synced and not name.startswith("#"))
+            if has_synced and PROTOCOL == "multipaxos":  # A sync takes a slot, so the script's later zxids are one higher.
+                accepted = [re.sub(r" at (?:\+(\d+)|before)", lambda zxid: " at +%d" % (int(zxid[1] or 0) + 1), line)
+                            for line in accepted]
+            if have not in accepted:
                 problems.append("oracle: %s\n  ours: %s" % (want, have))
         self.assertEqual(problems, [], "\n" + "\n".join(problems))
 
