@@ -148,8 +148,8 @@ EntryPtr readEntry(codec::JuteReader& r) {
     }
     if (const std::string encoded = r.readString(); !encoded.empty()) {
         auto result = codec::decodeTxn(encoded);
-        if (result) out.result = std::make_shared<const tree::Txn>(std::move(result).value());
         if (!result) r.setError("invalid result");
+        if (result) out.result = std::make_shared<const tree::Txn>(std::move(result).value());
     }
     return r.ok() ? std::make_shared<const Entry>(std::move(out)) : nullptr;
 }

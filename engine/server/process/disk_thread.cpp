@@ -277,9 +277,10 @@ bool DiskThread<Store>::write(std::vector<Work>& work) {
                 m_snapshotIsStale = m_snapshotting;
             }
             persists.push_back(std::move(*persist));
-        } else if (!writeThese()) {
-            return false;
-        } else if (const auto* snapshot = std::get_if<SnapshotPtr>(&each)) {
+            continue;
+        }
+        if (!writeThese()) return false;
+        if (const auto* snapshot = std::get_if<SnapshotPtr>(&each)) {
             beginSnapshot(m_store, **snapshot);
         } else if (!finishSnapshot(std::get<SnapshotWritten>(each))) {
             return false;
