@@ -64,11 +64,15 @@ Result<std::size_t> readRecordLog(std::string_view file, std::size_t offset, std
         end += BatchHeaderBytes + records.size();
     }
     isCorrupt = isCorrupt || end == offset;
-    // A write starts only after the previous one is durable. The damaged write's own records are not searched, because
-    // a client's data may look like a header.
-    for (std::size_t at = end + BatchHeaderBytes + decodeBatchHeader(file.substr(end)); at < file.size() && !isCorrupt;
-         ++at)
-        isCorrupt = decodeBatchHeader(file.substr(at)) > 0;
+    // A write starts only after the previous one is durable, so only padding can follow a torn write. If the header is
+    // lost too, the end of that write is unknown, and a later write is the only evidence.
+    if (const std::size_t length = decodeBatchHeader(file.substr(end)); length > 0) {
+        isCorrupt =
+            isCorrupt || file.find_first_not_of('\0', end + BatchHeaderBytes + length) != std::string_view::npos;
+    } else {
+        for (std::size_t at = end + 1; at < file.size() && !isCorrupt; ++at)
+            isCorrupt = !writeAt(at).empty();
+    }
     if (isCorrupt) return Error{fmt::format("{}, byte {}", fileName, end), "corrupt record (not a torn write)"};
     return end;
 }

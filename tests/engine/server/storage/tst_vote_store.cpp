@@ -117,8 +117,18 @@ private slots:
         FileContentMap files = filesOf(withVotes());
         const std::string inner = machine::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
         const std::string outer = machine::encodeRecordBatch(machine::encodeRecord(inner + "more"));
-        files[LogFileName] += outer.substr(0, outer.size() - 1);
+        const std::string start = files.at(LogFileName);
+        files[LogFileName] = start + outer.substr(0, outer.size() - 1);
         QCOMPARE(errorOf(files), QString());
+        files[LogFileName] = start + std::string(512, '\0') + inner.substr(0, machine::BatchHeaderBytes) + "more";
+        QCOMPARE(errorOf(files), QString());
+    }
+
+    void refusesDamageAcrossTheLastTwoWrites() {
+        FileContentMap files = filesOf(withVotes());
+        const std::string appended = machine::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
+        files[LogFileName] += appended.substr(0, appended.size() - 4) + "damaged!" + appended.substr(4);
+        QVERIFY(errorOf(files).contains(u"not a torn write"));
     }
 
     void refusesEveryCorruptByteAndNamesTheFile() {
