@@ -194,7 +194,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
         if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peerConnections, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addInputs(inputs, batch.txns);
     }
-    Corpus multiPaxos(folder, "fuzz_multipaxos");
+    Corpus multiPaxos(folder, "fuzz_multipaxos_bytes");
     addMultiPaxos(multiPaxos);
     Corpus configs(folder, "fuzz_zoo_config");
     configs.add(
