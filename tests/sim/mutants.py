@@ -14,7 +14,8 @@ import golden
 
 SEEDS = 400
 # Seed counts for mutants that need a rare combination of events.
-RARE = {"SnapInMemoryOnly": 1000, "StaleServerAccepts": 1000, "AnyReportWins": 5000, "BallotUsedTwice": 1500}
+RARE = {"SnapInMemoryOnly": 1000, "StaleServerAccepts": 1000, "AnyReportWins": 5000, "BallotUsedTwice": 1500,
+        "MultiPaxosKeepsClientsAcrossSnapshot": 2000}
 # Mutants that only the scenarios in tests/scenarios/mutants can kill. RotIsEndOfFile needs a corrupt log record
 # followed by a newer log file. StaleAckAfterTrunc needs an ack, a reset and a TRUNC while one proposal is outstanding.
 # SyncOutlivesLink needs a sync, a reset and another sync. VoteFileNotSynced needs a crash between two file operations,
