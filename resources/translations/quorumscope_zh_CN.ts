@@ -13800,8 +13800,8 @@ token (czxid) %4</source>
         <translation>节点 %1 发起提案编号 %2</translation>
     </message>
     <message>
-        <source>A quorum has no leader, so it runs phase 1 once for all open slots.</source>
-        <translation>多数派都没有 Leader，因此它为所有未决槽位执行一次第一阶段。</translation>
+        <source>A quorum has no leader. This node runs phase 1 once for all open slots.</source>
+        <translation>多数派都没有 Leader。此节点为所有未决槽位执行一次第一阶段。</translation>
     </message>
     <message>
         <source>Any node may become the leader, even one that lacks some entries.</source>
@@ -14013,8 +14013,8 @@ token (czxid) %4</source>
         <translation>它收到了节点 %1 的消息。</translation>
     </message>
     <message>
-        <source>The votes on its disk may not be chosen, so it must learn their outcome first.</source>
-        <translation>它磁盘上的投票不一定已被选定，因此必须先获知结果。</translation>
+        <source>It does not know which of its stored votes were chosen, so it must ask first.</source>
+        <translation>它不知道已保存的投票中哪些已被选定，因此必须先询问。</translation>
     </message>
     <message numerus="yes">
         <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>

@@ -33,7 +33,7 @@ public:
                          tr("It has heard from node %1.").arg(toQString(m_c.otherNode)), status()}};
             case CaptionKind::Restarted:
                 return {{tr("Node %1 restarted").arg(node()),
-                         tr("The votes on its disk may not be chosen, so it must learn their outcome first."),
+                         tr("It does not know which of its stored votes were chosen, so it must ask first."),
                          status()}};
             default:
                 return std::nullopt;
@@ -48,7 +48,7 @@ private:
     CaptionText step() const {
         if (const auto* started = trace::as<trace::BallotStarted>(m_c.record))
             return {tr("Node %1 starts ballot %2").arg(node(), toQString(started->ballot)),
-                    tr("A quorum has no leader, so it runs phase 1 once for all open slots."),
+                    tr("A quorum has no leader. This node runs phase 1 once for all open slots."),
                     tr("Any node may become the leader, even one that lacks some entries.")};
         if (const auto* promised = trace::as<trace::BallotPromised>(m_c.record))
             return {(m_c.nodes.size() == 1 ? tr("Node %1 promises ballot %2") : tr("Nodes %1 promise ballot %2"))

@@ -16,7 +16,7 @@ QString uncommittedProposalsText(const Caption& caption, const TraceIndex& index
 
 /// Returns a few characters that identify a log entry, such as "/a=1", "no-op" or "new session".
 QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables);
-/// Describes a message without naming its kind, such as "slot 5, ballot 1.3: /a=1". May be empty.
+/// Describes a message without naming its kind, such as "slot 5 in 1.3: /a=1". May be empty.
 QString slotMessageDetail(MessageKind kind, const trace::SentSlot& content, const trace::Tables& tables);
 
 }  // namespace qs::app

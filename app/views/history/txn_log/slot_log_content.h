@@ -1,5 +1,5 @@
-// The logs of a Multi-Paxos ensemble, with one column per slot. The cells of a column can differ, because each shows
-// the ballot and the entry of one node's vote.
+// The logs of a Multi-Paxos ensemble, with one column per slot. The cells of a column can differ, because the nodes can
+// have voted in different ballots or already know the chosen entry.
 #pragma once
 
 #include "app/views/history/txn_log/log_content.h"
