@@ -81,7 +81,7 @@ qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab pr
 qs_module(server/replay USES base zookeeper/tree zookeeper/codec server/replica server/wire)
 qs_module(server/process USES base base/io zookeeper/codec zookeeper/config trace/record trace/stream protocols/common
           protocols/zab server/replica server/storage server/files server/control server/net server/replay LINKS
-          qs_allocator)
+          qs_allocator nlohmann_json::nlohmann_json)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
 qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record client/session client/recipes

@@ -47,6 +47,10 @@ Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
         m_offset += end + 1;
         return std::optional<Message>(CommandsCompleted{*commandCount});
     }
+    if (line == PausedLine) {
+        m_offset += end + 1;
+        return std::optional<Message>(Paused{});
+    }
     if (!line.starts_with(TracePrefix)) {
         const auto status = parseStatus(line);
         if (!status) return status.error();

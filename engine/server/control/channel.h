@@ -1,5 +1,5 @@
 // The control channel carries output from a replica to its supervisor, the process that started it.
-//   channel = (status '\n' | "DONE" SPACE count '\n' | "TRACE" SPACE length '\n' bytes)*
+//   channel = (status '\n' | "DONE" SPACE count '\n' | "PAUSED\n" | "TRACE" SPACE length '\n' bytes)*
 // Status lines are described in status.h. The count is the number of control commands (control_command.h) handled since
 // startup, including malformed ones. The bytes are trace stream sections (engine/trace/stream/stream_writer.h), and a
 // stream header starts a new stream. The records differ from those in an ensemble trace:
@@ -27,6 +27,9 @@ inline constexpr const char* DescriptorEnvVar = "QUORUMSCOPE_CONTROL_FD";
 /// replica sends no trace.
 inline constexpr const char* TraceLevelEnvVar = "QUORUMSCOPE_TRACE";
 
+/// The line that a replica sends when a trigger (SetTrigger) pauses it. It follows the records that matched.
+inline constexpr std::string_view PausedLine = "PAUSED";
+
 /// Returns the DONE line without a trailing newline.
 std::string formatDoneLine(std::uint64_t commandCount);
 /// Returns the TRACE line followed by `sections`, which must not be empty.
@@ -40,10 +43,11 @@ public:
     struct CommandsCompleted {
         std::uint64_t commandCount = 0;
     };
-    using Message = std::variant<Status, CommandsCompleted, TraceSections>;
+    struct Paused {};
+    using Message = std::variant<Status, CommandsCompleted, Paused, TraceSections>;
 
     void feed(std::string_view bytes) { m_in += bytes; }
-    /// Reads the next status, DONE line or trace frame. Returns nullopt if more bytes are needed, or an error if the
+    /// Reads the next line or trace frame. Returns nullopt if more bytes are needed, or an error if the
     /// input is malformed. Errors are not recoverable.
     Result<std::optional<Message>> next();
 

@@ -58,6 +58,21 @@ struct CommandReader {
         fail("a disk state", text);
         return {};
     }
+    /// Reads a word that is "-" if it is empty.
+    std::string optionalWord() {
+        std::string text = word();
+        return text == "-" ? std::string() : text;
+    }
+    std::string hexBytes() {
+        const std::string text = optionalWord();
+        std::string out;
+        for (std::size_t i = 0; i < text.size(); i += 2) {
+            const auto byte = parseInteger<std::uint8_t>(text.substr(i, 2), 16);
+            if (!byte) fail("hexadecimal digits", text);
+            out += static_cast<char>(byte.value_or(0));
+        }
+        return out;
+    }
     void fail(std::string_view expected, const std::string& found) {
         if (problem.empty()) problem = fmt::format("expected {}, found \"{}\"", expected, found);
     }
@@ -78,8 +93,21 @@ ControlCommand read(CommandReader& reader) {
         return SetClientFault{reader.session(), reader.either("open", "cut") == "cut", reader.delay()};
     if (verb == "disk") return reader.disk();
     if (verb == "trace") return SetReadTracing{reader.either("protocol", "full") == "full"};
+    if (verb == "trigger")
+        return SetTrigger{reader.optionalWord(), reader.optionalWord(), reader.hexBytes(),
+                          reader.either("before", "after") == "after"};
+    if (verb == "resume") return Resume{};
     reader.fail("a control command", verb);
     return {};
+}
+
+std::string triggerLine(const SetTrigger& trigger) {
+    const auto word = [](const std::string& text) { return text.empty() ? "-" : text; };
+    std::string path;
+    for (const char byte : trigger.path)
+        path += fmt::format("{:02x}", static_cast<std::uint8_t>(byte));
+    return fmt::format("trigger {} {} {} {}", word(trigger.events), word(trigger.messageKind), word(path),
+                       trigger.sendsToPeersFirst ? "after" : "before");
 }
 
 }  // namespace
@@ -103,6 +131,8 @@ std::string toLine(const ControlCommand& command) {
                               return fmt::format("disk {}", o.diskChange.state);
                           },
                           [](const SetReadTracing& o) { return std::string(o.isOn ? "trace full" : "trace protocol"); },
+                          [](const SetTrigger& o) { return triggerLine(o); },
+                          [](const Resume&) { return std::string("resume"); },
                       },
                       command);
 }

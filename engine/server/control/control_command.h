@@ -3,6 +3,7 @@
 //   order = "cut" SID ("in" | "out") | "heal" SID ("in" | "out") | "delay" SID MICROSECONDS | "reset" SID
 //         | "expire" SESSION | "drop" SESSION | "client" SESSION ("open" | "cut") MICROSECONDS
 //         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR) | "trace" ("protocol" | "full")
+//         | "trigger" (EVENTS | "-") (KIND | "-") (HEX_PATH | "-") ("before" | "after") | "resume"
 // "in" is the direction from peer SID to the replica. To cut one direction, send the command to both ends.
 #pragma once
 
@@ -62,8 +63,23 @@ struct SetReadTracing {
     bool isOn = false;
     bool operator==(const SetReadTracing&) const = default;
 };
+/// Makes the replica pause each time it has traced a matching record, before it sends anything else. A paused replica
+/// executes only control commands. The filter may match too much, so the supervisor examines the trace and then sends
+/// Resume. A trigger without events disarms the replica and resumes it.
+struct SetTrigger {
+    static constexpr std::size_t MaxPathBytes = 400;
+
+    std::string events;       ///< comma-separated record types, as named by trace::eventName()
+    std::string messageKind;  ///< the kind of a sent or received message, or empty for any
+    std::string path;         ///< a pattern (tree::matchesPattern()) for the transaction's path, or empty for any
+    bool sendsToPeersFirst = false;  ///< messages to other servers are sent before the pause
+    bool operator==(const SetTrigger&) const = default;
+};
+struct Resume {
+    bool operator==(const Resume&) const = default;
+};
 using ControlCommand = std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault,
-                                    SetDiskFault, SetReadTracing>;
+                                    SetDiskFault, SetReadTracing, SetTrigger, Resume>;
 
 /// Environment variable with the commands that a replica applies at startup, separated by ';'.
 inline constexpr const char* CommandsEnvVar = "QUORUMSCOPE_ORDERS";

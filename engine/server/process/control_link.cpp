@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <poll.h>
 
+#include <array>
 #include <asio/buffer.hpp>
 #include <cerrno>
 #include <cstdlib>
@@ -40,12 +41,28 @@ ControlLink::ControlLink(asio::io_context& loop, int descriptor, std::function<v
 }
 
 void ControlLink::listen() {
-    m_descriptor.async_read_some(asio::buffer(m_readBuffer), [this](const asio::error_code& error, std::size_t count) {
-        if (error == asio::error::operation_aborted) return;
-        if (error) return m_onEnd();
-        onBytes({m_readBuffer.data(), count});
-        listen();
+    m_descriptor.async_wait(asio::posix::stream_descriptor::wait_read, [this](const asio::error_code& error) {
+        if (error != asio::error::operation_aborted && read()) listen();
     });
+}
+
+bool ControlLink::read() {
+    std::array<char, 256> buffer{};
+    asio::error_code error;
+    while (!error)
+        onBytes({buffer.data(), m_descriptor.read_some(asio::buffer(buffer), error)});
+    if (error == asio::error::would_block || error == asio::error::interrupted) return true;
+    m_onEnd();
+    return false;
+}
+
+void ControlLink::pause(const std::function<bool()>& isPaused) {
+    m_out += fmt::format("{}\n", control::PausedLine);
+    do {
+        writeBlocking();
+        pollfd channel{m_descriptor.native_handle(), POLLIN, 0};
+        ::poll(&channel, 1, -1);
+    } while (read() && isPaused());
 }
 
 void ControlLink::onBytes(std::string_view bytes) {
@@ -90,6 +107,10 @@ void ControlLink::sendStatus(const control::Status& status) {
 
 void ControlLink::sendTrace(const std::string& sections) {
     m_out += control::formatTraceFrame(sections);
+    writeBlocking();
+}
+
+void ControlLink::writeBlocking() {
     for (write(); m_written < m_out.size() && !m_closed; write()) {
         pollfd channel{m_descriptor.native_handle(), POLLOUT, 0};
         if (::poll(&channel, 1, -1) < 0 && errno != EINTR) return;

@@ -2,7 +2,6 @@
 // sends the status and trace, receives control commands, and detects when the supervisor exits.
 #pragma once
 
-#include <array>
 #include <asio/io_context.hpp>
 #include <asio/posix/stream_descriptor.hpp>
 #include <cstdint>
@@ -43,10 +42,15 @@ public:
     /// Sends trace sections, blocking until they are all written or the channel closes. Written sections are delivered
     /// even if this process is killed.
     void sendTrace(const std::string& sections);
+    /// Reports a pause, and blocks the event loop while `isPaused` returns true. Control commands are still executed.
+    void pause(const std::function<bool()>& isPaused);
 
 private:
     ControlLink(asio::io_context& loop, int descriptor, std::function<void()> onEnd);
     void listen();
+    /// Executes the commands that have arrived. Returns false if the channel has closed.
+    bool read();
+    void writeBlocking();
     void onBytes(std::string_view bytes);
     void appendUpdates();
     void write();
@@ -55,7 +59,6 @@ private:
     asio::posix::stream_descriptor m_descriptor;
     std::function<void()> m_onEnd;
     std::function<void(const control::ControlCommand&)> m_onCommand;
-    std::array<char, 256> m_readBuffer{};
     std::string m_line;
     std::uint64_t m_commandCount = 0;  ///< commands received, including malformed ones
     bool m_donePending = false;        ///< the new m_commandCount has not been reported yet

@@ -112,6 +112,7 @@ ServeResult serve(const config::ZooConfig& config, NodeId self, const std::strin
         supervisor.traceLevel = *level;
         supervisor.onStatus = [link](const control::Status& status) { link->sendStatus(status); };
         supervisor.onTrace = [link](const std::string& sections) { link->sendTrace(sections); };
+        supervisor.pause = [link](const std::function<bool()>& isPaused) { link->pause(isPaused); };
     }
     auto server = host::Server::start(loop, config, self, history, std::move(supervisor));
     if (!server) return failStartup(server.error());

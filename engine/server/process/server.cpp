@@ -93,7 +93,9 @@ Server::Server(Startup& startup, node::Replica&& replica)
       m_recorder(std::move(startup.recorder)),
       m_poller(ReadPoller::of(m_loop.get_executor())),
       m_begin(Clock::now()),
-      m_timers([this](TimerKind kind, VirtualTime time) { wakeAt(kind, time); }) {
+      m_timers([this](TimerKind kind, VirtualTime time) { wakeAt(kind, time); }),
+      m_adminServer(m_loop, httpHandler(adminResponse)),
+      m_metricsServer(m_loop, httpHandler(metricsResponse)) {
     for (auto& wakeUp : m_wakeUps)
         wakeUp.emplace(m_loop);
 }
@@ -115,7 +117,12 @@ std::string Server::listen() {
     if (std::string problem = m_config.isEnsemble() ? listenForPeers() : ""; !problem.empty()) return problem;
     const config::HostPort client = clientAddress();
     if (client.port == 0) return "clientPort is not set";
-    return errorAt(client, m_clients.listen(client));
+    std::string problem = errorAt(client, m_clients.listen(client));
+    if (const auto& admin = m_config.adminAddress; admin && problem.empty())
+        problem = errorAt(*admin, m_adminServer.listen(*admin));
+    if (const auto& metrics = m_config.metricsAddress; metrics && problem.empty())
+        problem = errorAt(*metrics, m_metricsServer.listen(*metrics));
+    return problem;
 }
 
 void Server::executeCommand(const control::ControlCommand& command) {
@@ -130,6 +137,11 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
                    [&](const control::SetDiskFault& o) { disk().setFault(o.diskChange); },
                    [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
+                   [&](const control::SetTrigger& o) {
+                       if (m_recorder) m_recorder->setTrigger(o);
+                       if (o.events.empty()) m_isPaused = false;
+                   },
+                   [&](const control::Resume&) { m_isPaused = false; },
                },
                command);
 }
@@ -207,9 +219,7 @@ void Server::execute(node::Effect& effect) {
                        m_timers.cancel(e.timer);
                    },
                    [&](machine::Emit& e) {
-                       // Log why this server is starting a new election.
-                       if (std::holds_alternative<trace::Notice>(e.event.event))
-                           logLine(LogLevel::Info, e.event.text->english);
+                       logEvent(e.event);
                        if (m_recorder) m_recorder->onEventEmitted(e.event);
                    },
                    [&](node::ClientSend& e) { m_clients.send(std::move(e)); },
@@ -223,7 +233,32 @@ void Server::execute(node::Effect& effect) {
                effect);
 }
 
-void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
+void Server::logEvent(const trace::EmittedEvent& emitted) const {
+    const auto info = [](const std::string& line) { logLine(LogLevel::Info, line); };
+    if (std::holds_alternative<trace::Notice>(emitted.event)) info(emitted.text->english);
+    if (const auto* sync = std::get_if<trace::SyncChosen>(&emitted.event))
+        info(fmt::format("synchronizing server {} with {}", sync->learner, sync->mode));
+    // Clients decide how many of the following lines there are, so they require a supervisor that rotates the log.
+    if (!m_recorder) return;
+    if (const auto* opened = std::get_if<trace::SessionOpened>(&emitted.event))
+        info(fmt::format("{} session {} with a timeout of {} ms", opened->resumed ? "resumed" : "opened",
+                         opened->session, opened->timeoutMs));
+    if (const auto* expired = std::get_if<trace::SessionExpired>(&emitted.event))
+        info(fmt::format("expiring session {}", expired->session));
+}
+
+HttpServer::Handler Server::httpHandler(std::optional<HttpResponse> (*respond)(std::string_view,
+                                                                               const MonitoredServer&)) {
+    return [this, respond](std::string_view path) {
+        const node::ProcessEnvironment environment = processEnvironment();
+        return m_replica.inspect([&](const node::StepContext& ctx) {
+            const auto members = config::parseServerList(ctx.replication.status().configText);
+            return respond(path, {ctx, environment, members ? *members : m_config.ensemble, m_status.leader});
+        });
+    };
+}
+
+node::ProcessEnvironment Server::processEnvironment() {
     node::ProcessEnvironment info =
         collectEnvironment(m_config, m_config.isEnsemble() ? &m_members.ownEntry() : nullptr);
     const DiskWriter::DiskTimings times = disk().timings();
@@ -232,7 +267,11 @@ void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
     info.connectionsRefused = m_clients.counts().refusedConnections;
     info.connectionsDropped = m_clients.counts().droppedConnections;
     info.sessionlessTimeouts = m_clients.counts().sessionlessTimeouts;
-    std::string response = m_replica.formatAdminResponse(request.adminCommand, info);
+    return info;
+}
+
+void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
+    std::string response = m_replica.formatAdminResponse(request.adminCommand, processEnvironment());
     if (!response.empty()) m_clients.send({request.connection, std::move(response)});
     if (request.adminCommand != "srst") return;
     disk().resetTimings();
@@ -290,8 +329,19 @@ void Server::flushTrace() {
     if (const std::string sections = m_recorder->takeSections(); !sections.empty()) m_supervisor.onTrace(sections);
 }
 
+/// Holds back all output that has not been sent yet. To other processes, a fault that is injected during the pause has
+/// therefore occurred at the trigger's event.
+void Server::pauseAtTrigger() {
+    if (!m_recorder || !m_recorder->takeTriggerMatch() || m_recorder->trigger().events.empty()) return;
+    if (m_recorder->trigger().sendsToPeersFirst) flushProtocol();
+    m_isPaused = true;
+    m_supervisor.pause([this] { return m_isPaused; });
+    flushTrace();
+}
+
 void Server::flush() {
     flushTrace();
+    pauseAtTrigger();
     flushProtocol();
     m_clients.flush();
     m_timeSlicer.endIteration();

@@ -16,6 +16,7 @@
 #include "engine/server/net/replica_timers.h"
 #include "engine/server/net/time_slicer.h"
 #include "engine/server/process/disk_thread.h"
+#include "engine/server/process/monitoring.h"
 #include "engine/server/process/trace_recorder.h"
 #include "engine/server/replay/input_log.h"
 
@@ -31,6 +32,8 @@ public:
         /// Receives trace sections (engine/server/control/channel.h) before the messages and responses they describe
         /// are sent. May be empty if tracing is off.
         std::function<void(const std::string&)> onTrace = {};
+        /// Executes control commands for as long as its argument returns true. May be empty if tracing is off.
+        std::function<void(const std::function<bool()>&)> pause = {};
         trace::TraceLevel traceLevel = trace::TraceLevel::Off;
         std::vector<control::ControlCommand> startupCommands = {};  ///< applied at startup
         /// Receives each input of the replica, as a frame of engine/server/replay/input_log.h. May be empty.
@@ -73,7 +76,7 @@ protected:
 
     /// Takes the supervisor and the recorder from `startup`.
     Server(Startup& startup, node::Replica&& replica);
-    /// Opens the peer ports and the client port. Returns an error message, or an empty string on success.
+    /// Opens the peer, client and HTTP ports. Returns an error message, or an empty string on success.
     std::string listen();
     /// Prefixes an error message with its address. An empty message stays empty.
     static std::string errorAt(const config::HostPort& address, const std::string& problem);
@@ -123,11 +126,15 @@ private:
     virtual void flushProtocol() = 0;
 
     void execute(node::Effect& effect);
+    void logEvent(const trace::EmittedEvent& emitted) const;
+    node::ProcessEnvironment processEnvironment();
+    HttpServer::Handler httpHandler(std::optional<HttpResponse> (*respond)(std::string_view, const MonitoredServer&));
     void replyWithEnvironment(const node::EnvironmentRequest& request);
     bool runDeferredWork();
     void wakeAt(TimerKind kind, VirtualTime time);
     void updateStatus();
     void flush();
+    void pauseAtTrigger();
 
     ReadPoller& m_poller;
     const Clock::time_point m_begin;
@@ -136,7 +143,10 @@ private:
     std::int64_t m_originReadMs = -1;
     ReplicaTimers m_timers;
     std::array<std::optional<asio::steady_timer>, ReplicaTimers::TimerCount> m_wakeUps;
+    HttpServer m_adminServer;
+    HttpServer m_metricsServer;
     bool m_flushing = false;
+    bool m_isPaused = false;  ///< a trigger has matched, and the supervisor has not resumed the server yet
     control::Status m_status;
     std::string m_failure;
     node::Effects m_effects;  ///< empty buffer, reused to avoid allocations

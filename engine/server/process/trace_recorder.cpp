@@ -168,6 +168,10 @@ void TraceRecorder::onFailed(const std::string& reason) {
 }
 
 std::string TraceRecorder::takeSections() {
+    if (m_filter.isArmed()) {
+        for (const trace::Record& record : m_journal.pendingRecords())
+            m_hasMatch = m_filter.matches(record, m_journal.tables()) || m_hasMatch;
+    }
     m_writer->write(m_journal.takeBatch());
     m_streamBytes += m_out.size();
     std::string out = std::exchange(m_out, {});

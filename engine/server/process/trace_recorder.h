@@ -5,9 +5,11 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "engine/protocols/zab/persist_tracer.h"
 #include "engine/server/control/link_name.h"
+#include "engine/server/control/trigger_filter.h"
 #include "engine/server/replica/replica.h"
 #include "engine/server/storage/vote_store.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -65,6 +67,11 @@ public:
     /// Returns the sections written since the last call, which may be empty.
     std::string takeSections();
 
+    void setTrigger(const control::SetTrigger& trigger) { m_filter = control::TriggerFilter(trigger); }
+    const control::SetTrigger& trigger() const { return m_filter.trigger(); }
+    /// Returns true if takeSections() has returned a record that matches the trigger since the last call.
+    bool takeTriggerMatch() { return std::exchange(m_hasMatch, false); }
+
 private:
     struct Link {
         control::LinkName name;
@@ -102,6 +109,8 @@ private:
     std::map<TimerKind, std::uint64_t> m_timers;
     std::map<std::uint32_t, Link> m_links;
     std::map<NodeId, Link> m_voteLinks;
+    control::TriggerFilter m_filter;
+    bool m_hasMatch = false;
 };
 
 }  // namespace qs::host

@@ -232,7 +232,9 @@ constexpr std::pair<tree::WatchEventType, const char*> WatcherNames[] = {
     {tree::WatchEventType::NodeChildrenChanged, "node_children_watch_count"},
 };
 
-std::string mntr(VirtualTime uptime, const StepContext& ctx) {
+/// Returns the keys that ZooKeeper has had since 3.4. They come first and are followed by the process's metrics,
+/// because common monitors read only the first 2,048 bytes.
+std::string classicMetrics(VirtualTime uptime, const StepContext& ctx) {
     const ServerStatistics& s = ctx.statistics;
     const ReplicationStatus peer = ctx.replication.status();
     const tree::Tree& tree = ctx.replication.tree();
@@ -252,6 +254,24 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     out.put("watch_count", ctx.watches.table().size());
     out.put("approximate_data_size", tree.approximateDataSize());
     out.put("uptime", uptime.ms());
+    if (ctx.config.isStandalone || peer.role != trace::Role::Leading) return out.take();
+    const NodeSet synced = peer.learners;
+    const int followers = synced.intersect(peer.membership.voters).size();
+    const int observers = synced.intersect(peer.membership.observers).size();
+    out.put("learners", synced.size());
+    out.put("synced_followers", followers);
+    out.put("synced_observers", observers);
+    out.put("synced_non_voting_followers", synced.size() - followers - observers);
+    out.put("pending_syncs", peer.pendingSyncCount);
+    out.put("leader_uptime", (ctx.now - peer.leadingSince).ms());
+    out.put("proposal_size", s.proposalSizes);
+    return out.take();
+}
+
+std::string furtherMetrics(const StepContext& ctx) {
+    const ServerStatistics& s = ctx.statistics;
+    const ReplicationStatus peer = ctx.replication.status();
+    Lines out("zk_", "\t");
     out.put("bytes_received_count", s.bytesReceived);
     out.put("connection_request_count", s.connectionRequests);
     out.put("connection_revalidate_count", s.connectionRevalidations);
@@ -280,17 +300,6 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     out.put("learner_commit_received_count", s.commitsReceived);
     out.put("peer_state", peerState(peer));
     out.put("quorum_size", peer.membership.voters.size());
-    if (peer.role != trace::Role::Leading) return out.take();
-    const NodeSet synced = peer.learners;
-    const int followers = synced.intersect(peer.membership.voters).size();
-    const int observers = synced.intersect(peer.membership.observers).size();
-    out.put("learners", synced.size());
-    out.put("synced_followers", followers);
-    out.put("synced_observers", observers);
-    out.put("synced_non_voting_followers", synced.size() - followers - observers);
-    out.put("pending_syncs", peer.pendingSyncCount);
-    out.put("leader_uptime", (ctx.now - peer.leadingSince).ms());
-    out.put("proposal_size", s.proposalSizes);
     return out.take();
 }
 
@@ -347,6 +356,7 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
     if (!response.empty()) ctx.out.push_back(ClientSend{c.id, std::move(response)});
     if (allowed && available && isOneOf(word, {"conf", "dirs", "envi", "mntr", "srst"}))
         ctx.out.push_back(EnvironmentRequest{c.id, word});
+    if (allowed && available && word == "mntr") ctx.out.push_back(ClientSend{c.id, furtherMetrics(ctx)});
     ctx.connections.close(c.id, makeText<Phrase::FourLetterWord>(word), ctx);
 }
 
@@ -361,7 +371,7 @@ std::string AdminCommands::execute(const ClientConnection& c, std::string_view w
     if (word == "stat") return srvr("Clients:\n" + connectionLines(ctx.connections, c.id, true) + "\n", ctx);
     if (word == "cons") return connectionLines(ctx.connections, c.id, false) + "\n";
     if (word == "dump") return dump(ctx);
-    if (word == "mntr") return mntr(ctx.now - m_startedAt, ctx);
+    if (word == "mntr") return classicMetrics(ctx.now - m_startedAt, ctx);
     if (word == "wchs") return wchs(ctx.watches.table());
     if (word == "wchc") return wchc(ctx.watches.table(), ctx.connections);
     if (word == "wchp") return wchp(ctx.watches.table(), ctx.connections);
@@ -398,14 +408,19 @@ std::string AdminCommands::formatEnvironmentResponse(std::string_view word, cons
     }
     if (word == "srst") return {};  // For srst, the driver resets its own counters and adds no text.
     Lines out("zk_", "\t");
+    out.put("open_file_descriptor_count", environment.openDescriptorCount);
+    out.put("max_file_descriptor_count", environment.maxDescriptorCount);
     out.put("fsynctime", environment.logSyncTimes);
     out.put("snapshottime", environment.snapshotTimes);
     out.put("connection_rejected", environment.connectionsRefused);
     out.put("connection_drop_count", environment.connectionsDropped);
     out.put("sessionless_connections_expired", environment.sessionlessTimeouts);
-    out.put("open_file_descriptor_count", environment.openDescriptorCount);
-    out.put("max_file_descriptor_count", environment.maxDescriptorCount);
     return out.take();
+}
+
+std::string AdminCommands::monitor(const ProcessEnvironment& environment, const StepContext& ctx) const {
+    return classicMetrics(ctx.now - m_startedAt, ctx) +
+           formatEnvironmentResponse("mntr", environment, ctx.config, ctx.replication.status()) + furtherMetrics(ctx);
 }
 
 void AdminCommands::observe(const trace::EmittedEvent& emitted, VirtualTime now, ServerStatistics& statistics) {

@@ -23,6 +23,11 @@ public:
     static std::string formatEnvironmentResponse(std::string_view word, const ProcessEnvironment& environment,
                                                  const ReplicaConfig& config, const ReplicationStatus& status);
 
+    /// Returns the whole response to mntr.
+    std::string monitor(const ProcessEnvironment& environment, const StepContext& ctx) const;
+    const std::list<std::pair<Zxid, std::uint64_t>>& digests() const { return m_digests; }
+    std::int64_t traceMask() const { return m_traceMask; }
+
     /// Updates the metrics from a trace event of the peer.
     void observe(const trace::EmittedEvent& emitted, VirtualTime now, ServerStatistics& statistics);
     void onServiceUp(VirtualTime now, ServerStatistics& statistics);

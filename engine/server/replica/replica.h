@@ -81,6 +81,12 @@ public:
     std::string formatAdminResponse(std::string_view word, const ProcessEnvironment& environment) const {
         return AdminCommands::formatEnvironmentResponse(word, environment, m_config, replication().status());
     }
+    /// Returns the result of `read(const StepContext&)`, which can inspect all components between two steps.
+    template <class Read>
+    auto inspect(const Read& read) {
+        Effects none;
+        return read(context(none));
+    }
 
 private:
     using AnyReplication = std::variant<ZabReplication, MultiPaxosReplication>;

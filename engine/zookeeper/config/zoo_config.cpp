@@ -24,9 +24,6 @@ constexpr std::int64_t MaxBufferBytes = 1 << 30;
 
 /// Apache ZooKeeper keys that are ignored because the feature is unsupported, always enabled or not configurable.
 constexpr std::string_view IgnoredKeys[] = {
-    "admin.enableServer",
-    "admin.serverPort",
-    "admin.serverAddress",
     "electionAlg",
     "peerType",
     "localSessionsEnabled",
@@ -37,8 +34,6 @@ constexpr std::string_view IgnoredKeys[] = {
     "clientPortListenBacklog",
     "fastleader.minNotificationInterval",
     "fastleader.maxNotificationInterval",
-    "metricsProvider.className",
-    "metricsProvider.httpPort",
     "metricsProvider.exportJvmInfo",
 };
 
@@ -194,7 +189,7 @@ private:
             return;
         }
         if (parseTimeSetting(key, p) || parseStorageSetting(key, p) || parseClientSetting(key, p) ||
-            parseBoolSetting(key, p))
+            parseHttpSetting(key, p) || parseBoolSetting(key, p))
             return;
         const bool isSecurityKey = std::ranges::find(SecurityKeys, key) != std::end(SecurityKeys);
         if (isSecurityKey && toLowerAscii(p.value) == "true")
@@ -306,6 +301,22 @@ private:
         }
         return true;
     }
+    bool parseHttpSetting(std::string_view key, const Property& p) {
+        HttpEndpoint& endpoint = key.starts_with("admin.") ? m_admin : m_metrics;
+        if (key == "admin.enableServer") {
+            endpoint.isEnabled = p.value != "false";
+            if (*endpoint.isEnabled && p.value != "true") failValue(p, "true or false");
+        } else if (key == "metricsProvider.className") {
+            endpoint.isEnabled = p.value.ends_with(".PrometheusMetricsProvider");
+        } else if (key == "admin.serverPort" || key == "metricsProvider.httpPort") {
+            endpoint.port = parseJavaInteger(p.value) == 0 ? std::nullopt : port(p.value);
+        } else if (key == "admin.serverAddress" || key == "metricsProvider.httpHost") {
+            endpoint.host = withoutIpv6Brackets(p.value);
+        } else {
+            return false;
+        }
+        return true;
+    }
     /// An unknown algorithm is an error. Falling back to another one would lock clients out of their znodes.
     void parsePasswordHash(const Property& p) {
         std::string name = toLowerAscii(p.value);
@@ -348,6 +359,8 @@ private:
     void finish() {
         if (m_error) return;
         if (m_out.dataDir.empty()) return failForFile("dataDir is not set");
+        m_out.adminAddress = m_admin.address(DefaultAdminPort);
+        m_out.metricsAddress = m_metrics.address(DefaultMetricsPort);
         if (m_purges) m_out.snapshotsToKeep = m_retain;
         if (m_clientPort) m_out.clientAddress = HostPort{m_clientAddress.value_or("0.0.0.0"), *m_clientPort};
         if (!m_clientPort && m_clientAddress)
@@ -375,8 +388,21 @@ private:
         std::string path;
     };
 
+    struct HttpEndpoint {
+        std::optional<bool> isEnabled;
+        std::optional<std::uint16_t> port;
+        std::string host = "127.0.0.1";
+
+        std::optional<HostPort> address(std::uint16_t defaultPort) const {
+            if (!isEnabled.value_or(port.has_value())) return std::nullopt;
+            return HostPort{host, port.value_or(defaultPort)};
+        }
+    };
+
     std::string m_file;
     const ConfigFileReader& m_read;
+    HttpEndpoint m_admin;
+    HttpEndpoint m_metrics;
     int m_line = 0;
     std::map<std::string, int> m_lines;  ///< line of each key
     std::optional<DynamicFile> m_dynamicFile;

@@ -28,6 +28,9 @@ struct ConfigWarning {
 
 using FourLetterWordSet = std::set<std::string, std::less<>>;
 
+inline constexpr std::uint16_t DefaultAdminPort = 8080;
+inline constexpr std::uint16_t DefaultMetricsPort = 7000;
+
 struct ZooConfig {
     std::string filePath;
     /// The replication protocol, which has ProtocolTraits::hasLeader. Its key, "consensus", is a Quorumscope extension.
@@ -82,6 +85,13 @@ struct ZooConfig {
     /// Whether the quorum and election ports listen on all local addresses (quorumListenOnAllIPs).
     bool listenOnAllAddresses = false;
     VirtualTime containerCheckInterval = VirtualTime::ofMs(60'000);
+    /// The address of the admin server (admin.serverAddress, admin.serverPort), or nullopt if it is disabled. Unlike in
+    /// Apache ZooKeeper, it is enabled only by admin.enableServer=true or by setting the port, and defaults to
+    /// loopback.
+    std::optional<HostPort> adminAddress;
+    /// The address of the Prometheus endpoint (metricsProvider.httpHost, metricsProvider.httpPort), or nullopt if it is
+    /// disabled. Setting the port or selecting Apache's PrometheusMetricsProvider enables it. It defaults to loopback.
+    std::optional<HostPort> metricsAddress;
     std::vector<ConfigWarning> warnings;
 
     /// Whether several servers are listed, or one server is listed and standaloneEnabled is false.

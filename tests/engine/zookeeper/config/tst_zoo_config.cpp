@@ -162,13 +162,24 @@ private slots:
         if (!config) QCOMPARE(QString::fromStdString(config.error().location.english), QStringLiteral("zoo.cfg:4"));
     }
 
+    void enablesHttpEndpointsOnlyOnRequest() {
+        const auto read = [](const std::string& lines) { return *parseZooConfig("dataDir=/d\n" + lines, "zoo.cfg"); };
+        QVERIFY(!read("").adminAddress && !read("").metricsAddress);
+        QVERIFY(!read("admin.enableServer=false\nadmin.serverPort=1\n").adminAddress);
+        QVERIFY(read("admin.enableServer=true\n").adminAddress == (HostPort{"127.0.0.1", 8080}));
+        QVERIFY(read("admin.serverPort=9\nadmin.serverAddress=0.0.0.0\n").adminAddress == (HostPort{"0.0.0.0", 9}));
+        QVERIFY(read("metricsProvider.httpPort=9\n").metricsAddress == (HostPort{"127.0.0.1", 9}));
+        QVERIFY(read("metricsProvider.className=a.PrometheusMetricsProvider\n").metricsAddress->port == 7000);
+        QVERIFY(!read("metricsProvider.className=a.NullMetricsProvider\nmetricsProvider.httpPort=9\n").metricsAddress);
+    }
+
     void warnsAboutUnknownKeys() {
-        const auto config = parseZooConfig("dataDir=/d\nfoo=1\nadmin.enableServer=false\nelectionAlg=3\n", "zoo.cfg");
+        const auto config = parseZooConfig("dataDir=/d\nfoo=1\nsyncEnabled=false\nelectionAlg=3\n", "zoo.cfg");
         QVERIFY(config.ok());
         QCOMPARE(config->warnings.size(), std::size_t{3});
         QCOMPARE(config->warnings[0].line, 2);
         QCOMPARE(config->warnings[0].text, std::string("foo is an unknown key and is ignored"));
-        QCOMPARE(config->warnings[1].text, std::string("admin.enableServer is not supported and is ignored"));
+        QCOMPARE(config->warnings[1].text, std::string("syncEnabled is not supported and is ignored"));
         QCOMPARE(config->warnings[2].text, std::string("electionAlg is not supported and is ignored"));
     }
 
