@@ -17,6 +17,11 @@ void RunObserver::recordCommitted(trace::TxnRef txn, const trace::Tables& tables
 void RunObserver::observe(const std::vector<trace::Record>& records, const trace::Tables& tables) {
     for (const std::uint64_t received : std::exchange(m_receivedAcks, {}))
         m_acks.erase(received);
+    constexpr std::size_t MaxProposals = 100'000;  // far more than can be in flight
+    while (m_proposed.size() > MaxProposals)
+        m_proposed.erase(m_proposed.begin());
+    constexpr std::size_t MaxPaths = 1'000'000;  // A run that reads statements from a pipe can last indefinitely.
+    if (m_committed.size() + m_fired.size() > MaxPaths) forgetPastWrites();
     for (const trace::Record& r : records) {
         for (const trace::TxnRef txn : m_order.advance(r, tables))
             recordCommitted(txn, tables);

@@ -32,6 +32,12 @@ public:
     /// Hides the response to the client's last request from the scenario's `expect` steps.
     void ignoreLastRequest(const std::string& client) { m_ignored.emplace(client, m_requestCounts[client]); }
 
+    /// Makes hasCommittedPath() and firedWatchCount() ignore everything that has happened so far.
+    void forgetPastWrites() {
+        m_committed.clear();
+        m_fired.clear();
+    }
+
     /// Returns true if a committed transaction affects a znode that matches the pattern (see tree::matchesPattern()).
     /// This includes transactions that a new leader committed by establishing its epoch.
     bool hasCommittedPath(std::string_view pattern) const;

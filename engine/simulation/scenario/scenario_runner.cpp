@@ -128,6 +128,15 @@ void ScenarioRunner::runUntil(VirtualTime until) {
     m_simulator.runUntil(until);
 }
 
+void ScenarioRunner::replaceSteps(const Scenario& steps) {
+    m_scenario.file = steps.file;
+    m_scenario.steps = steps.steps;
+    m_next = 0;
+    m_started = false;
+    m_failure.reset();
+    m_evaluator.observe({}, m_simulator.tables());  // An earlier event must not complete an `on` step.
+}
+
 void ScenarioRunner::setPauseOnNarration(bool on) {
     m_pauseOnNarration = on;
     if (!on) m_unreadNarration.reset();
@@ -264,7 +273,8 @@ bool ScenarioRunner::execute(const std::string& text) {
         fail(withoutPassword(text) + ": " + response.error().message());
         return false;
     }
-    onCommandExecuted(resolved);
+    m_evaluator.onCommand(resolved);
+    m_lesson.onCommand(resolved);
     return !m_failure;
 }
 
@@ -312,14 +322,6 @@ void ScenarioRunner::resolveNodesBefore() {
             break;
     }
     m_evaluator.resolveNodesBeforeEvent(on, SimulatorProbe(m_simulator));
-}
-
-/// Records what later steps need to know about an executed command.
-void ScenarioRunner::onCommandExecuted(const command::Command& done) {
-    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_evaluator.onRequestSent(request->client);
-    const auto* act = std::get_if<command::ClientAction>(&done);
-    if (act && act->kind == command::ClientAction::Kind::Kill) m_evaluator.onClientKilled(act->client);
-    m_lesson.onCommand(done);
 }
 
 // --- Lessons -------------------------------------------------------------------------------------------------------
@@ -382,8 +384,14 @@ void ScenarioRunner::completeTaskForStudent() {
 
 void ScenarioRunner::onUserCommand(const command::Command& command) {
     const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.remainingCommands(m_simulator).size() : 0;
-    onCommandExecuted(command);
-    if (!m_lesson.hasStudent() || finished()) return;
+    m_evaluator.onCommand(command);
+    m_lesson.onCommand(command);
+    if (finished()) return;
+    if (!m_lesson.hasStudent()) {
+        // The command may have caused the awaited event, and the next command would replace its records.
+        if (m_started && isOneOf<WaitForEvent, WaitForClient>(m_scenario.steps[m_next].action)) runSteps();
+        return;
+    }
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && m_lesson.remainingCommands(m_simulator).size() == missingBefore)
         m_evaluator.ignoreLastRequest(request->client);

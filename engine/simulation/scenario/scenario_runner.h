@@ -85,6 +85,8 @@ public:
     /// resolved before execution. The command may complete the lesson's task. A fault that is not part of the task ends
     /// the lesson, because the explanation might no longer be true.
     void onUserCommand(const command::Command& command);
+    /// Replaces the remaining steps and clears a failure. Bound names and the simulation are kept.
+    void replaceSteps(const Scenario& steps);
     /// Runs the scenario to its end.
     void run() { runUntil(VirtualTime::never()); }
 
@@ -131,7 +133,6 @@ private:
     Progress fail(std::string text);
     void narrate(const BilingualText& text);
     bool execute(const std::string& text);
-    void onCommandExecuted(const command::Command& done);
     void finishStep();
     void resolveNodesBefore();
 

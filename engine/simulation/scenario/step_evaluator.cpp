@@ -42,6 +42,12 @@ std::vector<NodeId> StepEvaluator::nodesOf(const std::string& selector, const En
     return selection ? probe.nodes(*selection) : std::vector<NodeId>();
 }
 
+void StepEvaluator::onCommand(const command::Command& done) {
+    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_observer.onRequestSent(request->client);
+    const auto* action = std::get_if<command::ClientAction>(&done);
+    if (action && action->kind == command::ClientAction::Kind::Kill) m_observer.onClientKilled(action->client);
+}
+
 void StepEvaluator::resolveNodesBeforeEvent(const WaitForEvent* on, const EnsembleProbe& probe) {
     m_nodesBefore = on ? nodesOf(on->nodeSelector, probe) : std::vector<NodeId>();
 }

@@ -17,7 +17,9 @@ class StepEvaluator {
 public:
     /// Processes the records of the last event or command. An `on` step looks for its event among them.
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
-    void onClientKilled(const std::string& client) { m_observer.onClientKilled(client); }
+    /// Records what later steps need to know about an executed command.
+    void onCommand(const command::Command& done);
+    void forgetPastWrites() { m_observer.forgetPastWrites(); }
     const RunObserver& observer() const { return m_observer; }
     void observe(std::vector<client::ResponseWithClientName> responses) { m_observer.observe(std::move(responses)); }
     /// Records that the scenario sent a request from this client.

@@ -339,6 +339,8 @@ private slots:
             "f.scenario:1:17: expected a client name containing only letters, digits, _ and -, found \"a b\"");
         row("quote inside a word", "expect response c ok data=\"a\"\n",
             "f.scenario:1:22: quote the whole setting, as in \"data=a b\"");
+        row("action after an event", "on 1 applied kill 1\n",
+            "f.scenario:1:14: expected the end of the line (the action belongs on the next line), found \"kill\"");
         row("trailing token", "wait 1s now\n", "f.scenario:1:9: expected the end of the line, found \"now\"");
         row("no such check", "verify Z-99\n",
             "f.scenario:1:8: expected a check ID such as Z-01 (see `quorumscope-sim list checks`), found \"Z-99\"");
