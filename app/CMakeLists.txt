@@ -22,16 +22,17 @@ qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
 set(precompiled qt_gui)
-qs_module(backend/api USES engine/base engine/trace/* engine/simulation/simulator engine/simulation/scenario common)
+qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
+          engine/simulation/scenario common)
 qs_module(backend/net USES engine/base engine/trace/* engine/client/session LINKS Qt6::Gui Qt6::Network)
 qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
           common backend/api backend/net)
-qs_module(backend/daemon USES engine/base engine/base/io engine/base/platform engine/trace/stream engine/invariants
-          common backend/api
-          backend/local)
+qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config common backend/net backend/local)
+qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants backend/api
+          backend/net backend/local backend/cluster)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net)
 qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/invariants common
           backend/api backend/net)
@@ -71,12 +72,12 @@ qs_module(views/invariants USES engine/trace/record ui/* model/*)
 set(precompiled qt_gui)
 qs_module(cli USES engine/base engine/base/io engine/base/platform engine/trace/* engine/client/session
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
-          backend/local backend/daemon backend model/*)
+          backend/local backend/cluster backend/daemon backend/recording backend model/*)
 target_link_libraries(app_cli PRIVATE CLI11::CLI11)
 
 set(precompiled qt_widgets)
-qs_module(workspaces/start USES engine/base engine/base/platform engine/simulation/simulator engine/simulation/scenario
-          common ui/* backend/net backend/local backend/daemon model/store)
+qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator engine/simulation/scenario
+          common ui/* backend/net backend/cluster model/store)
 qs_module(workspaces/learn USES engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
           views/common views/topology views/playback)
 qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology views/faults views/playback views/history/sequence views/history/txn_log)
@@ -88,6 +89,8 @@ qs_module(workspaces/debug USES engine/base engine/trace/command common ui/* mod
 qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common
           ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts)
+qs_module(workspaces/clusters USES engine/base/platform engine/simulation/simulator common ui/* backend/net
+          backend/cluster backend/daemon backend/remote model/store workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree engine/trace/record engine/server/storage common ui/*
           model/store views/znodes/editor views/znodes/browser)
 

@@ -1,6 +1,5 @@
 #include "app/backend/any_backend_options.h"
 
-#include "app/backend/daemon/daemon_backend.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -12,10 +11,8 @@ std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind) {
             [](const SimulatorBackendOptions& simulator) -> BackendPtr {
                 return std::make_unique<SimulatorBackend>(simulator);
             },
-            [](const LocalBackendOptions& local) -> BackendPtr {
-                if (local.detach) return std::make_unique<DaemonBackend>(local);
-                return std::make_unique<LocalBackend>(local);
-            },
+            [](const LocalBackendOptions& local) -> BackendPtr { return std::make_unique<LocalBackend>(local); },
+            [](const DaemonBackendOptions& daemon) -> BackendPtr { return std::make_unique<DaemonBackend>(daemon); },
             [](const FileBackendOptions& file) -> BackendPtr { return std::make_unique<FileBackend>(file); },
         },
         kind);
@@ -32,7 +29,8 @@ trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind) {
 QHostAddress listenAddressOf(const AnyBackendOptions& kind) {
     return std::visit(overload{
                           [](const FileBackendOptions&) { return QHostAddress(QHostAddress::LocalHost); },
-                          [](const auto& options) { return options.listenAddress; },
+                          [](const SimulatorBackendOptions& options) { return options.listenAddress; },
+                          [](const auto& options) { return options.servers.listenAddress; },
                       },
                       kind);
 }

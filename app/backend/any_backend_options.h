@@ -1,16 +1,19 @@
-// The options of the simulator, a local cluster or a file. The active alternative selects the backend.
+// The options of the simulator, servers that this process runs, a named cluster or a file. The active alternative
+// selects the backend.
 #pragma once
 
 #include <memory>
 #include <variant>
 
+#include "app/backend/daemon/daemon_backend.h"
 #include "app/backend/local/local_backend.h"
 #include "app/backend/recording/file_backend.h"
 #include "app/backend/simulator/simulator_backend.h"
 
 namespace qs::app {
 
-using AnyBackendOptions = std::variant<SimulatorBackendOptions, LocalBackendOptions, FileBackendOptions>;
+using AnyBackendOptions =
+    std::variant<SimulatorBackendOptions, LocalBackendOptions, DaemonBackendOptions, FileBackendOptions>;
 
 std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind);
 Capabilities capabilitiesOf(const AnyBackendOptions& kind);

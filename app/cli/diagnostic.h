@@ -6,12 +6,17 @@
 
 namespace qs::app {
 
+// The exit codes other than 0.
+inline constexpr int ExitRefused = 1;   ///< The command was refused, or an expectation failed.
+inline constexpr int ExitBadInput = 2;  ///< The input is invalid, or the output cannot be written.
+inline constexpr int ExitViolation = 3;
+
 /// Writes `line` and a line feed.
 void printDiagnostic(const QString& line);
 /// Writes "quorumscope: ", `message` and a line feed.
 void printError(std::string_view message);
-/// Prints the error and returns `exitCode`. The default exit code indicates bad input or a write error.
-int failWith(std::string_view message, int exitCode = 2);
+/// Prints the error and returns `exitCode`.
+int failWith(std::string_view message, int exitCode = ExitBadInput);
 /// Installs a handler that escapes control characters in Qt's warnings, which can quote file names and text from
 /// servers.
 void escapeQtMessages();

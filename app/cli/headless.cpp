@@ -1,57 +1,129 @@
 #include "app/cli/headless.h"
 
 #include <QCoreApplication>
+#include <QDir>
+#include <QTemporaryDir>
 #include <algorithm>
 
+#include "app/backend/daemon/daemon_connection.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/cli/cluster_commands.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless_run.h"
+#include "engine/base/format.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr int CannotWrite = 2;
+/// Creates the backend's options. `directory` receives the directory of a temporary cluster.
+Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
+                                     std::optional<QTemporaryDir>& directory) {
+    if (!options.clusterName.isEmpty()) {
+        const auto cluster = Cluster::open(options.clusterName);
+        const auto servers = cluster ? cluster->servers() : cluster.error();
+        if (!servers) return servers.error();
+        const Membership& members = servers->membership;
+        if (play && (play->config.protocol != servers->protocol || play->config.voterCount != members.voters.size() ||
+                     play->config.observerCount != members.observers.size()))
+            return Error{play->file,
+                         fmt::format("the scenario is for another ensemble; cluster '{}' needs the line \"ensemble {} "
+                                     "replicas={} observers={}\"",
+                                     cluster->name().toStdString(), toString(servers->protocol), members.voters.size(),
+                                     members.observers.size())};
+        return AnyBackendOptions(DaemonBackendOptions{*cluster, *servers});
+    }
+    if (!options.usesTemporaryCluster) {
+        SimulatorBackendOptions out =
+            simulatorOptions(options, options.clientPort.value_or(SimulatorBackendOptions{}.clientPort));
+        out.scenario = play;
+        out.acceptsSteps = !play;
+        return AnyBackendOptions(out);
+    }
+    ClusterPlan plan = clusterPlanOf(options);
+    if (play) {
+        plan.voters = play->config.voterCount;
+        plan.observers = play->config.observerCount;
+        plan.protocol = play->config.protocol;
+    }
+    if (!directory.emplace().isValid()) return fileError(QDir::tempPath(), directory->errorString());
+    const auto cluster = Cluster::create(QStringLiteral("run"), plan, directory->path());
+    const auto servers = cluster ? cluster->servers() : cluster.error();
+    if (!servers) return servers.error();
+    return AnyBackendOptions(LocalBackendOptions{*servers});
+}
 
-/// Runs the backend. If `play` is set, plays that scenario and stores its result in `report`.
-int run(const AnyBackendOptions& kind, const QString& traceFile, bool asDaemon,
-        const std::optional<scenario::Scenario>& play, std::optional<scenario::ScenarioReport>& report) {
+/// Runs one ensemble. If `play` is set, plays that scenario and stores its outcome in `result`.
+int runOnce(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
+            std::optional<scenario::ScenarioResult>& result) {
+    std::optional<QTemporaryDir> directory;
+    const auto backend = backendFor(options, play, directory);
+    if (!backend) return failWith(backend.error().message());
+    if (const auto* named = std::get_if<DaemonBackendOptions>(&*backend)) {
+        if (const auto daemon = DaemonConnection::open(named->cluster); !daemon)
+            return failWith(daemon.error().message(), ExitRefused);
+    }
     std::unique_ptr<TraceFile> trace;
-    if (!traceFile.isEmpty()) {
-        // Claim the cluster directory before creating the trace file. A trace file in an unclaimed directory would make
-        // the directory appear to belong to another program.
-        const auto* local = std::get_if<LocalBackendOptions>(&kind);
-        if (const auto* managed = local ? std::get_if<ManagedClusterOptions>(&local->servers) : nullptr) {
-            if (const auto error = ServerFiles::claimDirectory(managed->directory)) return failWith(error->message());
-        }
-        trace = std::make_unique<TraceFile>(traceFile, settingsOf(kind));
+    if (!options.traceFile.isEmpty()) {
+        trace = std::make_unique<TraceFile>(options.traceFile, settingsOf(*backend));
         if (!trace->errorString().isEmpty()) return failWith(trace->errorString().toStdString());
     }
-    HeadlessRun run(kind, std::move(trace), asDaemon, play);
+    HeadlessRun run(*backend, std::move(trace), play, {options.program, options.terminatesProgram});
     run.start();
     const int status = QCoreApplication::exec();
     run.stop();
-    report = run.report();
-    return status == 0 && (run.hasTraceWriteError() || run.hasStandardStreamError()) ? CannotWrite : status;
+    result = run.result();
+    if (directory && run.hasEnsembleFailed()) directory->setAutoRemove(false);  // The error refers to a server's log.
+    return status == 0 && run.hasOutputError() ? ExitBadInput : status;
+}
+
+/// Returns why the branches cannot be played with these options, or an empty string if they can.
+std::string checkBranches(const CommandLineOptions& options, const std::vector<scenario::Scenario>& branches) {
+    const std::string file = options.scenarioPath.toStdString();
+    if (branches.size() > 1 && !options.traceFile.isEmpty())
+        return file +
+               ": cannot write a trace for a scenario with several branches; select one with quorumscope-sim run "
+               "--branch";
+    if (branches.size() > 1 && !options.clusterName.isEmpty())
+        return file + ": a named cluster cannot play several branches, because its data persists between them";
+    if (options.clusterName.isEmpty() && !options.usesTemporaryCluster) return {};
+    for (const scenario::Scenario& branch : branches)
+        if (const auto problem = LocalScenarioRunner::validate(branch)) return problem->message();
+    return {};
 }
 
 }  // namespace
 
-int runHeadless(const AnyBackendOptions& kind, const QString& traceFile, bool asDaemon) {
-    std::optional<scenario::ScenarioReport> none;
-    return run(kind, traceFile, asDaemon, std::nullopt, none);
+SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quint16 clientPort) {
+    const bool hasWindow = options.subcommand != Subcommand::Run;
+    SimulatorBackendOptions simulator;
+    simulator.config.protocol = options.protocol;
+    simulator.config.voterCount = options.voterCount;
+    simulator.config.observerCount = options.observerCount;
+    simulator.config.seed = options.seed;
+    simulator.clientPort = clientPort;
+    simulator.listenAddress = options.listenAddress;
+    if (!hasWindow) simulator.busyPortPolicy = BusyPortPolicy::Fail;
+    simulator.speed = SpeedSettings{options.startPaused, hasWindow && !options.speed, options.speed.value_or(1.0)};
+    return simulator;
 }
 
-int playHeadless(const std::vector<HeadlessScenario>& branches, const QString& traceFile, JunitFile& junit) {
+int runHeadless(const CommandLineOptions& options, JunitFile& junit) {
+    std::optional<scenario::ScenarioResult> result;
+    if (options.scenarioPath == u"-") return runOnce(options, std::nullopt, result);
+    const auto branches = readBranches(options.scenarioPath);
+    if (!branches) return failWith(branches.error().message());
+    if (const std::string problem = checkBranches(options, *branches); !problem.empty()) return failWith(problem);
     std::vector<scenario::ScenarioResult> played;
     int worst = 0;
-    for (const HeadlessScenario& branch : branches) {
-        std::optional<scenario::ScenarioReport> report;
-        const int status = run(branch.backend, traceFile, false, branch.scenario, report);
-        if (QuitSignals::lastSignalNumber() != 0 && (!report || &branch != &branches.back()))
+    for (const scenario::Scenario& branch : *branches) {
+        result.reset();
+        const int status = runOnce(options, branch, result);
+        if (QuitSignals::lastSignalNumber() != 0 && (!result || &branch != &branches->back()))
             return failWith("interrupted before the scenario finished", 128 + QuitSignals::lastSignalNumber());
-        if (!report) return status;
+        if (!result) return status;
         worst = std::max(worst, status);
-        played.push_back({branch.scenario, *report});
+        played.push_back(*result);
     }
     const QString error = junit.save(scenario::toJunitXml(played));
     return error.isEmpty() ? worst : failWith(error.toStdString());

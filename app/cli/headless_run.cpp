@@ -1,6 +1,7 @@
 #include "app/cli/headless_run.h"
 
 #include <poll.h>
+#include <signal.h>
 #include <unistd.h>
 
 #include <QCoreApplication>
@@ -11,25 +12,22 @@
 
 #include "app/backend/net/listen_address.h"
 #include "app/cli/diagnostic.h"
+#include "engine/base/platform/platform.h"
 #include "engine/base/printable.h"
 
 namespace qs::app {
 
-namespace {
+using namespace Qt::StringLiterals;
 
-constexpr const char* Help =
-    "kill NODES, restart NODES, freeze NODES, thaw NODES, poweroff NODES, slow NODES TIME|ok, skew NODES TIME, drift "
-    "NODES N, cut LINK, heal LINK, heal all, hold [KIND] LINK, release [KIND] LINK, release all, deliver [KIND] LINK, "
-    "drop [KIND] LINK, duplicate [KIND] LINK, hold timers NODES, release timers NODES, delay LINK TIME|ok, clog LINK "
-    "TIME, reset LINK, drop client NAME, cut client NAME [at NODES], heal client NAME, delay client NAME TIME|ok, "
-    "expire client NAME, disk NODES full|failing|slow N|hold|sync|crash N|poweroff N|lying|wipe|rot|ok, fire TIMER "
-    "NODES, client NAME at NODES, client NAME: REQUEST, status, help, quit, end (also stops a reattached cluster). "
-    "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, majority, all, "
-    "or a comma-separated list of these. LINK is SET->SET or SET<->SET";
+namespace {
 
 // How long to wait for a leader before executing commands without one.
 constexpr int StartTimeoutMs = 30'000;
 constexpr int ReattachTimeoutMs = 5'000;  ///< how long to wait for a leader in a cluster that was already running
+constexpr int ProgramExitTimeoutMs = 5'000;
+/// Waiting steps need the whole trace of a local cluster in memory, so reading statements keeps it only up to this
+/// size.
+constexpr std::uint64_t MaxRecordsForStatements = 5'000'000;
 
 /// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
 /// while standard output was full.
@@ -48,192 +46,244 @@ int writeAll(const QByteArray& bytes) {
     return 0;
 }
 
+sim::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
+    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&kind)) return simulator->config;
+    const trace::EnsembleSettings settings = settingsOf(kind);
+    sim::SimulatorConfig out;
+    out.protocol = settings.protocol;
+    out.voterCount = settings.membership.voters.size();
+    out.observerCount = settings.membership.observers.size();
+    return out;
+}
+
+/// Returns the report for a scenario that ends early because the program has failed.
+scenario::ScenarioReport interruptedReport(const scenario::Scenario& played, std::vector<trace::CheckerStatus> checks) {
+    scenario::ScenarioReport out;
+    for (const trace::CheckerStatus& check : checks) {
+        const auto expectsIt = [&check](const scenario::ScenarioStep& step) {
+            const auto* expected = std::get_if<scenario::ExpectViolation>(&step.action);
+            return expected && expected->checkId == check.id;
+        };
+        if (std::ranges::none_of(played.steps, expectsIt)) out.unexpectedViolationCount += check.violationCount;
+    }
+    out.checkerStatuses = std::move(checks);
+    return out;
+}
+
 }  // namespace
 
-HeadlessRun::HeadlessRun(const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace, bool asDaemon,
-                         const std::optional<scenario::Scenario>& play)
+HeadlessRun::HeadlessRun(const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace,
+                         const std::optional<scenario::Scenario>& play, Program program)
     : m_trace(std::move(trace)),
       m_backend(makeBackend(kind)),
       m_dispatcher(m_backend),
       m_scenario(play),
-      m_input(STDIN_FILENO),
-      m_host(advertisedHost(listenAddressOf(kind))),
-      m_warning(exposureWarning(listenAddressOf(kind))),
-      m_attached(capabilitiesOf(kind).runsInBackground),
-      m_isLeaderless(settingsOf(kind).protocol == Protocol::Eventual) {
-    connectEnsemble();
-    if (asDaemon) {
-        const QString directory = directoryOf(std::get<LocalBackendOptions>(kind));
-        m_daemonServer = std::make_unique<DaemonServer>(directory, settingsOf(kind), m_backend, m_dispatcher);
-        connect(m_daemonServer.get(), &DaemonServer::shutdownRequested, this, [this] { finish(0); });
+      m_program(std::move(program)),
+      m_listenAddress(listenAddressOf(kind)),
+      m_capabilities(capabilitiesOf(kind)),
+      m_isLeaderless(!traitsOf(settingsOf(kind).protocol).hasLeader) {
+    if (!m_capabilities.canPlayScenarios)
+        m_localRunner = std::make_unique<LocalScenarioRunner>(settingsOf(kind), m_backend, m_dispatcher,
+                                                              std::bind_front(&HeadlessRun::onStepsEnded, this));
+    if (const auto* named = std::get_if<DaemonBackendOptions>(&kind)) {
+        for (const auto& [id, server] : named->servers.servers)
+            m_endpoints.append({id, server.ports.clientPort});
     }
-    if (m_scenario) {
-        playWith(kind);
-    } else {
-        connectInput();
+    connectBackend();
+    if (!m_scenario) {
+        m_statements = std::make_unique<StatementReader>(ensembleOf(kind), m_dispatcher);
+        connectStatements();
     }
-    connect(&m_quit, &QuitSignals::quitRequested, this, [this] { finish(m_scenario ? 1 : 0); });
-}
-
-void HeadlessRun::connectInput() {
-    connect(&m_input, &AsyncLineReader::lineRead, this, &HeadlessRun::enqueueLine);
-    connect(&m_input, &AsyncLineReader::lineTooLong, this, [this] {
-        m_lines.enqueue(QByteArray(AsyncLineReader::MaxLineBytes + 1, ' '));
-        proceed();
+    connect(&m_process, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
+        onProgramEnded(status == QProcess::CrashExit ? u"was killed by a signal"_s
+                       : code != 0                   ? u"exited with code %1"_s.arg(code)
+                                                     : QString());
     });
-    connect(&m_input, &AsyncLineReader::readFailed, this, [this](int error) {
-        if (!m_daemonServer) failStream("read standard input", error);
+    connect(&m_quit, &QuitSignals::quitRequested, this, [this] {
+        const bool isIncomplete = m_scenario || m_process.state() != QProcess::NotRunning;
+        if (!m_finished) m_result.reset();
+        finish(isIncomplete ? 128 + QuitSignals::lastSignalNumber() : m_statements->exitCode());
     });
-    connect(&m_input, &AsyncLineReader::inputEnded, this, [this] {
-        if (m_daemonServer) return;
-        m_lines.enqueue(QByteArray());
-        proceed();
-    });
-}
-
-// --- Scenarios
-
-void HeadlessRun::playWith(const AnyBackendOptions& kind) {
-    m_input.setEnabled(false);
-    const auto end = [this](const scenario::ScenarioReport& report) { endPlay(report); };
-    connect(&m_backend.backend(), &Backend::scenarioEnded, this, end);
-    if (capabilitiesOf(kind).canPlayScenarios) return;
-    m_localRunner = std::make_unique<LocalScenarioRunner>(*m_scenario, settingsOf(kind), m_dispatcher, end);
-    connect(&m_backend.backend(), &Backend::clientResponseReceived, this,
-            [this](const client::ResponseWithClientName& response) { m_localRunner->observe(response); });
-}
-
-void HeadlessRun::endPlay(const scenario::ScenarioReport& report) {
-    if (m_finished) return;
-    print(QString::fromStdString(scenario::toText(*m_scenario, report)).trimmed());
-    m_report = report;
-    finish(report.exitCode());
 }
 
 HeadlessRun::~HeadlessRun() = default;
 
-void HeadlessRun::connectEnsemble() {
+void HeadlessRun::connectStatements() {
+    const StatementReader* reader = m_statements.get();
+    connect(reader, &StatementReader::responseReady, this, &HeadlessRun::print);
+    connect(reader, &StatementReader::stepsRequested, this, &HeadlessRun::playSteps);
+    connect(reader, &StatementReader::requestSent, this, [this](const std::string& client) {
+        if (m_localRunner) m_localRunner->onRequestSent(client);
+    });
+    connect(reader, &StatementReader::readFailed, this,
+            [this](int error) { failStream("read standard input", error); });
+    connect(reader, &StatementReader::ended, this, [this] { endAfterProgram(m_statements->exitCode()); });
+}
+
+void HeadlessRun::connectBackend() {
     Backend* backend = &m_backend.backend();
     connect(backend, &Backend::endpointsChanged, this, &HeadlessRun::onEndpoints);
     connect(backend, &Backend::leaderChanged, this, [this](NodeId leader) {
-        if (leader) serve();
+        if (leader) begin();
     });
     connect(backend, &Backend::batchReady, this, &HeadlessRun::onBatch);
+    connect(backend, &Backend::scenarioEnded, this, &HeadlessRun::onStepsEnded);
+    connect(backend, &Backend::clientResponseReceived, this, [this](const client::ResponseWithClientName& response) {
+        if (m_localRunner) m_localRunner->observe(response);
+    });
+    connect(backend, &Backend::serverPaused, this, [this](NodeId server, VirtualTime time) {
+        if (m_localRunner) m_localRunner->onServerPaused(server, time);
+    });
     connect(backend, &Backend::messageLogged, this,
             [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
+    connect(backend, &Backend::traceUnavailable, this, [this] { finish(ExitRefused); });
     connect(backend, &Backend::startFailed, this, [this](const Text& text) { finish(failWith(text.english)); });
     connect(backend, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
-        printDiagnostic(QStringLiteral("quorumscope: the ensemble stopped: ") + QString::fromStdString(text.english));
+        m_hasEnsembleFailed = true;
+        m_result.reset();
+        printError("the ensemble stopped: " + text.english);
         // Finish from the event loop, so that the response to the command that caused the failure is printed first.
-        QTimer::singleShot(0, this, [this] { finish(1); });
+        QTimer::singleShot(0, this, [this] { finish(ExitRefused); });
     });
 }
 
 void HeadlessRun::start() {
-    if (!m_warning.isEmpty()) printDiagnostic(m_warning);
+    if (const QString warning = exposureWarning(m_listenAddress); !warning.isEmpty()) printDiagnostic(warning);
     m_backend.start();
-    const int timeoutMs = m_attached ? ReattachTimeoutMs : StartTimeoutMs;
+    const int timeoutMs = m_capabilities.runsInBackground ? ReattachTimeoutMs : StartTimeoutMs;
     QTimer::singleShot(timeoutMs, this, [this, timeoutMs] {
-        if (m_serving || m_finished) return;
-        printDiagnostic(QStringLiteral("no leader elected within %1 s; running commands anyway").arg(timeoutMs / 1000));
-        m_startTimedOut = true;
-        if (m_localRunner) m_localRunner->startSteps();
-        proceed();
+        if (m_hasBegun || m_finished) return;
+        printDiagnostic(u"no leader elected within %1 s; running commands anyway"_s.arg(timeoutMs / 1000));
+        begin();
     });
 }
 
 void HeadlessRun::stop() {
+    m_process.disconnect(this);
+    m_processGroup != 0 ? void(::kill(-m_processGroup, SIGTERM)) : m_process.terminate();
+    if (!m_process.waitForFinished(ProgramExitTimeoutMs)) m_process.kill();
+    m_process.waitForFinished();
     m_backend.stop();
-    QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
-}
-
-void HeadlessRun::enqueueLine(const QByteArray& text) {
-    const QByteArray trimmed = text.trimmed();
-    if (trimmed.isEmpty() || trimmed.startsWith('#')) return;
-    m_lines.enqueue(trimmed);
-    proceed();
-}
-
-void HeadlessRun::proceed() {
-    while ((m_serving || m_startTimedOut) && !m_busy && !m_finished && !m_lines.isEmpty())
-        handle(m_lines.dequeue());
-    m_input.setEnabled(!m_scenario && !m_finished && m_lines.size() < MaxWaitingLines);
-}
-
-void HeadlessRun::handle(const QByteArray& text) {
-    if (text.isNull()) {
-        finish(0);
-    } else if (text == "quit") {
-        respond(true, QStringLiteral("quit"));
-        finish(0);
-    } else if (text == "end") {
-        respond(true, QStringLiteral("end"));
-        m_backend.call(&DaemonControl::stopCluster);
-        finish(0);
-    } else if (text == "help") {
-        respond(true, QString::fromUtf8(Help));
-    } else if (text == "status") {
-        m_busy = true;
-        m_dispatcher.reportStatus(makeResponseCallback());
-    } else if (text.size() > AsyncLineReader::MaxLineBytes) {
-        respond(false, QStringLiteral("command too long (limit: %1 bytes)").arg(AsyncLineReader::MaxLineBytes));
-    } else if (const auto command = command::parse(text.toStdString()); command.ok()) {
-        m_busy = true;
-        m_dispatcher.execute(command.value(), trace::CommandSource::User, makeResponseCallback());
-    } else {
-        respond(false, QString::fromStdString(command.error().message()));
-    }
-}
-
-CommandDispatcher::ResponseCallback HeadlessRun::makeResponseCallback() {
-    return [this](bool ok, const Text& text) {
-        m_busy = false;
-        respond(ok, QString::fromStdString(text.english));
-        proceed();
-    };
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
 }
 
 void HeadlessRun::onEndpoints(const QList<ReplicaEndpoint>& endpoints) {
-    m_addresses.clear();
-    for (const ReplicaEndpoint& each : endpoints)
-        if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host, QString::number(each.port)));
-    if (m_isLeaderless && !m_addresses.isEmpty()) serve();
-    if (!m_daemonServer || m_finished) return;
-    if (const Text error = m_daemonServer->listen(); !error.empty()) finish(failWith(error.english));
+    if (!endpoints.isEmpty()) m_endpoints = withLastKnownPorts(endpoints, m_endpoints);
+    if (m_isLeaderless && !m_endpoints.isEmpty()) begin();
 }
 
-void HeadlessRun::serve() {
-    if (m_serving) return;
-    m_serving = true;
-    print(QStringLiteral("serving ") + m_addresses.join(QLatin1Char(',')));
-    if (!m_startTimedOut && m_localRunner) m_localRunner->startSteps();
-    proceed();
+void HeadlessRun::begin() {
+    if (std::exchange(m_hasBegun, true) || m_finished) return;
+    if (m_localRunner && m_capabilities.runsInBackground) m_localRunner->ignoreEarlierHistory();
+    // A trigger must be armed before a client learns the connect string.
+    if (m_localRunner && m_scenario) return m_localRunner->play(*m_scenario, [this] { announce(); });
+    announce();
+    if (m_statements && !m_finished) m_statements->start();
+}
+
+void HeadlessRun::announce() {
+    const QString hosts = connectString(m_endpoints, advertisedHost(m_listenAddress));
+    print(u"serving "_s + hosts);
+    if (m_program.arguments.isEmpty() || m_finished) return;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"ZOOKEEPER_HOSTS"_s, hosts);
+    m_process.setProcessEnvironment(environment);
+    m_process.setProcessChannelMode(QProcess::ForwardedChannels);
+    m_process.setInputChannelMode(m_statements ? QProcess::ManagedInputChannel : QProcess::ForwardedInputChannel);
+    if constexpr (platform::HasLocalClusters)
+        m_process.setChildProcessModifier([this, parent = ::getpid()] {
+            platform::exitWithParent(parent);
+            if (m_program.isTerminated) ::setsid();  // A wrapper such as mvn does not pass on SIGTERM to its children.
+        });
+    m_process.start(m_program.arguments.first(), m_program.arguments.mid(1));
+    if (platform::HasLocalClusters && m_program.isTerminated)
+        m_processGroup = static_cast<pid_t>(m_process.processId());
+    m_process.closeWriteChannel();
+    if (m_process.waitForStarted()) return m_endingStatus ? endAfterProgram(*m_endingStatus) : void();
+    m_result.reset();
+    finish(failWith(u"cannot start %1: %2"_s.arg(m_program.arguments.first(), m_process.errorString()).toStdString()));
+}
+
+// --- Steps
+
+void HeadlessRun::playSteps(const scenario::Scenario& steps) {
+    if (m_capabilities.canPlayScenarios) return m_backend.call(&ScenarioControl::playSteps, steps);
+    if (!m_localRunner)
+        return m_statements->refuseSteps(u"the trace is too long for this statement; only commands are available"_s);
+    if (const auto problem = LocalScenarioRunner::validate(steps))
+        return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
+    m_localRunner->play(steps, [] {});
+}
+
+void HeadlessRun::onStepsEnded(const scenario::ScenarioReport& report) {
+    if (m_finished) return;
+    if (m_statements) return m_statements->onStepsEnded(report);
+    m_result = {*m_scenario, report};
+    m_endingStatus = report.exitCode();
+    // A short scenario can end before the first election, and thus before the program has started.
+    if (m_hasBegun || m_program.arguments.isEmpty() || report.exitCode() != 0) endAfterProgram(report.exitCode());
+}
+
+void HeadlessRun::onProgramEnded(const QString& failure) {
+    if (m_finished) return;
+    if (!failure.isEmpty()) m_programFailure = u"the program %1 %2"_s.arg(m_program.arguments.first(), failure);
+    if (m_endingStatus) return endAfterProgram(*m_endingStatus);
+    if (failure.isEmpty()) return;
+    if (m_scenario) m_result = {*m_scenario, interruptedReport(*m_scenario, m_checks)};
+    endAfterProgram(m_result ? m_result->report.exitCode() : 0);
+}
+
+void HeadlessRun::endAfterProgram(int status) {
+    m_endingStatus = status;
+    if (status == 0 && !m_program.isTerminated && m_process.state() != QProcess::NotRunning) return;
+    if (m_finished) return;
+    if (m_statements)
+        status = std::max(status, m_statements->exitCode());  // A violation can follow the last statement.
+    if (m_result && !m_programFailure.isEmpty()) {
+        auto& [played, report] = *m_result;
+        std::vector<scenario::ScenarioStep>& steps = played.steps.detach();
+        steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(report.completedStepCount),
+                     {0, 0, scenario::RunCommand{m_program.arguments.first().toStdString()}});
+        report.failure = Error{{}, m_programFailure.toStdString()};
+        report.isRealTime = !m_capabilities.hasTimeControl;
+    } else if (!m_programFailure.isEmpty()) {
+        printError(m_programFailure.toStdString());
+    }
+    if (m_result) print(QString::fromStdString(scenario::toText(m_result->scenario, m_result->report)).trimmed());
+    finish(m_programFailure.isEmpty() ? status : std::max(status, ExitRefused));
+}
+
+/// Fails the run if an invariant that held during the scenario is violated while the run waits for the program.
+void HeadlessRun::checkLateViolations(const trace::Batch& batch) {
+    scenario::ScenarioReport& report = m_result->report;
+    for (const trace::Violation& violation : batch.violations) {
+        const auto check = std::ranges::find(report.checkerStatuses, violation.checkerId, &trace::CheckerStatus::id);
+        if (check == report.checkerStatuses.end() || check->violationCount > 0) continue;
+        check->violationCount = report.unexpectedViolationCount = 1;
+        return endAfterProgram(ExitViolation);
+    }
 }
 
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     m_backend.backend().acknowledge();
     for (const trace::Violation& violation : batch->violations) {
-        printDiagnostic(QStringLiteral("invariant %1 violated at record %2: %3")
-                            .arg(QString::fromStdString(violation.checkerId))
-                            .arg(violation.recordSeq)
-                            .arg(QString::fromStdString(violation.text.english)));
+        printDiagnostic(u"invariant %1 violated at record %2: %3"_s.arg(
+            QString::fromStdString(violation.checkerId), QString::number(violation.recordSeq),
+            QString::fromStdString(violation.text.english)));
+        if (m_statements) m_statements->onViolation(violation.checkerId);
     }
+    if (!batch->checkerStatuses.empty()) m_checks = batch->checkerStatuses;
+    if (m_result && !m_finished) checkLateViolations(*batch);
+    const bool isTooLong = !batch->records.empty() && batch->records.back().seq > MaxRecordsForStatements;
+    if (m_localRunner && m_statements && isTooLong && !m_localRunner->isPlaying()) m_localRunner.reset();
     if (m_localRunner) m_localRunner->observe(*batch);
-    if (m_daemonServer) m_daemonServer->feed(*batch);
     if (m_trace && !m_trace->write(*batch)) {
-        printDiagnostic(QStringLiteral("quorumscope: ") + m_trace->errorString());
+        printError(m_trace->errorString().toStdString());
         m_trace.reset();
-        m_traceFailed = true;
-        finish(2);
+        m_hasOutputError = true;
+        finish(ExitBadInput);
     }
-}
-
-void HeadlessRun::respond(bool ok, const QString& text) {
-    m_hadError = m_hadError || !ok;
-    QString line = (ok ? QStringLiteral("ok ") : QStringLiteral("error ")) + text;
-    line.replace(QLatin1Char('\n'), QLatin1Char(' '));
-    print(line.trimmed());
 }
 
 /// Prints a line to standard output. A write error ends an interactive run. A scenario continues after a write error,
@@ -246,15 +296,14 @@ void HeadlessRun::print(const QString& line) {
 }
 
 void HeadlessRun::failStream(const char* what, int error) {
-    if (std::exchange(m_streamFailed, true)) return;
+    if (std::exchange(m_hasOutputError, true)) return;
     printDiagnostic(QString::asprintf("quorumscope: cannot %s: %s", what, std::strerror(error)));
 }
 
 void HeadlessRun::finish(int status) {
-    if (m_finished) return;
-    m_finished = true;
-    if (m_daemonServer) m_daemonServer->close();
-    QCoreApplication::exit(status == 0 && m_attached && m_hadError ? 1 : status);
+    if (std::exchange(m_finished, true)) return;
+    if (m_statements) m_statements->stop();
+    QCoreApplication::exit(status);
 }
 
 }  // namespace qs::app

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "app/backend/local/unsupported_commands.h"
+#include "app/backend/net/client_socket.h"
+#include "engine/base/format.h"
 #include "engine/trace/command/select.h"
 
 namespace qs::app {
@@ -11,6 +13,70 @@ namespace {
 
 /// Time within which servers report a command's immediate effects, such as a crash.
 constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
+/// Time within which an external client gets its name after opening a session.
+constexpr VirtualTime MaxNamingDelay = VirtualTime::ofMs(200);
+/// A trigger is armed this long before a preceding delay ends. An armed trigger can slow the servers down.
+constexpr VirtualTime TriggerLead = VirtualTime::ofMs(500);
+constexpr VirtualTime PauseTimeout = VirtualTime::ofMs(2000);
+
+/// Returns true if a command follows the `on` step at `index` before any time passes.
+bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
+    using namespace scenario;
+    const auto next =
+        std::find_if(steps.begin() + static_cast<std::ptrdiff_t>(index) + 1, steps.end(),
+                     [](const auto& s) { return isOneOf<RunCommand, DelayStep, WaitForEvent>(s.action); });
+    return next != steps.end() && isOneOf<RunCommand>(next->action);
+}
+
+/// Returns the types of the records that can complete the step (see scenario::StepEvaluator). A server cannot pause
+/// after its own death, and has nothing left to do at that point.
+const char* recordTypesOf(const scenario::WaitForEvent& on) {
+    using enum scenario::WaitForEvent::EventKind;
+    switch (on.eventKind) {
+        case Proposed:
+            return "Proposed,SlotProposed";
+        case Logged:
+            return "TxnLogged";
+        case Durable:
+            return "Persisted,SlotAccepted";
+        case Acked:
+            return "Persisted,MessageReceived";
+        case Committed:
+            return "Committed";
+        case Applied:
+            return "Applied";
+        case Sent:
+            return "MessageSent";
+        case Received:
+            return "MessageReceived";
+        case Looking:
+            return "RoleChanged";
+        case Established:
+            return "EpochEstablished,RoleChanged";
+        case Serving:
+            return "ServingStarted";
+        case Snapshot:
+            return "SnapshotStarted";
+        case Promised:
+            return "BallotPromised";
+        case Accepted:
+            return "ValueAccepted";
+        case Chosen:
+            return "ValueChosen";
+        case Learned:
+            return "ValueLearned";
+        case Died:
+            break;
+    }
+    return "";
+}
+
+control::SetTrigger triggerFor(const scenario::WaitForEvent& on) {
+    using enum scenario::WaitForEvent::EventKind;
+    const auto kind = on.eventKind == Acked ? MessageKind::Ack : on.messageKind;
+    return {recordTypesOf(on), kind ? fmt::format("{}", *kind) : std::string(),
+            on.path.size() <= control::SetTrigger::MaxPathBytes ? on.path : std::string(), on.eventKind == Sent};
+}
 
 }  // namespace
 
@@ -79,41 +145,58 @@ private:
     const LocalScenarioRunner& m_runner;
 };
 
-LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& settings,
+LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend,
                                          CommandDispatcher& dispatcher, FinishedCallback onFinished)
-    : m_scenario(std::move(scenario)),
-      m_settings(settings),
+    : m_settings(settings),
+      m_backend(backend),
       m_dispatcher(dispatcher),
       m_onFinished(std::move(onFinished)),
       m_histories(settings.firstSequenceNumber),
       m_state(settings, m_tables, m_histories) {}
 
-std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
+std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
     using namespace scenario;
     if (!traitsOf(scenario.config.protocol).hasLeader)
-        return scenario.file + ": a local cluster supports only ZAB and Multi-Paxos";
+        return Error{scenario.file, "a local cluster supports only ZAB and Multi-Paxos"};
     command::NodeBindings names;  // Validation needs only the bound names, so the node IDs are arbitrary.
-    for (const ScenarioStep& step : scenario.steps) {
-        const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";
-        if (const auto* leader = std::get_if<ExpectLeader>(&step.action))
+    for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
+        const StepAction& action = scenario.steps[i].action;
+        const std::string location = scenario.file + ":" + std::to_string(scenario.steps[i].line);
+        if (const auto* leader = std::get_if<ExpectLeader>(&action))
             names.emplace(leader->leaderBindingName, NodeId{1});
-        if (const auto* doStep = std::get_if<RunCommand>(&step.action)) {
+        if (const auto* doStep = std::get_if<RunCommand>(&action)) {
             const auto command = command::parse(doStep->text, names);
             if (const Text reason = command ? localUnsupportedReason(*command) : Text(); !reason.empty())
-                return location + reason.english;
+                return Error{location, reason};
         }
-        const StepAction& action = step.action;
-        if (std::holds_alternative<HandleEvents>(action))
-            return location + "this step requires the simulator, because a local cluster runs in real time";
-        if (std::holds_alternative<AskQuestion>(action) || std::holds_alternative<AssignTask>(action) ||
-            std::holds_alternative<ShowExplanation>(action))
-            return location + "lessons require the simulator, because a local cluster runs in real time";
+        const auto* on = std::get_if<WaitForEvent>(&action);
+        if (on && on->eventKind == WaitForEvent::EventKind::Snapshot && precedesCommand(scenario.steps, i))
+            return Error{location, "this trigger requires the simulator, because a server cannot pause its snapshot"};
+        if (isOneOf<HandleEvents>(action))
+            return Error{location, "this step requires the simulator, because a local cluster runs in real time"};
+        if (isOneOf<AskQuestion, AssignTask, ShowExplanation>(action))
+            return Error{location, "lessons require the simulator, because a local cluster runs in real time"};
     }
-    return {};
+    return std::nullopt;
 }
 
-void LocalScenarioRunner::startSteps() {
-    m_running = true;
+VirtualTime LocalScenarioRunner::present() const {
+    return monotonicNow() - m_backend.backend().clockOrigin().value_or(monotonicNow());
+}
+
+void LocalScenarioRunner::play(scenario::Scenario steps, std::function<void()> onStarted) {
+    m_scenario = std::move(steps);
+    m_onStarted = std::move(onStarted);
+    m_next = 0;
+    m_started = false;
+    m_isPlaying = true;
+    m_effectsUpTo = present() + MaxEffectDelay;
+    proceed();
+}
+
+void LocalScenarioRunner::onServerPaused(NodeId server, VirtualTime time) {
+    if (m_trigger.events.empty()) return;  // Disarming has resumed the server.
+    m_paused[server] = time;
     proceed();
 }
 
@@ -136,19 +219,33 @@ void LocalScenarioRunner::observe(const client::ResponseWithClientName& response
 
 /// Returns true once the trace contains the last command and its effects, so that the next step can run.
 bool LocalScenarioRunner::isReady() const {
-    return m_running && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
+    return m_isPlaying && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
+}
+
+/// Stays behind the trace while a step waits for a client. The client's name is traced after its first requests, which
+/// the following steps must not miss.
+VirtualTime LocalScenarioRunner::consumableUpTo() const {
+    const bool waitsForName = m_isPlaying && !m_onStarted && m_next < m_scenario.steps.size() &&
+                              scenario::isOneOf<scenario::WaitForClient>(m_scenario.steps[m_next].action);
+    return waitsForName ? m_receivedUpTo - MaxNamingDelay : VirtualTime::never();
 }
 
 /// Feeds the records to the steps one at a time.
 void LocalScenarioRunner::proceed() {
-    while (!m_finished) {
-        if (isReady()) {
-            if (!m_unseen.empty()) m_evaluator.observe(std::exchange(m_unseen, {}), m_tables);
-            runSteps();
+    for (;;) {
+        if (!m_unseen.empty() && (!m_isPlaying || m_onStarted)) {
+            observeUnseen(m_unseen.size());
+        } else if (!m_unseen.empty() && isReady()) {
+            observeUnseen(1);
         }
-        if (m_finished || (m_queued.empty() && m_now >= m_receivedUpTo)) return;
-        if (m_queued.empty()) {
-            m_now = m_receivedUpTo;
+        if (m_forgetsHistory && m_now >= m_runStart) m_evaluator.forgetPastWrites(), m_forgetsHistory = false;
+        if (isReady()) runSteps();
+        if (isReady() && !m_unseen.empty()) continue;
+        const VirtualTime limit = consumableUpTo();
+        if (m_queued.empty() || m_queued.front().at > limit) {
+            const VirtualTime end = std::min(m_receivedUpTo, limit);
+            if (m_now >= end) return resumeServers();
+            m_now = end;
             continue;
         }
         const trace::Record record = m_queued.front();
@@ -168,7 +265,13 @@ void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     if (!issued || !m_executed || m_tables.text(issued->text) != *m_executed) return;
     m_executed.reset();
     m_effectsUpTo = record.at + MaxEffectDelay;
-    m_evaluator.observe(std::exchange(m_unseen, {}), m_tables);
+    observeUnseen(m_unseen.size());
+}
+
+void LocalScenarioRunner::observeUnseen(std::size_t count) {
+    const auto end = m_unseen.begin() + static_cast<std::ptrdiff_t>(count);
+    m_evaluator.observe({m_unseen.begin(), end}, m_tables);
+    m_unseen.erase(m_unseen.begin(), end);
 }
 
 /// Returns the `on` step that the next record could complete.
@@ -178,26 +281,88 @@ const scenario::WaitForEvent* LocalScenarioRunner::nextOn() const {
     return nullptr;
 }
 
+// --- Triggers
+
+VirtualTime LocalScenarioRunner::dueTime(const scenario::DelayStep& delay, VirtualTime start) const {
+    return (delay.isAbsolute ? m_runStart : start) + delay.time;
+}
+
+/// Returns the trigger of the next `on` step that precedes a command, unless a delay keeps that step far away.
+control::SetTrigger LocalScenarioRunner::nextTrigger() const {
+    for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i) {
+        const scenario::StepAction& action = m_scenario.steps[i].action;
+        const auto* delay = std::get_if<scenario::DelayStep>(&action);
+        if (delay && dueTime(*delay, i == m_next && m_started ? m_stepStart : m_now) > m_now + TriggerLead) break;
+        const auto* on = std::get_if<scenario::WaitForEvent>(&action);
+        if (on && *recordTypesOf(*on) != '\0' && precedesCommand(m_scenario.steps, i)) return triggerFor(*on);
+    }
+    return {};
+}
+
+bool LocalScenarioRunner::updateTrigger(const control::SetTrigger& trigger) {
+    if (std::exchange(m_trigger, trigger) == trigger) return false;
+    if (trigger.events.empty()) {
+        m_paused.clear();
+        m_dispatcher.call(&TriggerControl::setTrigger, trigger, [](bool, const Text&) {});
+        return false;
+    }
+    m_awaitingResponse = true;
+    m_dispatcher.call(&TriggerControl::setTrigger, trigger, [this](bool ok, const Text& response) {
+        m_awaitingResponse = false;
+        if (!ok) fail("cannot arm the trigger: " + response.english);
+        proceed();
+    });
+    return true;
+}
+
+/// Resumes the servers whose pause the steps have passed without running a command.
+void LocalScenarioRunner::resumeServers() {
+    if (!isReady() || m_onStarted || m_matchedAt || updateTrigger(nextTrigger())) return;
+    std::erase_if(m_paused, [this](const auto& paused) {
+        if (paused.second <= m_now) m_backend.call(&TriggerControl::resumeServer, paused.first);
+        return paused.second <= m_now;
+    });
+}
+
+LocalScenarioRunner::Progress LocalScenarioRunner::awaitPause() {
+    if (!m_paused.empty()) return m_matchedAt.reset(), Progress::Done;
+    if (m_now >= *m_matchedAt + PauseTimeout) fail("the event occurred before its trigger was armed");
+    return Progress::Waiting;
+}
+
+// --- Steps
+
 /// Runs steps until one has to wait.
 void LocalScenarioRunner::runSteps() {
-    while (!m_finished && m_next < m_scenario.steps.size()) {
+    // Disarming would resume a paused server, so that is left to resumeServers().
+    const auto isArming = [this] {
+        const control::SetTrigger trigger = nextTrigger();
+        return !trigger.events.empty() && updateTrigger(trigger);
+    };
+    if (m_onStarted) {
+        if (isArming()) return;
+        m_evaluator.observe({}, m_tables);  // An earlier event must not complete an `on` step.
+        std::exchange(m_onStarted, {})();
+    }
+    while (m_next < m_scenario.steps.size()) {
+        const scenario::StepAction& action = m_scenario.steps[m_next].action;
+        if (scenario::isOneOf<scenario::RunCommand>(action) && isArming()) return;
         if (!std::exchange(m_started, true)) {
             m_stepStart = m_now;
             m_timesDone = 0;
         }
-        if (attempt(m_scenario.steps[m_next].action) == Progress::Waiting || m_finished) return;
+        if (attempt(action) == Progress::Waiting) return;
         ++m_next;
         m_started = false;
     }
-    if (!m_finished) finish();
+    finish(std::nullopt);
 }
 
 LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::StepAction& action) {
     using namespace scenario;
-    if (const auto* delay = std::get_if<DelayStep>(&action)) {
-        const VirtualTime due = delay->isAbsolute ? delay->time : m_stepStart + delay->time;
-        return m_now >= due ? Progress::Done : Progress::Waiting;
-    }
+    if (m_matchedAt) return awaitPause();
+    if (const auto* delay = std::get_if<DelayStep>(&action))
+        return m_now >= dueTime(*delay, m_stepStart) ? Progress::Done : Progress::Waiting;
     if (const auto* doStep = std::get_if<RunCommand>(&action)) return execute(*doStep);
     if (const auto* by = std::get_if<SetCommandSource>(&action)) m_source = by->source;
     if (!StepEvaluator::canEvaluate(action)) return Progress::Done;
@@ -207,7 +372,11 @@ LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::StepA
     } else if (!*done && hasTimedOut(timeoutOf(action))) {
         fail(m_evaluator.timeoutMessage(action, ClusterProbe(*this)));
     }
-    return done && *done ? Progress::Done : Progress::Waiting;
+    if (!done || !*done) return Progress::Waiting;
+    const auto* on = std::get_if<WaitForEvent>(&action);
+    if (!on || *recordTypesOf(*on) == '\0' || !precedesCommand(m_scenario.steps, m_next)) return Progress::Done;
+    m_matchedAt = m_now;
+    return awaitPause();
 }
 
 LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCommand& step) {
@@ -220,7 +389,6 @@ LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCo
     m_awaitingResponse = true;
     m_executed = command::formatRedacted(*command);
     m_dispatcher.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
-        if (m_finished) return;
         m_awaitingResponse = false;
         if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);
         ++m_timesDone;
@@ -232,16 +400,17 @@ LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCo
 }
 
 void LocalScenarioRunner::fail(const std::string& reason) {
-    if (m_finished) return;
-    m_finished = true;
-    const std::string location = m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line);
-    m_onFinished(
-        {m_next, Error{location, reason}, m_checks, m_evaluator.unexpectedViolationCount(m_checks), m_now, true});
+    if (m_isPlaying) finish(Error{m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line), reason});
 }
 
-void LocalScenarioRunner::finish() {
-    m_finished = true;
-    m_onFinished({m_next, std::nullopt, m_checks, m_evaluator.unexpectedViolationCount(m_checks), m_now, true});
+void LocalScenarioRunner::finish(std::optional<Error> failure) {
+    m_isPlaying = false;
+    m_onStarted = {};
+    m_executed.reset();
+    m_matchedAt.reset();
+    updateTrigger({});
+    m_onFinished({m_next, std::move(failure), m_checks, m_evaluator.unexpectedViolationCount(m_checks),
+                  m_now - m_runStart, true});
 }
 
 }  // namespace qs::app

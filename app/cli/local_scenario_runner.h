@@ -1,9 +1,13 @@
-// Plays a scenario against a local cluster in real time. Events are read from the cluster's trace, so a step runs
-// shortly after the event that triggers it. In the simulator, the step and the event occur at the same instant.
+// Plays scenario steps against a local cluster in real time, by following the cluster's trace.
+//
+// The trace arrives some milliseconds late. Commands that follow an `on` step are nevertheless exact: the servers get a
+// trigger in advance, pause at each record that may be the event, and stay paused until the runner has caught up and
+// executed those commands.
 #pragma once
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 
 #include "app/backend/api/command_dispatcher.h"
@@ -17,15 +21,22 @@ namespace qs::app {
 class LocalScenarioRunner {
 public:
     using FinishedCallback = std::function<void(const scenario::ScenarioReport&)>;
-    /// `onFinished` is called once, when the last step completes or a step fails. validate() must accept the scenario,
-    /// and `dispatcher` must outlive this object.
-    LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& settings,
-                        CommandDispatcher& dispatcher, FinishedCallback onFinished);
+    /// `onFinished` is called once for each play(), when the last step completes or a step fails. `backend` and
+    /// `dispatcher` must outlive this object.
+    LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend, CommandDispatcher& dispatcher,
+                        FinishedCallback onFinished);
 
-    /// Returns "FILE:LINE: reason" if a local cluster cannot play the scenario, or an empty string if it can.
-    static std::string validate(const scenario::Scenario& scenario);
-    /// Starts the first step. Call this once, when a leader is serving.
-    void startSteps();
+    /// Returns why a local cluster cannot play the scenario, or nullopt if it can.
+    static std::optional<Error> validate(const scenario::Scenario& scenario);
+    /// Makes the present the start of the run, for a cluster that was already running.
+    void ignoreEarlierHistory() { m_runStart = present(), m_forgetsHistory = true; }
+    /// Plays steps that validate() accepts. Calls `onStarted` just before the first step, once the runner has caught up
+    /// with the cluster and armed the first trigger.
+    void play(scenario::Scenario steps, std::function<void()> onStarted);
+    bool isPlaying() const { return m_isPlaying; }
+    /// Call this for each client request that is not one of the steps.
+    void onRequestSent(const std::string& client) { m_evaluator.onRequestSent(client); }
+    void onServerPaused(NodeId server, VirtualTime time);
     /// Call this for every batch of the run.
     void observe(const trace::Batch& batch);
     /// Call this for every response to a built-in client.
@@ -35,8 +46,19 @@ private:
     class ClusterProbe;
     enum class Progress { Done, Waiting };
 
+    /// Returns the current time in the trace's clock.
+    VirtualTime present() const;
     bool isReady() const;
+    VirtualTime consumableUpTo() const;
+    VirtualTime dueTime(const scenario::DelayStep& delay, VirtualTime start) const;
+    Progress awaitPause();
+    control::SetTrigger nextTrigger() const;
+    /// Returns true if the trigger is being changed.
+    bool updateTrigger(const control::SetTrigger& trigger);
+    void resumeServers();
     void proceed();
+    /// Passes the oldest `count` records of m_unseen to the evaluator.
+    void observeUnseen(std::size_t count);
     void runSteps();
     Progress attempt(const scenario::StepAction& action);
     Progress execute(const scenario::RunCommand& step);
@@ -44,10 +66,11 @@ private:
     bool hasTimedOut(VirtualTime timeout) const { return m_now >= m_stepStart + timeout; }
     const scenario::WaitForEvent* nextOn() const;
     void fail(const std::string& reason);
-    void finish();
+    void finish(std::optional<Error> failure);
 
-    const scenario::Scenario m_scenario;
+    scenario::Scenario m_scenario;
     const trace::EnsembleSettings m_settings;
+    BackendHandle& m_backend;
     CommandDispatcher& m_dispatcher;
     const FinishedCallback m_onFinished;
     scenario::StepEvaluator m_evaluator;
@@ -57,10 +80,10 @@ private:
     ClientIndex m_clients{m_tables, ClientIndex::HistoryPolicy::Discard};
     RequestTracker m_requests{m_clients, m_tables};
     std::vector<trace::CheckerStatus> m_checks;
-    std::deque<trace::Record> m_queued;   ///< records that have not been applied to m_state
-    std::vector<trace::Record> m_unseen;  ///< applied records that no step has examined yet
-    VirtualTime m_receivedUpTo;           ///< the trace is complete up to this time
-    VirtualTime m_now;                    ///< the steps have processed the trace up to this time
+    std::deque<trace::Record> m_queued;  ///< records that have not been applied to m_state
+    std::deque<trace::Record> m_unseen;  ///< applied records that no step has examined yet
+    VirtualTime m_receivedUpTo;          ///< the trace is complete up to this time
+    VirtualTime m_now;                   ///< the steps have processed the trace up to this time
     std::size_t m_next = 0;
     VirtualTime m_stepStart;  ///< when the current step was first attempted
     bool m_started = false;   ///< the current step has been attempted at least once
@@ -69,8 +92,13 @@ private:
     bool m_awaitingResponse = false;
     std::optional<std::string> m_executed;  ///< a command that was sent but has not appeared in the trace yet
     VirtualTime m_effectsUpTo;              ///< time by which the servers will have reported the last command's effects
-    bool m_running = false;
-    bool m_finished = false;
+    VirtualTime m_runStart;                 ///< the time from which `at` steps are measured
+    bool m_forgetsHistory = false;          ///< writes before m_runStart have yet to be forgotten
+    bool m_isPlaying = false;
+    std::function<void()> m_onStarted;       ///< set until the first step starts
+    control::SetTrigger m_trigger;           ///< the trigger that the servers have
+    std::map<NodeId, VirtualTime> m_paused;  ///< the paused servers, and when they reported the pause
+    std::optional<VirtualTime> m_matchedAt;  ///< set while an `on` step has matched but no server has reported a pause
 };
 
 }  // namespace qs::app

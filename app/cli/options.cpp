@@ -2,17 +2,18 @@
 
 // CLI11 compiles slowly. No other file of the application includes it.
 #include <CLI/CLI.hpp>
+#include <QFileInfo>
 #include <QRegularExpression>
 #include <functional>
 
-#include "app/backend/local/extra_config.h"
+#include "app/backend/cluster/cluster.h"
 #include "app/backend/net/port_block.h"
-#include "app/backend/simulator/simulator_backend.h"
 #include "app/common/save_file.h"
 #include "engine/base/platform/platform.h"
 #include "engine/base/renamed_arguments.h"
 #include "engine/client/session/connect_string.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
+#include "engine/trace/command/tokens.h"
 
 namespace qs::app {
 
@@ -47,6 +48,10 @@ OptionValue fileName(QString& out) {
     return {[&out](const QString& text) { return !(out = text).isEmpty(); }, u"a file name"_s};
 }
 
+OptionValue appendedTo(QStringList& out) {
+    return {[&out](const QString& text) { return out.append(text), true; }};
+}
+
 OptionValue oneOf(QString& out, const QStringList& choices) {
     return {[&out, choices](const QString& text) { return choices.contains(out = text); }, choices.join(u" or "_s)};
 }
@@ -79,34 +84,167 @@ void requireThat(bool condition, const QString& message) {
     if (!condition) throw CLI::ValidationError(message.toStdString());
 }
 
+CLI::Option* addOption(CLI::App& app, const char* name, const char* valueName, const char* help,
+                       const OptionValue& value) {
+    const auto storeAll = [name, value](const CLI::results_t& results) {
+        for (const std::string& result : results) {
+            const QString text = QString::fromStdString(result);
+            requireThat(value.store(text), u"%1 expects %2, but got '%3'"_s.arg(
+                                               QString::fromLatin1(name).section(u',', 0, 0), value.expected, text));
+        }
+        return true;
+    };
+    return app.add_option(name, CLI::callback_t(storeAll), help)
+        ->type_name(valueName)
+        ->option_text(*valueName == '\0' ? " " : valueName)
+        ->take_last();
+}
+
+CLI::Option* addFlag(CLI::App& app, const char* name, const char* help, bool& out) {
+    // A blank value name prevents CLI11 from listing the flag's constraints in the help text.
+    const auto store = [&out](const QString& text) { return out = text == u"true"; };
+    return addOption(app, name, " ", help, {store, u"no value"_s})->expected(0);
+}
+
+/// Returns the message for an option or command of an earlier version, or `fallback` if the arguments have none.
+QString replacedArgumentError(const std::vector<std::string>& arguments, const char* fallback) {
+    static constexpr std::pair<std::string_view, const char*> Replaced[] = {
+        {"--headless", "quorumscope run"},
+        {"--connect", "quorumscope connect"},
+        {"--data-dir", "quorumscope cluster create NAME, or --from-configs DIR for an existing directory"},
+        {"--configs", "quorumscope cluster create NAME --from-configs DIR"},
+        {"--detach", "quorumscope cluster start"},
+        {"--keep-running", "quorumscope cluster start"}};
+    for (const auto& [before, now] : Replaced)
+        for (const std::string& argument : arguments)
+            if (argument.substr(0, argument.find('=')) == before)
+                return u"%1 has been replaced; use %2"_s.arg(QLatin1String(before.data()), QLatin1String(now));
+    return QString::fromStdString(renamedArgumentError(arguments, fallback));
+}
+
+/// Joins the words of a scenario command. A single argument is the whole command, and needs no quoting.
+QString joinedCommand(QStringList words) {
+    static const QRegularExpression needsQuotes(uR"(^$|[\s"#])"_s);
+    for (QString& word : words)
+        if (words.size() > 1 && word.contains(needsQuotes))
+            word = QString::fromStdString(command::quote(word.toStdString()));
+    return words.join(u' ');
+}
+
+constexpr const char* ExitCodesHelp =
+    "Exit codes:\n"
+    "  0  Success\n"
+    "  1  The command was refused, or an expectation failed\n"
+    "  2  The input is invalid, or the output cannot be written\n"
+    "  3  An invariant was violated";
+
 class ArgumentParser {
 public:
     ArgumentParser();
-    ParsedArguments parse(const QStringList& arguments);
+    ParsedArguments parse(QStringList arguments);
 
 private:
-    CLI::Option* addOption(const char* name, const char* valueName, const char* help, const OptionValue& value);
-    CLI::Option* addFlag(const char* name, const char* help, bool& out);
-    bool given(const char* name) const { return m_app.count(name) > 0; }
+    CLI::App& addCommand(CLI::App& parent, const char* name, const char* description, const char* examples);
+    /// Adds a subcommand of `cluster`. All except `list` take the cluster's name.
+    CLI::App& addAction(ClusterAction action, const char* name, const char* group, const char* description,
+                        const char* examples);
+    void addEnsembleOptions(CLI::App& app, bool includesSimulator);
+    void addSettingOptions(CLI::App& app);
+    void addAppearanceOptions(CLI::App& app, bool includesTheme);
+    void addWindowOptions();
+    void addRun();
+    void addLifecycleActions();
+    void addOtherActions();
+
+    const CLI::App& selected() const;
+    bool given(const char* name) const;
     /// Rejects each of the options. `context` completes the sentence "--seed cannot be used with ...".
     void forbid(std::initializer_list<const char*> names, const QString& context) const;
-    void checkBackend();
+    void takeTrailingArguments(QStringList& arguments);
+    void checkSubcommand();
+    void checkEnsemble();
+    void checkRun() const;
     void checkFiles();
-    void checkConnect() const;
+    std::string complete(const QStringList& words) const;
 
     CLI::App m_app{
         "Runs and visualizes a ZooKeeper-compatible ensemble on this machine.\n"
-        "Standard ZooKeeper clients can connect to it.",
+        "Without a subcommand, it opens the window.",
         "quorumscope"};
+    CLI::App* m_cluster = nullptr;
+    std::map<const CLI::App*, ClusterAction> m_actions;
     CommandLineOptions m_options;
     QString m_backend = u"sim"_s;
-    QString m_protocol;
+    QString m_protocol = u"zab"_s;
     QString m_file;
     bool m_version = false;
     bool m_help = false;
 };
 
 ArgumentParser::ArgumentParser() {
+    m_app.set_help_flag();  // The built-in flag would hide unknown options, and accept "-headless" as "-h".
+    m_app.require_subcommand(0, 1);
+    addFlag(m_app, "-h,--help", "Show this help and exit", m_help);
+    addFlag(m_app, "-v,--version", "Show the version and exit", m_version);
+    addWindowOptions();
+    m_cluster = &addCommand(m_app, "cluster", "Create, start, inspect and remove local clusters",
+                            "  quorumscope cluster create demo --start\n"
+                            "  quorumscope cluster status demo\n"
+                            "  quorumscope cluster exec demo kill leader\n"
+                            "  quorumscope cluster remove demo\n\n"
+                            "Clusters are stored in $QUORUMSCOPE_HOME/clusters, by default in\n"
+                            "~/.local/share/quorumscope/clusters.");
+    m_cluster->require_subcommand(0, 1);
+    m_cluster->footer(m_cluster->get_footer() + "\n\n" + ExitCodesHelp);
+    addLifecycleActions();
+    addOtherActions();
+    addRun();
+    CLI::App& connect = addCommand(m_app, "connect", "Inspect a running ZooKeeper ensemble in a window",
+                                   "  quorumscope connect zk1:2181,zk2:2181/app");
+    addOption(connect, "ADDRESS", "", "HOST:PORT[,...][/CHROOT]. The window is read-only until you allow changes",
+              anyText(m_options.connectString))
+        ->required();
+    addAppearanceOptions(connect, true);
+    CLI::App& compare = addCommand(m_app, "compare", "Run a comparison of two systems and write a report",
+                                   "  quorumscope compare partition.comparison --report report.html");
+    addOption(compare, "FILE", "", "Comparison file", fileName(m_options.comparisonPath))->required();
+    addOption(compare, "--report", "OUT", "The report, as HTML or PDF", fileName(m_options.reportPath))->required();
+    addAppearanceOptions(compare, false);
+    m_app.footer(std::string("Examples:\n"
+                             "  quorumscope --servers 5\n"
+                             "  quorumscope cluster create demo --start\n"
+                             "  quorumscope run test.scenario --backend local -- ./my-program\n\n") +
+                 ExitCodesHelp);
+}
+
+CLI::App& ArgumentParser::addCommand(CLI::App& parent, const char* name, const char* description,
+                                     const char* examples) {
+    CLI::App& app = *parent.add_subcommand(name, description);
+    app.footer(std::string("Examples:\n") + examples);
+    addFlag(app, "-h,--help", "Show this help and exit", m_help);
+    return app;
+}
+
+CLI::App& ArgumentParser::addAction(ClusterAction action, const char* name, const char* group, const char* description,
+                                    const char* examples) {
+    CLI::App& app = addCommand(*m_cluster, name, description, examples);
+    app.group(group);
+    m_actions[&app] = action;
+    if (action != ClusterAction::List)
+        addOption(app, "NAME", "", "Name of the cluster", anyText(m_options.clusterName))->required();
+    // The window uses these options when it runs a command.
+    addOption(app, "--language", "LANGUAGE", "", oneOf(m_options.language, {u"en"_s, u"zh_CN"_s}))->group("");
+    if (action == ClusterAction::Create || action == ClusterAction::Start)
+        addOption(app, "--owner", "PID", "If this command starts the cluster, stop it when process PID exits",
+                  integer(m_options.ownerPid, sim::Bounds<qint64>{1, std::numeric_limits<int>::max()}));
+    if (action == ClusterAction::Start || action == ClusterAction::Stop || action == ClusterAction::Restart ||
+        action == ClusterAction::Logs)
+        addOption(app, "SERVER", "", "ID of one server (default: all)",
+                  integer(m_options.server, sim::Bounds<int>{1, NodeId::MaxTraceableId}));
+    return app;
+}
+
+void ArgumentParser::addEnsembleOptions(CLI::App& app, bool includesSimulator) {
     CommandLineOptions& out = m_options;
     const auto address = [&out](const QString& text) {
         return out.listenAddress.setAddress(text) && out.listenAddress.protocol() == QAbstractSocket::IPv4Protocol;
@@ -115,130 +253,234 @@ ArgumentParser::ArgumentParser() {
         out.speed = text.toDouble();
         return *out.speed >= 0.001 && *out.speed <= 1000;
     };
-    const auto configLine = [&out](const QString& text) {
-        out.extraConfig << text;
-        return true;
-    };
+    const auto add = [&app](auto... arguments) { addOption(app, arguments...)->group("Ensemble"); };
+    add("--servers,--replicas", "N", "Number of voters, 1 to 9 (default: 3)",
+        integer(out.voterCount, sim::bounds::VoterCountRange));
+    add("--observers", "K", "Number of observers, 0 to 9 (default: 0)",
+        integer(out.observerCount, sim::bounds::ObserverCountRange));
+    QStringList protocols{u"zab"_s, u"multipaxos"_s};
+    if (includesSimulator) protocols << u"eventual"_s;
+    add("--protocol", "PROTOCOL",
+        includesSimulator ? "zab (default), multipaxos, or eventual (an AP store, in the simulator only)"
+                          : "zab (default) or multipaxos",
+        oneOf(m_protocol, protocols));
+    add("--port,--client-port", "P", "Client port of server 1; the others use consecutive ports (default: 2181)",
+        integer(out.clientPort, sim::Bounds<quint16>{1, MaxPort}));
+    add("--listen", "ADDRESS",
+        "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
+        "A non-loopback address gives other computers unauthenticated access",
+        OptionValue{address, u"an IPv4 address such as 192.168.1.7 or 0.0.0.0"_s});
+    if (!includesSimulator) return;
+    add("--seed", "N", "Random seed for the simulator (default: 1)",
+        integer(out.seed, sim::Bounds<quint64>{0, std::numeric_limits<quint64>::max()}));
+    add("--speed", "X", "Virtual seconds per real second (default: 1, or automatic in the window)",
+        OptionValue{speed, u"a number from 0.001 to 1000"_s});
+}
 
-    m_app.set_help_flag();  // The built-in flag would hide unknown options, and accept "-headless" as "-h".
-    addFlag("-h,--help", "Show this help and exit", m_help);
-    addFlag("-v,--version", "Show the version and exit", m_version);
-    addOption("FILE", "",
-              "Scenario, saved run, recording, trace or data directory to open, or the subcommand 'compare'",
-              anyText(m_file));
-    addOption("COMPARISON", "", "Comparison file for the 'compare' subcommand", anyText(out.comparisonPath));
-    auto* headless = addFlag("--headless", "Run without a GUI and read commands from standard input", out.headless);
-    addOption("--backend", "BACKEND", "sim (the simulator, default) or local (a local cluster of server processes)",
-              oneOf(m_backend, {u"sim"_s, u"local"_s}));
-    addOption("--protocol", "PROTOCOL", "zab (default), multipaxos, or eventual (an AP store, in the simulator only)",
-              oneOf(m_protocol, {u"zab"_s, u"multipaxos"_s, u"eventual"_s}));
-    addOption("--replicas", "N", "Number of voters, 1 to 9 (default: taken from --data-dir, or 3)",
-              integer(out.voterCount, sim::bounds::VoterCountRange));
-    addOption("--observers", "K", "Number of observers, 0 to 9 (default: taken from --data-dir, or 0)",
-              integer(out.observerCount, sim::bounds::ObserverCountRange));
-    addOption("--client-port", "P", "Client port of node 1; the other nodes use consecutive ports (default: 2181)",
-              integer(out.clientPort, sim::Bounds<quint16>{1, MaxPort}));
-    addOption("--listen", "ADDRESS",
-              "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
-              "A non-loopback address gives other computers unauthenticated access",
-              {address, u"an IPv4 address such as 192.168.1.7 or 0.0.0.0"_s});
-    addOption("--seed", "N", "Random seed for the simulator (default: 1)",
-              integer(out.seed, sim::Bounds<quint64>{0, std::numeric_limits<quint64>::max()}));
-    addOption("--speed", "X", "Virtual seconds per real second (default: automatic, or 1 if headless)",
-              {speed, u"a number from 0.001 to 1000"_s});
-    auto* dataDir = addOption("--data-dir", "DIR", "With --backend local: the data directory", anyText(out.dataDir));
-    addOption("--configs", "DIR", "With --backend local: start servers from the existing zoo.cfg files in DIR",
-              anyText(out.configsDir));
-    addOption("--set", "KEY=VALUE",
-              "With --data-dir: add a line to zoo.cfg; may be repeated.\n"
-              "Pass secrets in the environment variable QUORUMSCOPE_SET instead",
-              {configLine})
+void ArgumentParser::addSettingOptions(CLI::App& app) {
+    addOption(app, "--set", "KEY=VALUE", "Add a setting to each server's zoo.cfg; may be repeated",
+              appendedTo(m_options.settings))
         ->take_all()
-        ->needs(dataDir);
-    addFlag("--production-times",
-            "With --data-dir: use production timeouts (2 s ticks, 4 to 40 s sessions).\n"
-            "A leader failure then blocks writes for more than half a second",
-            out.useProductionTimeouts)
-        ->needs(dataDir);
-    addFlag("--detach",
-            "With --backend local: keep the servers running after the GUI closes or input ends.\n"
-            "To reattach, start quorumscope with the same directory",
-            out.detach);
-    addOption("--trace", "FILE", "With --headless: write the trace to FILE", anyText(out.traceFile))->needs(headless);
-    addOption("--junit", "OUT", "With --headless FILE: write the result as JUnit XML", fileName(out.junitReportPath))
-        ->needs(headless);
-    addOption("--report", "OUT.html", "With --headless compare FILE: write the report as HTML or PDF",
-              fileName(out.reportPath));
-    addOption("--scenario", "FILE", "Same as FILE", anyText(out.scenarioPath));
-    auto* paused = addFlag("--paused", "Start paused", out.startPaused)->excludes(headless);
-    addOption("--connect", "HOST:PORT,.../PATH",
-              "Connect to a running ZooKeeper ensemble (read-only until you allow changes)",
-              anyText(out.connectString));
-    auto* screenshot = addOption("--screenshot", "OUT.png", "Render the window to a PNG file, without a display",
-                                 fileName(out.screenshotPath));
-    auto* at = addOption("--at", "T", "With --screenshot: the virtual time, such as 3s or 2500ms",
-                         parsedBy(out.screenshotTime, parseDuration, u"a time such as 3s or 2500ms"_s));
-    screenshot->needs(at->needs(screenshot))->excludes(headless)->excludes(paused);
-    addOption("--size", "WxH", "With --screenshot: the window size (default: 1440x900)",
-              parsedBy(out.screenshotSize, parseSize, u"WIDTHxHEIGHT from 640x480 to 7680x4320"_s))
-        ->needs(screenshot);
-    addOption("--worksheet", "OUT.pdf", "Export a lesson's questions and answers to a PDF file",
-              fileName(out.worksheetPath))
-        ->excludes(screenshot);
-    addOption("--theme", "THEME", "light or dark", oneOf(out.theme, {u"light"_s, u"dark"_s}));
-    addOption("--language", "LANGUAGE", "en or zh_CN", oneOf(out.language, {u"en"_s, u"zh_CN"_s}));
+        ->group("Ensemble");
+    addFlag(app, "--production-times", "Use production timeouts: ticks of 2 s, and sessions of 4 to 40 s",
+            m_options.usesProductionTimeouts)
+        ->group("Ensemble");
 }
 
-CLI::Option* ArgumentParser::addOption(const char* name, const char* valueName, const char* help,
-                                       const OptionValue& value) {
-    const auto storeAll = [name, value](const CLI::results_t& results) {
-        for (const std::string& result : results) {
-            const QString text = QString::fromStdString(result);
-            requireThat(value.store(text),
-                        u"%1 expects %2, but got '%3'"_s.arg(QLatin1String(name), value.expected, text));
-        }
-        return true;
+void ArgumentParser::addAppearanceOptions(CLI::App& app, bool includesTheme) {
+    if (includesTheme)
+        addOption(app, "--theme", "THEME", "light or dark", oneOf(m_options.theme, {u"light"_s, u"dark"_s}));
+    addOption(app, "--language", "LANGUAGE", "en or zh_CN", oneOf(m_options.language, {u"en"_s, u"zh_CN"_s}));
+}
+
+void ArgumentParser::addWindowOptions() {
+    CommandLineOptions& out = m_options;
+    addOption(m_app, "FILE", "", "Scenario, lesson, saved run, recording, trace or data directory to open",
+              anyText(m_file));
+    addOption(m_app, "--scenario", "FILE", "Same as FILE", anyText(out.scenarioPath));
+    addAppearanceOptions(m_app, true);
+    addEnsembleOptions(m_app, true);
+    auto* paused = addFlag(m_app, "--paused", "Start paused", out.startPaused)->group("Ensemble");
+    const auto add = [this](auto... arguments) {
+        return addOption(m_app, arguments...)->group("Images and documents");
     };
-    return m_app.add_option(name, CLI::callback_t(storeAll), help)
-        ->type_name(valueName)
-        ->option_text(valueName)
-        ->take_last();
+    auto* screenshot = add("--screenshot", "OUT.png", "Render the window to a PNG file, without a display",
+                           fileName(out.screenshotPath));
+    auto* at = add("--at", "T", "With --screenshot: the virtual time, such as 3s or 2500ms",
+                   parsedBy(out.screenshotTime, parseDuration, u"a time such as 3s or 2500ms"_s));
+    screenshot->needs(at->needs(screenshot))->excludes(paused);
+    add("--size", "WxH", "With --screenshot: the window size (default: 1440x900)",
+        parsedBy(out.screenshotSize, parseSize, u"WIDTHxHEIGHT from 640x480 to 7680x4320"_s))
+        ->needs(screenshot);
+    add("--worksheet", "OUT.pdf", "Export a lesson's questions and answers to a PDF file", fileName(out.worksheetPath))
+        ->excludes(screenshot);
 }
 
-CLI::Option* ArgumentParser::addFlag(const char* name, const char* help, bool& out) {
-    // A blank value name prevents CLI11 from listing the flag's constraints in the help text.
-    const auto store = [&out](const QString& text) { return out = text == u"true"; };
-    return addOption(name, " ", help, {store, u"no value"_s})->expected(0);
+void ArgumentParser::addRun() {
+    CLI::App& run = addCommand(m_app, "run", "Run a scenario in headless mode, for example in CI",
+                               "  quorumscope run test.scenario --backend local --junit result.xml -- ./my-test\n"
+                               "  quorumscope run test.scenario --cluster demo\n"
+                               "  printf 'kill leader\\nexpect leader\\n' | quorumscope run -\n\n"
+                               "The program after \"--\" gets the connect string in ZOOKEEPER_HOSTS. The run waits\n"
+                               "for the program, and fails if the program fails.\n\n"
+                               "A scenario has one step per line. The steps below \"on\" run at an exact moment. This\n"
+                               "scenario lets a write commit but drops its response, and then kills the leader:\n\n"
+                               "  ensemble zab replicas=3\n"
+                               "  on leader proposed path=/order within 60s\n"
+                               "    drop client python3\n"
+                               "  expect present path=/order on leader\n"
+                               "  kill leader\n"
+                               "  expect leader");
+    run.footer(run.get_footer() + "\n\n" + ExitCodesHelp);
+    addOption(run, "FILE", "", "Scenario file, or - to read statements from standard input",
+              fileName(m_options.scenarioPath))
+        ->required();
+    addOption(run, "--backend", "BACKEND", "sim (the simulator, default) or local (a temporary local cluster)",
+              oneOf(m_backend, {u"sim"_s, u"local"_s}));
+    addOption(run, "--cluster", "NAME", "Use this running cluster", anyText(m_options.clusterName));
+    addOption(run, "--junit", "OUT", "Write the result as JUnit XML", fileName(m_options.junitReportPath));
+    addOption(run, "--trace", "FILE", "Write the trace to FILE", anyText(m_options.traceFile));
+    addFlag(run, "--terminate", "Stop the program with SIGTERM when the scenario ends, instead of waiting for it",
+            m_options.terminatesProgram);
+    addEnsembleOptions(run, true);
+    addSettingOptions(run);
 }
 
-ParsedArguments ArgumentParser::parse(const QStringList& arguments) {
-    std::vector<std::string> tokens;
-    for (const QString& argument : arguments.mid(1)) {
-        // Handle an empty value such as "--trace=" here. CLI11 would consume the next argument as the value, and that
-        // argument may be the input file.
-        const bool hasEmptyValue = argument.startsWith(u"--") && argument.indexOf(u'=') == argument.size() - 1;
-        tokens.push_back(argument.chopped(hasEmptyValue ? 1 : 0).toStdString());
-        if (hasEmptyValue) tokens.emplace_back();
+void ArgumentParser::addLifecycleActions() {
+    using enum ClusterAction;
+    constexpr const char* Group = "Manage clusters";
+    CLI::App& create = addAction(Create, "create", Group, "Create a cluster",
+                                 "  quorumscope cluster create demo --start\n"
+                                 "  quorumscope cluster create big --servers 5 --observers 2 --set tickTime=500\n"
+                                 "  quorumscope cluster create kafka --from-configs ~/kafka/config\n\n"
+                                 "Without --port, the cluster gets the first free ports from 2181 on that no other\n"
+                                 "cluster has. \"--set -\" reads settings from standard input, which keeps secrets\n"
+                                 "off the command line.");
+    addFlag(create, "--start", "Start the cluster and print its connect string", m_options.startsCluster);
+    addOption(create, "--from-configs", "DIR", "Use the existing ZooKeeper configuration files in DIR, or one file",
+              fileName(m_options.existingConfigs));
+    addFlag(create, "--skip-port-check", "Create the cluster even if its client ports are in use",
+            m_options.skipsPortCheck);
+    addEnsembleOptions(create, false);
+    addSettingOptions(create);
+    addAction(Start, "start", Group, "Start a cluster or one server, and wait until it is serving",
+              "  quorumscope cluster start demo\n  quorumscope cluster start demo 2");
+    addAction(Stop, "stop", Group, "Shut down a cluster or one server gracefully, and keep its data",
+              "  quorumscope cluster stop demo\n  quorumscope cluster stop demo 2");
+    CLI::App& restart = addAction(Restart, "restart", Group, "Restart a running cluster or one server",
+                                  "  quorumscope cluster restart demo --rolling\n  quorumscope cluster restart demo 2");
+    addFlag(restart, "--rolling", "Restart one server at a time, the leader last, without losing the quorum",
+            m_options.isRolling);
+    CLI::App& config =
+        addAction(Config, "config", Group, "Show or change the settings in the zoo.cfg files",
+                  "  quorumscope cluster config demo\n"
+                  "  quorumscope cluster config demo tickTime\n"
+                  "  quorumscope cluster config demo maxSessionTimeout=60000\n"
+                  "  quorumscope cluster config demo metricsProvider.httpPort=7000   # Prometheus\n"
+                  "  quorumscope cluster config demo admin.serverPort=8080           # admin server\n\n"
+                  "You can also edit the files. \"quorumscope cluster status NAME\" shows where they are.");
+    addOption(config, "SETTING", "", "KEY to show, KEY=VALUE to set, or - to read settings from standard input",
+              appendedTo(m_options.settings))
+        ->expected(0, -1)
+        ->allow_extra_args()
+        ->take_all();
+    addOption(config, "--unset", "KEY", "Remove a setting; may be repeated", appendedTo(m_options.removedKeys))
+        ->take_all();
+    addFlag(config, "--json", "Print JSON", m_options.printsJson);
+    addAction(Remove, "remove", Group, "Stop a cluster and delete its data", "  quorumscope cluster remove demo");
+    addAction(Daemon, "daemon", "", "Start the daemon of a cluster", "");
+}
+
+void ArgumentParser::addOtherActions() {
+    using enum ClusterAction;
+    constexpr const char* Group = "Use clusters";
+    const auto addQuery = [this](ClusterAction action, const char* name, const char* help, const char* examples) {
+        CLI::App& app = addAction(action, name, Group, help, examples);
+        addFlag(app, "--json", "Print JSON", m_options.printsJson);
+        return &app;
+    };
+    addQuery(List, "list", "List all clusters", "  quorumscope cluster list --json");
+    addQuery(Status, "status", "Show the state of a cluster's servers", "  quorumscope cluster status demo");
+    addQuery(Address, "address", "Print the connect string of a running cluster",
+             "  zkCli.sh -server \"$(quorumscope cluster address demo)\"");
+    CLI::App* logs = addQuery(Logs, "logs", "Print the logs of all servers, merged by time",
+                              "  quorumscope cluster logs demo --follow\n  quorumscope cluster logs demo 2");
+    addFlag(*logs, "-f,--follow", "Keep printing new lines", m_options.follows);
+    CLI::App& exec = addAction(Exec, "exec", Group, "Inject a fault, or run any other scenario command",
+                               "  quorumscope cluster exec demo kill leader\n"
+                               "  quorumscope cluster exec demo freeze 2\n"
+                               "  quorumscope cluster exec demo 'cut 1<->2'\n"
+                               "  quorumscope cluster exec demo heal all\n"
+                               "  quorumscope cluster exec demo expire client python3\n"
+                               "  quorumscope cluster exec demo help");
+    addOption(exec, "COMMAND", "", "The command; \"help\" lists all commands", anyText(m_options.command));
+    CLI::App& record = addAction(Record, "record", Group, "Save everything that has happened since the cluster started",
+                                 "  quorumscope cluster record demo failover.qsrec\n  quorumscope failover.qsrec");
+    addOption(record, "FILE", "", "The recording to write", fileName(m_options.recordingPath))->required();
+    CLI::App& open =
+        addAction(Open, "open", Group, "Show a running cluster in the window", "  quorumscope cluster open demo");
+    addOption(open, "--theme", "THEME", "light or dark", oneOf(m_options.theme, {u"light"_s, u"dark"_s}));
+}
+
+/// Removes the arguments that CLI11 must not interpret: the program of `run` and the command of `cluster exec`.
+void ArgumentParser::takeTrailingArguments(QStringList& arguments) {
+    if (const qsizetype dashes = arguments.indexOf(u"--"); dashes > 0 && arguments.first() == u"run") {
+        m_options.program = arguments.mid(dashes + 1);
+        arguments.resize(dashes);
+        requireThat(!m_options.program.isEmpty(), u"expected a program after --"_s);
     }
-    std::ranges::reverse(tokens);  // CLI11 expects the arguments in reverse order.
+    if (arguments.mid(0, 2) != QStringList{u"cluster"_s, u"exec"_s}) return;
+    qsizetype start = arguments.value(2) == u"--language" ? 5 : 3;
+    if (arguments.value(start) == u"--") arguments.removeAt(start);
+    if (start >= arguments.size() || arguments.at(start).startsWith(u'-')) return;
+    m_options.command = joinedCommand(arguments.mid(start));
+    arguments.resize(start);
+}
+
+ParsedArguments ArgumentParser::parse(QStringList arguments) {
+    if (arguments.value(0) == u"--complete") return TextRequested{complete(arguments.mid(1))};
     try {
+        takeTrailingArguments(arguments);
+        std::vector<std::string> tokens;
+        for (const QString& argument : std::as_const(arguments)) {
+            // Handle an empty value such as "--trace=" here. CLI11 would consume the next argument as the value, and
+            // that argument may be the input file.
+            const bool hasEmptyValue = argument.startsWith(u"--") && argument.indexOf(u'=') == argument.size() - 1;
+            tokens.push_back(argument.chopped(hasEmptyValue ? 1 : 0).toStdString());
+            if (hasEmptyValue) tokens.emplace_back();
+        }
+        std::ranges::reverse(tokens);  // CLI11 expects the arguments in reverse order.
         m_app.parse(tokens);
-        checkBackend();
+        checkSubcommand();
+        checkEnsemble();
+        checkRun();
         checkFiles();
-        checkConnect();
     } catch (const CLI::ParseError& error) {
         // --help and --version take precedence over invalid values, but not over unknown options.
+        m_help = given("--help");
         const bool informational = m_help || m_version;
-        if (m_app.remaining_size() > 0 || !informational) {
-            const CLI::results_t& junitReportPath = m_app.get_option("--junit")->results();
+        if (m_app.remaining_size(true) > 0 || !informational) {
+            const bool hasReport = given("--junit") && !informational;
             return BadArguments{
-                QString::fromStdString(renamedArgumentError(m_app.remaining(), error.what())),
-                junitReportPath.empty() || informational ? QString() : QString::fromStdString(junitReportPath.back())};
+                replacedArgumentError(m_app.remaining(true), error.what()),
+                hasReport ? QString::fromStdString(selected().get_option("--junit")->results().back()) : QString()};
         }
     }
-    if (m_help) return HelpRequested{m_app.help()};
-    if (m_version) return VersionRequested{};
+    if (m_help) return TextRequested{m_app.help()};
+    if (m_version) return TextRequested{"quorumscope " QS_VERSION "\n"};
     return m_options;
+}
+
+const CLI::App& ArgumentParser::selected() const {
+    const CLI::App* out = &m_app;
+    while (!out->get_subcommands().empty())
+        out = out->get_subcommands().front();
+    return *out;
+}
+
+bool ArgumentParser::given(const char* name) const {
+    const CLI::Option* option = selected().get_option_no_throw(name);
+    return option && option->count() > 0;
 }
 
 void ArgumentParser::forbid(std::initializer_list<const char*> names, const QString& context) const {
@@ -246,58 +488,86 @@ void ArgumentParser::forbid(std::initializer_list<const char*> names, const QStr
         requireThat(!given(name), u"%1 cannot be used with %2"_s.arg(QLatin1String(name), context));
 }
 
-void ArgumentParser::checkBackend() {
+void ArgumentParser::checkSubcommand() {
     CommandLineOptions& out = m_options;
-    if (const QString lines = qEnvironmentVariable(ConfigLinesVariable); !lines.isEmpty()) {
-        out.extraConfig.removeAll(QString());
-        out.extraConfig << lines;
+    if (m_app.get_subcommands().empty()) {
+        const auto isAction = [this](const auto& each) { return each.first->get_name() == m_file.toStdString(); };
+        requireThat(std::ranges::none_of(m_actions, isAction) || QFileInfo::exists(m_file),
+                    u"'%1' is neither a file nor a subcommand; did you mean 'quorumscope cluster %1'?"_s.arg(m_file));
+        return;
     }
-    if (m_backend == u"sim") {
-        forbid({"--detach", "--configs", "--data-dir"}, u"the simulator; add --backend local"_s);
-    } else {
-        requireThat(platform::HasLocalClusters,
-                    u"--backend local is unavailable: this build has no local clusters, which require Linux"_s);
-        requireThat(!out.dataDir.isEmpty() || !out.configsDir.isEmpty(),
-                    u"--backend local requires --data-dir DIR or --configs DIR"_s);
-        forbid({"--seed", "--speed", "--paused"}, u"--backend local, which runs in real time"_s);
-        requireThat(out.headless || !(given("FILE") || given("--scenario")),
-                    u"playing a scenario with --backend local requires --headless"_s);
+    const std::string name = m_app.get_subcommands().front()->get_name();
+    for (const CLI::Option* option : m_app.parse_order()) {
+        const std::string early = option->get_name();
+        requireThat(early == "--theme" || early == "--language",
+                    QString::fromStdString(early + " cannot precede the subcommand '" + name + "'"));
     }
-    if (!out.configsDir.isEmpty()) {
-        forbid({"--data-dir", "--replicas", "--observers", "--protocol", "--client-port", "--listen", "FILE",
-                "--scenario"},
-               u"--configs, whose files define the ensemble"_s);
+    out.subcommand = name == "run"       ? Subcommand::Run
+                     : name == "cluster" ? Subcommand::Cluster
+                     : name == "connect" ? Subcommand::Connect
+                                         : Subcommand::Compare;
+    out.usesTemporaryCluster = m_backend == u"local";
+    if (out.subcommand == Subcommand::Connect) {
+        if (const auto address = client::parseConnectString(out.connectString.toStdString()); !address)
+            requireThat(false, u"'%1': %2"_s.arg(out.connectString, QString::fromStdString(address.error().message())));
     }
-    out.protocol = parseProtocol(m_protocol.toStdString());
-    const ProtocolTraits traits = traitsOf(out.protocol.value_or(Protocol::Zab));
-    requireThat(traits.hasLeader || m_backend == u"sim", u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
-    if (!traits.hasLeader) forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
-    const int port = out.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
+    const bool needsServers = out.subcommand == Subcommand::Cluster || out.usesTemporaryCluster || given("--cluster");
+    requireThat(platform::HasLocalClusters || !needsServers,
+                u"this build has no local clusters, which require Linux"_s);
+    if (out.subcommand != Subcommand::Cluster) return;
+    requireThat(&selected() != m_cluster, u"expected a subcommand; see 'quorumscope cluster --help'"_s);
+    out.clusterAction = m_actions.at(&selected());
+    requireThat(out.clusterAction != ClusterAction::Exec || !out.command.isEmpty(),
+                u"expected a command, such as 'kill leader'"_s);
+    if (out.isRolling) forbid({"SERVER"}, u"--rolling, which restarts all servers"_s);
+    if (out.server != 0) forbid({"--owner"}, u"a single server"_s);
+    requireThat(out.clusterAction != ClusterAction::Create || out.startsCluster || !given("--owner"),
+                u"--owner requires --start"_s);
+    if (given("--from-configs")) {
+        forbid({"--servers", "--observers", "--protocol", "--port", "--listen", "--set", "--production-times",
+                "--skip-port-check"},
+               u"--from-configs, whose files define the ensemble"_s);
+    }
+}
+
+void ArgumentParser::checkEnsemble() {
+    CommandLineOptions& out = m_options;
+    out.protocol = parseProtocol(m_protocol.toStdString()).value_or(Protocol::Zab);
+    if (!traitsOf(out.protocol).hasLeader) {
+        requireThat(!out.usesTemporaryCluster, u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
+        forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
+    }
+    const int port = out.clientPort.value_or(1);
     const int nodes = out.voterCount + out.observerCount;
     requireThat(port + nodes - 1 <= MaxPort,
-                u"--client-port %1 is too high for %2 replicas; the highest port is 65535"_s.arg(port).arg(nodes));
-    out.hasEnsembleOptions = given("--replicas") || given("--observers") || given("--seed") ||
-                             (given("--protocol") && out.dataDir.isEmpty());
+                u"--port %1 is too high for %2 servers; the highest port is 65535"_s.arg(port).arg(nodes));
+    out.hasEnsembleOptions = given("--servers") || given("--observers") || given("--seed") || given("--protocol");
+}
+
+void ArgumentParser::checkRun() const {
+    if (m_options.subcommand != Subcommand::Run) return;
+    requireThat(!m_options.terminatesProgram || !m_options.program.isEmpty(), u"--terminate requires a program"_s);
+    if (given("--cluster")) {
+        requireThat(!m_options.clusterName.isEmpty(), u"--cluster expects a name"_s);
+        forbid({"--backend", "--servers", "--observers", "--protocol", "--port", "--listen", "--seed", "--speed",
+                "--set", "--production-times"},
+               u"--cluster, because that cluster is already running"_s);
+    } else if (m_options.usesTemporaryCluster) {
+        forbid({"--seed", "--speed"}, u"--backend local, which runs in real time"_s);
+    } else {
+        forbid({"--set", "--production-times"}, u"the simulator; add --backend local"_s);
+    }
+    if (m_options.scenarioPath == u"-") forbid({"--junit"}, u"standard input; use a scenario file"_s);
 }
 
 void ArgumentParser::checkFiles() {
     CommandLineOptions& out = m_options;
-    const bool compares = given("--report") || (out.headless && m_file == u"compare");
-    if (compares) {
-        requireThat(out.headless && m_file == u"compare" && given("COMPARISON") && given("--report"),
-                    u"to write a report, use --headless compare FILE --report OUT.html"_s);
-        out.scenarioPath.clear();
-    } else {
-        requireThat(!given("COMPARISON"),
-                    u"unexpected argument '%1'; only one FILE is allowed"_s.arg(out.comparisonPath));
-        requireThat(!given("FILE") || !given("--scenario"), u"use either FILE or --scenario, not both"_s);
-        if (given("FILE")) out.scenarioPath = m_file;
-        requireThat(!given("--junit") || !out.scenarioPath.isEmpty(), u"--junit requires a scenario"_s);
-    }
-    const QString& input = compares ? out.comparisonPath : out.scenarioPath;
+    requireThat(!given("FILE") || !given("--scenario"), u"use either FILE or --scenario, not both"_s);
+    if (!m_file.isEmpty()) out.scenarioPath = m_file;
+    const QString& input = out.subcommand == Subcommand::Compare ? out.comparisonPath : out.scenarioPath;
     for (const char* name : {"--trace", "--junit", "--report", "--screenshot", "--worksheet"}) {
         if (!given(name)) continue;
-        const QString output = QString::fromStdString(m_app.get_option(name)->results().back());
+        const QString output = QString::fromStdString(selected().get_option(name)->results().back());
         std::error_code missing;
         requireThat(!std::filesystem::equivalent(nativePath(input), nativePath(output), missing),
                     u"%1 would overwrite the input file %2"_s.arg(QLatin1String(name), input));
@@ -305,29 +575,42 @@ void ArgumentParser::checkFiles() {
     if (out.scenarioPath.isEmpty()) {
         requireThat(!given("--screenshot"), u"--screenshot requires --scenario FILE"_s);
         requireThat(!given("--worksheet"), u"--worksheet requires a lesson FILE"_s);
-    } else {
-        forbid({"--replicas", "--observers", "--seed", "--protocol"}, u"a scenario, which defines its own ensemble"_s);
-        forbid({"--detach"}, u"a scenario, whose servers stop when it ends"_s);
+    } else if (out.scenarioPath != u"-") {
+        forbid({"--servers", "--observers", "--seed", "--protocol"},
+               u"a scenario; use its first line instead, such as \"ensemble zab replicas=5\""_s);
     }
 }
 
-void ArgumentParser::checkConnect() const {
-    if (!given("--connect")) return;
-    if (const auto address = client::parseConnectString(m_options.connectString.toStdString()); !address) {
-        const QString error = QString::fromStdString(address.error().message());
-        requireThat(false, u"--connect '%1': %2"_s.arg(m_options.connectString, error));
+/// Returns nothing where a file name is expected, which the shell then completes itself.
+std::string ArgumentParser::complete(const QStringList& words) const {
+    const auto isVisible = [](const auto* each) { return !each->get_group().empty(); };
+    const QString partial = words.value(words.size() - 1);
+    const QString previous = words.value(words.size() - 2);
+    const CLI::App* app = &m_app;
+    for (const QString& word : words.mid(0, words.size() - 1))
+        for (const CLI::App* each : app->get_subcommands(isVisible))
+            if (each->get_name() == word.toStdString()) app = each;
+    const auto action = m_actions.find(app);
+    const bool needsCluster = action != m_actions.end() && action->second != ClusterAction::Create &&
+                              action->second != ClusterAction::List && previous.toStdString() == app->get_name();
+    QStringList out;
+    if (partial.startsWith(u'-')) {
+        for (const CLI::Option* option : app->get_options(isVisible))
+            if (!option->get_lnames().empty()) out << u"--"_s + QString::fromStdString(option->get_lnames().front());
+    } else if (needsCluster || previous == u"--cluster") {
+        out = Cluster::names();
+    } else if (!previous.startsWith(u'-')) {
+        for (const CLI::App* each : app->get_subcommands(isVisible))
+            out << QString::fromStdString(each->get_name());
     }
-    for (const CLI::Option* option : m_app.parse_order()) {
-        const std::string name = option->get_name();
-        if (name != "--connect" && name != "--theme" && name != "--language")
-            forbid({name.c_str()}, u"--connect, because that ensemble is already running"_s);
-    }
+    out.removeIf([&](const QString& word) { return !word.startsWith(partial); });
+    return (out << QString()).join(u'\n').toStdString();
 }
 
 }  // namespace
 
 ParsedArguments parseArguments(const QStringList& arguments) {
-    return ArgumentParser().parse(arguments);
+    return ArgumentParser().parse(arguments.mid(1));
 }
 
 std::optional<VirtualTime> parseDuration(const QString& text) {

@@ -1,4 +1,4 @@
-// Parses quorumscope's command line with CLI11. Parsing has no side effects.
+// Parses quorumscope's command line with CLI11. Parsing changes nothing on disk.
 #pragma once
 
 #include <QHostAddress>
@@ -14,24 +14,35 @@
 
 namespace qs::app {
 
+enum class Subcommand { None, Run, Cluster, Connect, Compare };
+enum class ClusterAction {
+    Create,
+    List,
+    Status,
+    Address,
+    Start,
+    Stop,
+    Restart,
+    Config,
+    Logs,
+    Exec,
+    Record,
+    Open,
+    Remove,
+    Daemon
+};
+
 struct CommandLineOptions {
-    bool headless = false;
-    /// The replication protocol. If it is unset, an existing cluster keeps its own, and everything else runs ZAB.
-    std::optional<Protocol> protocol;
+    Subcommand subcommand = Subcommand::None;
+    Protocol protocol = Protocol::Zab;
     int voterCount = 3;     ///< number of voters, 1..9
     int observerCount = 0;  ///< number of observers, 0..9
-    /// Data directory of a local cluster; the simulator is used if both this and `configsDir` are empty.
-    QString dataDir;
-    QString configsDir;                  ///< optional directory of zoo.cfg files, which are used unchanged
-    QStringList extraConfig;             ///< extra zoo.cfg lines for the servers in dataDir
-    bool useProductionTimeouts = false;  ///< apply production timeouts to the servers in dataDir
-    bool detach = false;                 ///< keep the servers running after the GUI closes or headless input ends
-    /// Client port of replica 1; defaults to the saved setting, or 2181 if headless.
+    /// Client port of replica 1; defaults to the saved setting, or 2181 in headless mode.
     std::optional<quint16> clientPort;
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< listen address for clients
     quint64 seed = 1;
-    std::optional<double> speed;  ///< virtual seconds per real second; defaults to automatic, or 1 if headless
-    QString scenarioPath;         ///< optional scenario file
+    std::optional<double> speed;  ///< virtual seconds per real second; defaults to automatic, or 1 in headless mode
+    QString scenarioPath;         ///< optional scenario file; "-" is the standard input of `run`
     bool startPaused = false;     ///< the run starts paused, at virtual time 0
     QString connectString;        ///< optional address of an external ensemble to connect to
     QString worksheetPath;        ///< optional PDF file to generate from a lesson
@@ -45,20 +56,41 @@ struct CommandLineOptions {
     /// "en" or "zh_CN"; defaults to the saved setting (except in screenshots), then the system's.
     QString language;
     QSize screenshotSize{1440, 900};  ///< window size of the screenshot, in pixels
-    bool hasEnsembleOptions = false;  ///< --replicas, --observers, --seed or --protocol was given
+    bool hasEnsembleOptions = false;  ///< --servers, --observers, --seed or --protocol was given
+
+    bool usesTemporaryCluster = false;  ///< `run --backend local`
+    QStringList program;                ///< the program that `run` starts, with its arguments
+    bool terminatesProgram = false;     ///< the program is stopped when the scenario ends
+
+    QString clusterName;
+    ClusterAction clusterAction = ClusterAction::List;
+    int server = 0;           ///< the server that the action applies to, or 0 for all
+    QStringList settings;     ///< KEY=VALUE lines for zoo.cfg, keys to show, or "-" for the lines of standard input
+    QStringList removedKeys;  ///< keys to remove from zoo.cfg
+    QString existingConfigs;
+    QString command;        ///< the scenario command of `cluster exec`
+    QString recordingPath;  ///< the output of `cluster record`
+    qint64 ownerPid = 0;    ///< the cluster stops when this process exits
+    bool usesProductionTimeouts = false;
+    bool skipsPortCheck = false;
+    bool startsCluster = false;
+    bool isRolling = false;
+    bool follows = false;
+    bool printsJson = false;
 };
 
-struct HelpRequested {
+/// Help, the version or shell completions.
+struct TextRequested {
     std::string text;
 };
-struct VersionRequested {};
 struct BadArguments {
     QString message;          ///< the error message, not yet escaped for the terminal
     QString junitReportPath;  ///< the value of --junit, needed to move a stale report aside
 };
-using ParsedArguments = std::variant<CommandLineOptions, HelpRequested, VersionRequested, BadArguments>;
+using ParsedArguments = std::variant<CommandLineOptions, TextRequested, BadArguments>;
 
-/// `arguments` starts with the program name, as argv does.
+/// `arguments` starts with the program name, as argv does. If the first argument is --complete, the result lists the
+/// completions of the last argument, one per line.
 ParsedArguments parseArguments(const QStringList& arguments);
 
 /// Parses a duration in s or ms with up to three decimals, such as "2.5s" or "2500ms". Returns nullopt if it is

@@ -16,7 +16,7 @@ struct Capabilities {
     bool isInMemory = false;
     /// Each node writes a log file.
     bool hasServerLogs = false;
-    /// The servers keep running after the application exits (DaemonControl).
+    /// A daemon runs the servers, so they keep running when the backend stops.
     bool runsInBackground = false;
     /// The trace comes from a file, so there is no ensemble that could execute a command.
     bool isReadOnly = false;

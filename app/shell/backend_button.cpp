@@ -4,6 +4,7 @@
 #include <QMenu>
 #include <QToolTip>
 
+#include "app/common/plain_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/shell/run_files.h"
 
@@ -32,9 +33,9 @@ QString BackendButton::bugDescription() const {
 BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& files) : m_info(info), m_run(run) {
     setObjectName(u"backendButton"_s);
     const int nodes = run.index.membership().allMembers().size();
-    setText((info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
-                                          : tr("Local cluster: %1, %n node(s)", nullptr, nodes))
-                .arg(run.index.liveState().slotLog() ? u"Multi-Paxos"_s : u"ZAB"_s));
+    setText(info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
+                                               .arg(run.index.liveState().slotLog() ? u"Multi-Paxos"_s : u"ZAB"_s)
+                                         : tr("Local cluster: %1").arg(abbreviated(info.clusterName)));
     const PaxosRules& roles = run.index.settings().paxosRules;
     if (!roles.allNodes().empty())
         setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)

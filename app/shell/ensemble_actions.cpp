@@ -8,6 +8,7 @@
 #include "app/shell/presenter_mode.h"
 #include "app/views/faults/fault_history.h"
 #include "app/views/playback/fault_trigger.h"
+#include "app/workspaces/clusters/cluster_process.h"
 
 namespace qs::app {
 
@@ -107,10 +108,13 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
 void EnsembleActions::confirmStopServers() {
     const auto response = QMessageBox::question(
         &m_window, tr("Stop cluster"),
-        tr("The servers in %1 will stop and their clients will be disconnected. The data will be kept.")
-            .arg(m_info.configFolder),
+        tr("The servers of %1 will stop and their clients will be disconnected. The data will be kept.")
+            .arg(m_info.clusterName),
         QMessageBox::Ok | QMessageBox::Cancel, QMessageBox::Cancel);
-    if (response == QMessageBox::Ok) emit stopServersRequested();
+    if (response != QMessageBox::Ok) return;
+    runClusterProcess({u"stop"_s, m_info.clusterName}, this, [this](bool ok, const QString& message) {
+        if (!ok) emit m_context.live.noticePosted(message);
+    });
 }
 
 void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {

@@ -36,10 +36,6 @@ public:
 
     FaultTrigger& faultTrigger() { return *m_faultTrigger; }
 
-signals:
-    /// Emitted when the user confirms that the background cluster should stop.
-    void stopServersRequested();
-
 private:
     void connectFaultHistory();
     /// Undoes or redoes a fault by calling `step`. If this would kill a real server process (`kills`), the user must

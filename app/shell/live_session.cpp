@@ -50,11 +50,10 @@ HistoryPagerOptions pagerOptionsOf(const AnyBackendOptions& backendOptions) {
             Preferences().historyLimits()};
 }
 
-std::optional<LaunchOptions> initialOptionsOf(const AnyBackendOptions& backendOptions) {
-    if (std::holds_alternative<FileBackendOptions>(backendOptions)) return std::nullopt;
-    if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) return *local;
-    const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);
-    return EnsembleOptions{configOf(simulator), simulator.clientPort, false};
+std::optional<EnsembleOptions> initialOptionsOf(const AnyBackendOptions& backendOptions) {
+    const auto* simulator = std::get_if<SimulatorBackendOptions>(&backendOptions);
+    if (!simulator) return std::nullopt;
+    return EnsembleOptions{configOf(*simulator), simulator->clientPort, false};
 }
 
 }  // namespace
@@ -107,7 +106,8 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
     // Queued, because rebuild() deletes the old window, including the menu or dialog in which the user selected the
     // language.
     connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
-    std::visit([this](const auto& options) { startBackend(options); }, backendOptions);
+    if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&backendOptions)) startSimulator(*simulator);
+    if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile, false);
     if (const QString warning = exposureWarning(m_info.listenAddress); !warning.isEmpty())
         emit m_live.noticePosted(warning);
 }
@@ -137,7 +137,7 @@ void LiveSession::stopEnsemble() {
     m_window->setEnabled(false);
 }
 
-void LiveSession::startBackend(const SimulatorBackendOptions& simulator) {
+void LiveSession::startSimulator(const SimulatorBackendOptions& simulator) {
     m_live.setSpeedSetting(simulator.speed);
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
@@ -149,17 +149,6 @@ void LiveSession::startBackend(const SimulatorBackendOptions& simulator) {
     if (simulator.branchCount > 1)
         emit m_live.noticePosted(MainWindow::tr("Playing the first of %n branches. Use File > Open to select another.",
                                                 nullptr, static_cast<int>(simulator.branchCount)));
-}
-
-void LiveSession::startBackend(const LocalBackendOptions& local) {
-    const QString folder = directoryOf(local);
-    emit m_live.noticePosted(
-        local.detach ? MainWindow::tr("The cluster in %1 will keep running after this window closes").arg(folder)
-                     : MainWindow::tr("Starting a local cluster in %1").arg(folder));
-}
-
-void LiveSession::startBackend(const FileBackendOptions& file) {
-    m_window->runFiles().addRecentFile(file.path, false);
 }
 
 LiveSession::~LiveSession() = default;
@@ -189,8 +178,6 @@ void LiveSession::openWindow() {
         // The user may have changed the speed on the Start tab.
         m_handle.call(&TimeControl::setSpeed, m_live.speedSetting());
     });
-    connect(m_window.get(), &MainWindow::stopClusterRequested, this,
-            [this] { m_handle.call(&DaemonControl::stopCluster); });
     connect(m_window.get(), &MainWindow::closed, this, [this] {
         saveLayout();
         QApplication::quit();
@@ -294,8 +281,8 @@ void LiveSession::connectBackendSignals() {
         now.measuredSpeed = realTime;
         m_live.setSpeed(now);
     });
-    connect(&backend, &Backend::leaderChanged, this, [this](NodeId leader) {
-        if (leader) m_window->runFiles().saveClusterDefaults();
+    connect(&backend, &Backend::clusterRestarted, this, [this] {
+        m_window->runFiles().openCluster(m_info.clusterName, m_window->frame().currentWorkspace().name, false);
     });
     connect(&backend, &Backend::usageMeasured, &m_live, &LiveStatus::setReplicaUsage);
     connect(&backend, &Backend::readTracingChanged, &m_live, &LiveStatus::setTracingReads);

@@ -19,7 +19,6 @@
 #include "app/shell/canvas_clock.h"
 #include "app/shell/open_request.h"
 #include "app/shell/window_info.h"
-#include "app/workspaces/start/profiles.h"
 
 namespace qs::app {
 
@@ -66,9 +65,7 @@ public:
 private:
     qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
     void start();
-    void startBackend(const SimulatorBackendOptions& simulator);
-    void startBackend(const LocalBackendOptions& local);
-    void startBackend(const FileBackendOptions& file);
+    void startSimulator(const SimulatorBackendOptions& simulator);
     void connectPager();
     /// Queues a call of the pager on the backend's thread.
     void callPager(std::function<void(HistoryPager&)> call);
@@ -96,8 +93,8 @@ private:
     Run m_run;
     LiveStatus m_live;
     WindowInfo m_info;
-    std::optional<LaunchOptions> m_initialOptions;  ///< Unset for a recording.
-    const std::optional<quint16> m_port;            ///< The client port from the command line.
+    std::optional<EnsembleOptions> m_initialOptions;  ///< Set only for the simulator.
+    const std::optional<quint16> m_port;              ///< The client port from the command line.
     HostWindow& m_hostWindow;
     bool m_started = false;
     bool m_isReplaying = false;  ///< Whether a saved run is still being replayed.

@@ -6,10 +6,11 @@
 #include <QTimer>
 #include <memory>
 
+#include "app/backend/daemon/daemon_connection.h"
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/backend_options.h"
 #include "app/cli/diagnostic.h"
+#include "app/cli/headless.h"
 #include "app/shell/host_window.h"
 #include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
@@ -17,6 +18,7 @@
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
+#include "app/ui/frame/window_frame.h"
 #include "app/workspaces/data_directory/data_directory_window.h"
 #include "app/workspaces/remote/remote_ensemble_window.h"
 #include "engine/base/phrases.h"
@@ -76,11 +78,14 @@ int runGuiApplication(const CommandLineOptions& options) {
             portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
         if (options.clientPort && !problem.empty()) return failWith(problem.english);
     }
-    const auto local = localOptions(options, simulator.clientPort);
-    if (!local) return failWith(local.error().message());
-    AnyBackendOptions backendOptions =
-        *local ? AnyBackendOptions(reattachIfRunning(**local)) : AnyBackendOptions(simulator);
-    if (recording) backendOptions = *recording;
+    AnyBackendOptions backendOptions = recording ? AnyBackendOptions(*recording) : simulator;
+    if (options.subcommand == Subcommand::Cluster) {
+        const auto cluster = Cluster::open(options.clusterName);
+        const auto servers = cluster ? cluster->servers() : cluster.error();
+        if (!servers) return failWith(servers.error().message());
+        if (const auto error = DaemonConnection::checkRunning(*cluster)) return failWith(error->message(), ExitRefused);
+        backendOptions = DaemonBackendOptions{*cluster, *servers};
+    }
     // The port from the command line applies until the user selects another one.
     std::optional<quint16> port = options.clientPort;
     HostWindow screen;
@@ -90,16 +95,18 @@ int runGuiApplication(const CommandLineOptions& options) {
         if (wanted && wanted->clientPort != 0 && wanted->clientPort != port) port.reset();
         backendOptions = backendOptionsFor(what, simulator);
         saveStartupMode(backendOptions);
-        QTimer::singleShot(0, qApp, [&] {
+        const auto* cluster = std::get_if<ClusterRequest>(&what);
+        QTimer::singleShot(0, qApp, [&, workspace = cluster ? cluster->workspace : QString()] {
             session->saveLayout();
             session->stopEnsemble();  // frees its ports for the next session
             session = std::make_unique<LiveSession>(backendOptions, screen, ui.theme, ui.language, reopen,
                                                     LiveSession::StartMode::Immediately, port);
+            if (!workspace.isEmpty()) session->window().frame().open(workspace);
         });
     };
     const bool startsImmediately = QSettings().value(u"window/started"_s).toBool();
     saveStartupMode(backendOptions);
-    const bool chosen = options.hasEnsembleOptions || simulator.scenario || *local || recording;
+    const bool chosen = options.hasEnsembleOptions || simulator.scenario || !capabilitiesOf(backendOptions).isInMemory;
     session = std::make_unique<LiveSession>(
         backendOptions, screen, ui.theme, ui.language, reopen,
         startsImmediately || chosen ? LiveSession::StartMode::Immediately : LiveSession::StartMode::OnDemand, port);

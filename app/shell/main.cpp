@@ -1,20 +1,20 @@
-// The quorumscope entry point. It parses the command line and then starts the GUI, runs a headless ensemble, or renders
-// a screenshot or worksheet.
+// The quorumscope entry point. It parses the command line and then starts the GUI, runs a subcommand, or renders a
+// screenshot or worksheet.
 #include <QApplication>
 #include <QFontMetrics>
 #include <QPixmap>
-#include <QRegularExpression>
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
 
-#include "app/backend/daemon/daemon_socket.h"
+#include "app/backend/cluster/cluster_config.h"
+#include "app/backend/recording/file_backend.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/backend_options.h"
+#include "app/cli/cluster_commands.h"
+#include "app/cli/daemon_main.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
-#include "app/cli/local_scenario_runner.h"
 #include "app/cli/options.h"
 #include "app/common/save_file.h"
 #include "app/shell/language_manager.h"
@@ -56,62 +56,22 @@ void useBundledFonts() {
 /// Overwrites the value of a secret zoo.cfg key in a command-line argument, because any user can read arguments with
 /// ps.
 void maskSecret(char* argument) {
-    static const QRegularExpression secretKey(uR"((?:^|^--?set=|\n)\s*[\w.]*(?:secret|password|digest)\s*[=:\s])"_s,
-                                              QRegularExpression::CaseInsensitiveOption);
-    const QRegularExpressionMatch match = secretKey.match(QString::fromLatin1(argument));
-    if (!match.hasMatch()) return;
-    char* value = argument + match.capturedEnd();
-    std::memset(value, 'x', std::strlen(value));
+    constexpr std::string_view Prefix = "--set=";
+    char* setting = std::string_view(argument).starts_with(Prefix) ? argument + Prefix.size() : argument;
+    char* equals = std::strchr(setting, '=');
+    if (equals && isSecretSetting(QString::fromLatin1(setting))) std::memset(equals + 1, 'x', std::strlen(equals + 1));
 }
 
-/// Plays each branch of a scenario headless, in the simulator or on a local cluster.
-int play(CommandLineOptions options, quint16 port, JunitFile& junit) {
-    const auto branches = readBranches(options.scenarioPath);
-    if (!branches) return failWith(branches.error().message());
-    const qs::scenario::Scenario& first = branches->front();
-    options.voterCount = first.config.voterCount;
-    options.observerCount = first.config.observerCount;
-    options.protocol = first.config.protocol;
-    options.hasEnsembleOptions = true;
-    const auto local = localOptions(options, port);
-    if (!local) return failWith(local.error().message());
-    const std::string file = options.scenarioPath.toStdString();
-    if (branches->size() > 1 && !options.traceFile.isEmpty())
-        return failWith(file +
-                        ": cannot write a trace for a scenario with several branches; select one with quorumscope-sim "
-                        "run --branch");
-    if (branches->size() > 1 && *local)
-        return failWith(file + ": a local cluster cannot play several branches because its data persists between them");
-    if (*local) {
-        if (const std::string problem = LocalScenarioRunner::validate(first); !problem.empty())
-            return failWith(problem);
+/// Runs a subcommand that needs no display.
+int runInTerminal(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
+    if (options.subcommand == Subcommand::Cluster && options.clusterAction == ClusterAction::Daemon) {
+        const auto cluster = Cluster::open(options.clusterName);
+        return cluster ? runDaemon(*cluster, argc, argv) : failWith(cluster.error().message());
     }
-    std::vector<HeadlessScenario> plays;
-    for (const qs::scenario::Scenario& branch : *branches) {
-        SimulatorBackendOptions simulator = simulatorOptions(options, port);
-        simulator.scenario = branch;
-        plays.push_back({*local ? AnyBackendOptions(**local) : AnyBackendOptions(simulator), branch});
-    }
-    return playHeadless(plays, options.traceFile, junit);
-}
-
-int headless(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
     const QCoreApplication application(argc, argv);
-    const quint16 port = options.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
-    if (!options.scenarioPath.isEmpty()) return play(options, port, junit);
-    const auto local = localOptions(options, port);
-    if (!local) return failWith(local.error().message());
-    AnyBackendOptions backendOptions = simulatorOptions(options, port);
-    if (*local) {
-        LocalBackendOptions servers = **local;
-        const bool isAlreadyRunning = isDaemonRunning(directoryOf(servers));
-        if (isAlreadyRunning && options.detach)
-            return failWith("the cluster in " + directoryOf(servers).toStdString() +
-                            " is already running in the background");
-        servers.detach = isAlreadyRunning;  // if true, reattach to the running servers instead of starting them
-        backendOptions = servers;
-    }
-    return runHeadless(backendOptions, options.traceFile, options.detach);
+    if (options.subcommand == Subcommand::Run) return runHeadless(options, junit);
+    const LanguageManager language(options.language.isEmpty() ? u"en"_s : options.language);
+    return runClusterCommand(options);
 }
 
 /// Runs a comparison and writes its report.
@@ -174,7 +134,7 @@ bool displayMissing() {
 }
 
 int window(int argc, char** argv, const CommandLineOptions& options) {
-    if (displayMissing()) return failWith("no display: set DISPLAY, or use --headless or --screenshot");
+    if (displayMissing()) return failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
     const QApplication application(argc, argv);
     importIniSettings();
     return options.connectString.isEmpty() ? runGuiApplication(options) : runGuiForExternalEnsemble(options);
@@ -184,10 +144,12 @@ int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& jun
     // Ignore SIGPIPE so that writing to a closed pipe returns an error instead of killing the process.
     std::signal(SIGPIPE, SIG_IGN);
     if (!options.reportPath.isEmpty()) return render(argc, argv, options);
-    const bool opensWindow = !options.headless && options.worksheetPath.isEmpty() && options.screenshotPath.isEmpty();
+    const bool isTerminal = options.subcommand == Subcommand::Run ||
+                            (options.subcommand == Subcommand::Cluster && options.clusterAction != ClusterAction::Open);
+    const bool opensWindow = !isTerminal && options.worksheetPath.isEmpty() && options.screenshotPath.isEmpty();
     if (!opensWindow && isRecordedTrace(options.scenarioPath))
         return failWith(options.scenarioPath.toStdString() + ": a recording or trace can only be opened in the window");
-    if (options.headless) return headless(argc, argv, options, junit);
+    if (isTerminal) return runInTerminal(argc, argv, options, junit);
     return opensWindow ? window(argc, argv, options) : render(argc, argv, options);
 }
 
@@ -195,8 +157,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
     const auto* options = std::get_if<CommandLineOptions>(&parsed);
     const auto* bad = std::get_if<BadArguments>(&parsed);
     if (!options && !bad) {
-        const auto* help = std::get_if<HelpRequested>(&parsed);
-        std::fputs(help ? help->text.c_str() : "quorumscope " QS_VERSION "\n", stdout);
+        std::fputs(std::get<TextRequested>(parsed).text.c_str(), stdout);
         return 0;
     }
     JunitFile junit(options ? options->junitReportPath : bad->junitReportPath);

@@ -30,6 +30,7 @@
 #include "app/views/playback/quick_write_controller.h"
 #include "app/views/playback/time_controls.h"
 #include "app/views/znodes/browser/znode_panel.h"
+#include "app/workspaces/clusters/clusters_tab.h"
 #include "app/workspaces/compare/compare.h"
 #include "app/workspaces/debug/debug.h"
 #include "app/workspaces/explore/explore.h"
@@ -77,7 +78,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
-    const QString title = translated(info.title);
+    const QString title = info.clusterName.isEmpty() ? translated(info.title) : info.clusterName;
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
     setMinimumSize(MinSize.boundedTo(maxSizeOnScreen(*this)));
     resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
@@ -121,7 +122,6 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     const bool hasZnodes = traitsOf(m_run.index.settings().protocol).hasZnodes;
     const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
-    connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::stopClusterRequested);
     m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
     m_frame->currentView()->setFocus();
 }
@@ -167,6 +167,7 @@ void MainWindow::addWorkspaces() {
     const auto makeStart = [this] {
         StartPage* page = makeStartPage(*m_files, nullptr);
         connect(page, &StartPage::comparisonRequested, this, [this] { m_frame->open(u"compare"_s); });
+        connect(page, &StartPage::clustersRequested, this, [this] { m_frame->open(u"clusters"_s); });
         return page;
     };
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, makeStart, {}, false, false});
@@ -195,6 +196,9 @@ void MainWindow::addWorkspaces() {
                                if (auto* page = qobject_cast<RecipePage*>(m_frame->currentView())) page->showLock(path);
                            }};
     m_frame->addWorkspace(hasLeader ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
+    constexpr int ClustersTabNumber = 7;
+    m_frame->addWorkspace(
+        {u"clusters"_s, tr("Clusters"), ClustersTabNumber, [this] { return makeClustersTab(); }, {}, false, false});
     connect(m_frame, &WindowFrame::workspaceOpened, this, [this, canRunRecipes, startZab](const Workspace& workspace) {
         if (workspace.name == u"recipes"_s && !canRunRecipes) startZab();
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
@@ -202,6 +206,18 @@ void MainWindow::addWorkspaces() {
         m_narrator->dismissStaleNotice();
     });
     m_frame->open(u"explore"_s);
+}
+
+QWidget* MainWindow::makeClustersTab() {
+    const auto explore = [this](const QString& name) {
+        if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
+            return m_files->openCluster(name, u"explore"_s, false);
+        m_frame->open(u"explore"_s);
+    };
+    return new ClustersTab({m_info.clusterName, [this] { m_files->promptForLocalCluster(u"clusters"_s); },
+                            [this](const QString& name) { m_files->openCluster(name, u"clusters"_s, true); }, explore,
+                            [this](const QString& file) { m_files->openScenarioFile(file, false); },
+                            [this] { return m_files->simulatorPorts(); }});
 }
 
 /// Starts the recipe's clients and fast-forwards to their first result.
@@ -276,7 +292,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     // window a second close event.
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
-    m_files->confirmEndRun([this] {
+    m_files->confirmQuit(m_info.clusterName, [this] {
         if (!closeRemoteEnsembleWindows()) return;
         // Reset the flag afterward, because another window can still cancel the shutdown.
         const QScopedValueRollback guard(m_isClosing, true);

@@ -58,8 +58,6 @@ public:
 signals:
     /// Emitted when the user closes the window and RunFiles has confirmed that the run can end.
     void closed();
-    /// Emitted when the user asks to stop the cluster that runs in the background.
-    void stopClusterRequested();
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -67,6 +65,7 @@ protected:
 private:
     WindowFrame* makeFrame();
     void addWorkspaces();
+    QWidget* makeClustersTab();
     void startRecipe(const command::RunRecipe& recipe);
     void updateAppearance();
     void seekToCursor();

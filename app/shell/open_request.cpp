@@ -1,7 +1,5 @@
 #include "app/shell/open_request.h"
 
-#include "app/backend/daemon/daemon_socket.h"
-
 namespace qs::app {
 
 namespace {
@@ -22,12 +20,7 @@ SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
 }
 
 AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOptions before) {
-    if (const auto* local = std::get_if<LocalBackendOptions>(&what)) {
-        LocalBackendOptions servers = reattachIfRunning(*local);
-        if (std::holds_alternative<ManagedClusterOptions>(servers.servers))
-            servers.listenAddress = before.listenAddress;
-        return servers;
-    }
+    if (const auto* cluster = std::get_if<ClusterRequest>(&what)) return cluster->backend;
     if (const auto* recording = std::get_if<FileBackendOptions>(&what)) return *recording;
     if (const auto* challenge = std::get_if<Challenge>(&what)) return challengeOptions(*challenge);
     if (const auto* moves = std::get_if<ChallengeReplay>(&what)) {
@@ -54,11 +47,6 @@ AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOption
 }
 
 }  // namespace
-
-LocalBackendOptions reattachIfRunning(LocalBackendOptions servers) {
-    servers.detach = servers.detach || isDaemonRunning(directoryOf(servers));
-    return servers;
-}
 
 AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions) {
     AnyBackendOptions out = resolveOptions(request, lastOptions);

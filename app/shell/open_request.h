@@ -4,7 +4,6 @@
 #include <variant>
 
 #include "app/backend/any_backend_options.h"
-#include "app/backend/local/local_backend.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/challenge.h"
 #include "app/workspaces/start/ensemble_options.h"
@@ -23,12 +22,15 @@ struct ChallengeReplay {
     scenario::Scenario scenario;  ///< The moves to replay, from CommandLog::text().
 };
 
-using OpenRequest =
-    std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ChallengeReplay, FileBackendOptions>;
+/// A named cluster to show.
+struct ClusterRequest {
+    DaemonBackendOptions backend;
+    QString workspace;  ///< The tab to open.
+};
 
-/// Returns `servers` with background mode enabled if a daemon is already running them. The GUI then reattaches to the
-/// servers instead of restarting them.
-LocalBackendOptions reattachIfRunning(LocalBackendOptions servers);
+using OpenRequest =
+    std::variant<EnsembleOptions, ClusterRequest, ScenarioFile, Challenge, ChallengeReplay, FileBackendOptions>;
+
 /// Returns the backend options for `request`. The speed and listen address default to those of the previous simulator,
 /// which are in `lastOptions`. A scenario also inherits the client port. If `request` opens a simulator, `lastOptions`
 /// is updated.

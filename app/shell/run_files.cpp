@@ -3,17 +3,12 @@
 #include <QAction>
 #include <QDateTime>
 #include <QFileInfo>
-#include <QInputDialog>
 #include <QMessageBox>
 #include <QProgressDialog>
 #include <QPushButton>
 #include <QSettings>
-#include <QStandardPaths>
-#include <QUrl>
 #include <utility>
 
-#include "app/backend/daemon/daemon_socket.h"
-#include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/plain_text.h"
@@ -21,7 +16,10 @@
 #include "app/shell/branch_dialog.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/second_click.h"
+#include "app/workspaces/clusters/cluster_process.h"
+#include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/data_directory/data_directory_window.h"
+#include "app/workspaces/start/config_export.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
@@ -29,14 +27,6 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-QString defaultFolder() {
-    return QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + u"/ensemble"_s;
-}
-
-}  // namespace
 
 RunFiles::RunFiles(Run& run, Preferences& preferences, QWidget& window)
     : QObject(&window), m_run(run), m_preferences(preferences), m_window(window) {
@@ -50,7 +40,7 @@ void RunFiles::createNewActions() {
     connect(simulator, &QAction::triggered, this, &RunFiles::promptForNewEnsemble);
     auto* servers = new QAction(tr("New &local cluster..."), this);
     servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
-    servers->setToolTip(tr("Run server processes on this machine, with data in a folder that you choose"));
+    servers->setToolTip(tr("Create a named cluster of server processes on this machine"));
     if (!platform::HasLocalClusters) {
         servers->setEnabled(false);
         servers->setToolTip(tr("This build has no local clusters, which require Linux."));
@@ -88,12 +78,6 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
     fillRecent();
-    m_profiles = menu.addMenu(tr("&Profiles"));
-    m_profiles->setObjectName(u"profiles"_s);
-    m_profiles->setToolTipsVisible(true);
-    m_removeProfile = new QMenu(tr("&Remove"), m_profiles);
-    m_removeProfile->setObjectName(u"removeProfile"_s);
-    fillProfiles();
 }
 
 QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
@@ -156,92 +140,20 @@ void RunFiles::fillRecent() {
     emit recentFilesChanged();
 }
 
-// --- Profiles ------------------------------------------------------------------------------------------------------
-
-void RunFiles::setInitialOptions(const LaunchOptions& ensemble) {
+void RunFiles::setInitialOptions(const EnsembleOptions& ensemble) {
     m_initialOptions = ensemble;
-    const auto* local = std::get_if<LocalBackendOptions>(&ensemble);
-    const auto* simulator = std::get_if<EnsembleOptions>(&ensemble);
-    const bool hasServers = simulator ? traitsOf(simulator->simulatorConfig.protocol).hasLeader
-                                      : std::holds_alternative<ManagedClusterOptions>(local->servers);
-    if (m_export) m_export->setEnabled(hasServers);
-    if (m_profiles) fillProfiles();
-}
-
-void RunFiles::fillProfiles() {
-    m_profiles->clear();
-    QAction* save = m_profiles->addAction(tr("&Save this ensemble..."), this, &RunFiles::askProfileName);
-    save->setObjectName(u"saveProfile"_s);
-    save->setEnabled(m_initialOptions.has_value());
-    save->setToolTip(tr("Save this ensemble's startup settings as a named profile"));
-    m_removeProfile->clear();
-    m_profiles->addMenu(m_removeProfile);
-    m_profiles->addSeparator();
-    const QStringList names = ProfileStore().names();
-    m_removeProfile->setEnabled(!names.isEmpty());
-    for (const QString& name : names) {
-        const QString title = toButtonText(name);
-        // Queued, because the receivers may rebuild this menu and delete the triggered action.
-        connect(
-            m_profiles->addAction(title), &QAction::triggered, this, [this, name] { openProfile(name); },
-            Qt::QueuedConnection);
-        connect(
-            m_removeProfile->addAction(title), &QAction::triggered, this,
-            [this, name] {
-                ProfileStore().remove(name);
-                fillProfiles();
-                emit noticePosted(tr("Removed profile %1").arg(name));
-            },
-            Qt::QueuedConnection);
-    }
-}
-
-void RunFiles::askProfileName() {
-    auto* box = new QInputDialog(&m_window);
-    box->setObjectName(u"profileName"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setWindowTitle(tr("Save this ensemble"));
-    box->setLabelText(tr("Profile name (replaces any profile with the same name):"));
-    connect(box, &QInputDialog::textValueSelected, this, [this](const QString& text) {
-        const QString name = text.simplified();
-        if (name.isEmpty() || !m_initialOptions) return;
-        const QString problem = ProfileStore().save(name, *m_initialOptions);
-        fillProfiles();
-        if (!problem.isEmpty()) return void(QMessageBox::warning(&m_window, tr("Not saved"), problem));
-        emit noticePosted(tr("Saved profile %1").arg(name));
-    });
-    box->open();
-}
-
-void RunFiles::openProfile(const QString& name) {
-    const auto ensemble = ProfileStore().load(name);
-    QString problem;
-    if (!ensemble) {
-        problem = QString::fromStdString(ensemble.error().message());
-    } else if (!platform::HasLocalClusters && std::holds_alternative<LocalBackendOptions>(*ensemble)) {
-        problem = tr("This build has no local clusters, which require Linux.");
-    } else if (const auto* local = std::get_if<LocalBackendOptions>(&*ensemble);
-               local && !isDaemonRunning(directoryOf(*local))) {
-        problem = LocalClusterDialog::checkPorts(*local, closingRun().ports);
-    }
-    if (!problem.isEmpty()) {
-        QMessageBox::warning(&m_window, tr("Cannot start profile"), problem);
-        return;
-    }
-    std::visit([this](const auto& what) { confirmEndRun([this, what] { emit openRequested(what); }); }, *ensemble);
+    if (m_export) m_export->setEnabled(traitsOf(ensemble.simulatorConfig.protocol).hasLeader);
 }
 
 void RunFiles::exportConfigs() {
     const QString folder = QFileDialog::getExistingDirectory(
         &m_window, tr("Select an empty folder for the zoo.cfg files"), lastUsedFolder());
     if (folder.isEmpty() || !m_initialOptions) return;
-    const auto written = exportServerConfigs(folder, *m_initialOptions);
-    if (!written) {
-        QMessageBox::warning(&m_window, tr("Export failed"), QString::fromStdString(written.error().message()));
-        return;
-    }
+    if (const auto error = exportServerConfigs(folder, *m_initialOptions))
+        return void(QMessageBox::warning(&m_window, tr("Export failed"), translated(*error)));
     rememberFolderOf(folder);
-    emit noticePosted(tr("Exported %n zoo.cfg file(s) to %1", nullptr, static_cast<int>(written->size())).arg(folder));
+    emit noticePosted(
+        tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
 }
 
 // --- Files ---------------------------------------------------------------------------------------------------------
@@ -268,7 +180,7 @@ void RunFiles::promptForNewEnsemble() {
     if (m_dialog) return m_dialog->activateWindow();
     EnsembleOptions defaults = loadEnsembleOptions(QSettings());
     // Do not reuse the last settings if they are for a different protocol than the current run.
-    const auto* open = m_initialOptions ? std::get_if<EnsembleOptions>(&*m_initialOptions) : nullptr;
+    const std::optional<EnsembleOptions>& open = m_initialOptions;
     if (open && open->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
         defaults.simulatorConfig = {};
         defaults.simulatorConfig.protocol = open->simulatorConfig.protocol;
@@ -287,52 +199,41 @@ void RunFiles::promptForNewEnsemble() {
     m_dialog->open();
 }
 
-CurrentRunResources RunFiles::closingRun() const {
-    const auto* local = m_initialOptions ? std::get_if<LocalBackendOptions>(&*m_initialOptions) : nullptr;
-    CurrentRunResources out;
-    if (local && local->detach) return out;
-    if (local) out.folder = directoryOf(*local);
-    const auto* managed = local ? std::get_if<ManagedClusterOptions>(&local->servers) : nullptr;
-    for (const ReplicaEndpoint& each : m_endpoints) {
-        // A server that is down reports no port, but the run still reserves it.
-        const bool isHeld = managed && each.port == 0;
-        out.ports.insert(isHeld ? static_cast<quint16>(managed->clientPort + each.node.value - 1) : each.port);
-    }
-    const auto* set = local ? std::get_if<ServerSet>(&local->servers) : nullptr;
-    if (!set) return out;
-    for (const auto& [server, entry] : set->servers)
-        out.ports.insert({entry.ports.clientPort, entry.ports.quorumPort, entry.ports.electionPort});
+std::set<quint16> RunFiles::simulatorPorts() const {
+    std::set<quint16> out;
+    for (const ReplicaEndpoint& each : m_initialOptions ? m_endpoints : QList<ReplicaEndpoint>())
+        out.insert(each.port);
     return out;
 }
 
-void RunFiles::saveClusterDefaults() {
-    const auto* local = m_initialOptions ? std::get_if<LocalBackendOptions>(&*m_initialOptions) : nullptr;
-    if (!local) return;
-    QSettings().setValue(u"local/folder"_s, directoryOf(*local));
-    QSettings().setValue(u"local/keepRunning"_s, local->detach);
-}
-
-void RunFiles::promptForLocalCluster(bool skipDialog) {
+void RunFiles::promptForLocalCluster(const QString& workspace) {
     if (m_local) return m_local->activateWindow();
-    const CurrentRunResources closing = closingRun();
-    const quint16 preferredPort = defaultPort();
-    ManagedClusterOptions defaults;
-    const quint16 free = findFreePortBlock(preferredPort, defaults.voters + defaults.observers, closing.ports);
-    defaults.clientPort = free == 0 ? preferredPort : free;
-    defaults.directory = QSettings().value(u"local/folder"_s, defaultFolder()).toString();
-    auto* dialog =
-        new LocalClusterDialog(defaults, QSettings().value(u"local/keepRunning"_s).toBool(), closing, &m_window);
+    auto* dialog = new NewClusterDialog(defaultPort(), simulatorPorts(), &m_window);
     m_local = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, offered = defaults.clientPort] {
-        const LocalBackendOptions chosen = dialog->options();
-        // Do not make a port the default if it was suggested only because the default port was busy.
-        const auto* managed = std::get_if<ManagedClusterOptions>(&chosen.servers);
-        if (managed && managed->clientPort != offered) m_preferences.setClientPort(managed->clientPort);
-        confirmEndRun([this, chosen] { emit openRequested(chosen); });
-    });
-    if (skipDialog) return dialog->accept();
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog, workspace] { openCluster(dialog->clusterName(), workspace, true); });
     dialog->open();
+}
+
+void RunFiles::startDefaultCluster() {
+    const QString name = u"default"_s;
+    if (Cluster::names().contains(name)) return openCluster(name, {}, true);
+    const quint16 port = Cluster::suggestPort(ClusterPlan{}.voters, defaultPort(), simulatorPorts());
+    runClusterProcess({u"create"_s, name, u"--port"_s, QString::number(port), u"--skip-port-check"_s}, this,
+                      [this, name](bool ok, const QString& message) {
+                          if (ok) return openCluster(name, {}, true);
+                          emit noticePosted(message);
+                      });
+}
+
+void RunFiles::openCluster(const QString& name, const QString& workspace, bool starts) {
+    const auto cluster = Cluster::open(name);
+    const auto servers = cluster ? cluster->servers() : cluster.error();
+    if (!servers) return emit noticePosted(translated(servers.error()));
+    const QStringList command = starts ? clusterStartArguments(name) + languageArguments() : QStringList();
+    confirmEndRun(
+        [this, what = ClusterRequest{{*cluster, *servers, command}, workspace}] { emit openRequested(what); });
 }
 
 void RunFiles::startSimulator(int voters, Protocol protocol) {
@@ -401,7 +302,7 @@ void RunFiles::continueRun(const scenario::Scenario& run) {
 void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
     // Check for unsaved edits last, because the user can keep typing while the run is being saved.
     auto leave = [this, onConfirmed = std::move(onConfirmed)] { confirmDiscardEdits(onConfirmed); };
-    if (!hasUnsaved()) return confirmStopCluster(leave);
+    if (!hasUnsaved()) return leave();
     if (!std::exchange(m_afterKeeping, std::move(leave))) emit scenarioTextRequested();
 }
 
@@ -428,21 +329,23 @@ QStringList RunFiles::connectedClients() const {
     return out;
 }
 
-void RunFiles::confirmStopCluster(std::function<void()> onConfirmed) {
+void RunFiles::confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed) {
     constexpr int MaxListed = 5;
-    const auto* local = m_initialOptions ? std::get_if<LocalBackendOptions>(&*m_initialOptions) : nullptr;
-    const bool stopsServers =
-        local && !local->detach &&
-        std::ranges::any_of(m_run.index.liveState().nodes(), [](const auto& node) { return node.second.isAlive; });
-    if (!stopsServers || !m_preferences.confirmBeforeStoppingCluster()) return onConfirmed();
-    QString text = tr("The servers of the local cluster will stop. Their data will be kept.");
-    if (const QStringList clients = connectedClients(); !clients.isEmpty()) {
+    QStringList owned = m_preferences.confirmBeforeStoppingCluster() ? Cluster::names() : QStringList();
+    owned.removeIf([](const QString& name) {
+        const Cluster cluster(Cluster::rootDirectory() + u'/' + name);
+        return cluster.owner() != QCoreApplication::applicationPid() || cluster.state() != Cluster::State::Running;
+    });
+    if (owned.isEmpty()) return confirmEndRun(onConfirmed);
+    QString text = tr("The servers of %1 will stop. Their data will be kept.").arg(owned.join(tr(", ")));
+    if (const QStringList clients = connectedClients(); owned.contains(shownCluster) && !clients.isEmpty()) {
         const QString names =
             clients.mid(0, MaxListed).join(tr(", ")) + (clients.size() > MaxListed ? u" ..."_s : QString());
         text +=
             u"\n\n"_s + tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(clients.size())).arg(names);
     }
-    m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"), std::move(onConfirmed));
+    m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"),
+                      [this, onConfirmed] { confirmEndRun(onConfirmed); });
 }
 
 void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {

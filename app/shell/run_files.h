@@ -1,4 +1,4 @@
-// Implements the File menu entries that start or save a run: new ensembles, scenarios, saved runs, profiles and recent
+// Implements the File menu entries that start or save a run: new ensembles, clusters, scenarios, saved runs and recent
 // files. A simulated run with unsaved changes is kept in the recent files when it ends.
 #pragma once
 
@@ -7,6 +7,7 @@
 #include <QObject>
 #include <QPointer>
 #include <functional>
+#include <set>
 
 #include "app/backend/api/backend.h"
 #include "app/model/run/run.h"
@@ -14,8 +15,6 @@
 #include "app/shell/preferences.h"
 #include "app/shell/recent_files.h"
 #include "app/ui/widgets/background_task.h"
-#include "app/workspaces/start/local_cluster_dialog.h"
-#include "app/workspaces/start/profiles.h"
 
 class QAction;
 class QDialog;
@@ -36,13 +35,14 @@ public:
     void addNewActionsTo(QMenu& menu) { menu.addActions(m_newActions); }
     /// Adds the entries that save the run, and returns them.
     QList<QAction*> addSaveActionsTo(QMenu& menu);
-    /// Sets the options of the running ensemble. Saving a profile and exporting zoo.cfg files are disabled until this
-    /// is called.
-    void setInitialOptions(const LaunchOptions& ensemble);
+    /// Sets the options of the running simulator. Exporting zoo.cfg files is disabled until this is called.
+    void setInitialOptions(const EnsembleOptions& ensemble);
     /// Sets the client port from the command line, which replaces the default port.
     void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
     /// Sets the client ports of the running ensemble, which the next ensemble can reuse.
     void setEndpoints(const QList<ReplicaEndpoint>& endpoints) { m_endpoints = endpoints; }
+    /// Returns the ports that the current run releases when it ends. A named cluster keeps its ports.
+    std::set<quint16> simulatorPorts() const;
 
     /// Opens a run from the Compare tab as the current run and resumes it from its last event.
     void continueRun(const scenario::Scenario& run);
@@ -52,9 +52,10 @@ public:
     void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
 
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
-    /// the recent files. The user is asked only before a local cluster stops and before unsaved znode edits are
-    /// discarded.
+    /// the recent files. The user is asked only before unsaved znode edits are discarded.
     void confirmEndRun(std::function<void()> onConfirmed);
+    /// Like confirmEndRun(), but also asks before the clusters that this window owns stop. `shownCluster` may be empty.
+    void confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed);
     /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
     /// to the folder of recent runs instead.
     void save(const QString& text);
@@ -62,15 +63,15 @@ public:
     /// unknown.
     void addRecentFile(const QString& file, bool replay, qint64 seconds = 0);
     const QList<RecentFile>& recentFiles() const { return m_files.files(); }
-    /// Saves the running cluster's folder as the default for new local clusters. Call this only after the cluster is
-    /// serving, so that a broken configuration never becomes the default.
-    void saveClusterDefaults();
 
     /// The following functions replace the current run. Those whose names start with "promptFor" show a dialog first.
     void promptForNewEnsemble();
-    /// Asks the user for options and starts a local cluster. If `skipDialog` is set, the default options are used, and
-    /// the dialog appears only if they are invalid.
-    void promptForLocalCluster(bool skipDialog = false);
+    /// Creates and starts a cluster, and shows it in `workspace`, or in the default tab if that is empty.
+    void promptForLocalCluster(const QString& workspace = {});
+    /// Starts the cluster named "default", which is created with three servers if it does not exist.
+    void startDefaultCluster();
+    /// Shows a named cluster in `workspace`. With `starts`, starts the cluster if it is stopped.
+    void openCluster(const QString& name, const QString& workspace, bool starts);
     void promptForScenarioFile(bool replay);
     /// Opens a scenario file, or a recording. The file is read before the current run ends, so an invalid file leaves
     /// the run intact. Large files are read in the background, and a later call cancels the read. `page` is the page on
@@ -119,22 +120,14 @@ private:
     void createNewActions();
     void openRecording(const QString& file);
     void fillRecent();
-    void fillProfiles();
-    void askProfileName();
-    void openProfile(const QString& name);
     void exportConfigs();
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
-    /// Returns the ports and folder that the current run releases when it ends.
-    CurrentRunResources closingRun() const;
     bool isPaxos() const { return m_run.index.settings().protocol == Protocol::Paxos; }
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     QString defaultFileName() const;
     void keepRun(const QString& text);
     /// Returns the names of the connected external clients.
     QStringList connectedClients() const;
-    /// Calls `onConfirmed` after the user agrees to stop the local cluster, or immediately if no server stops with the
-    /// run.
-    void confirmStopCluster(std::function<void()> onConfirmed);
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
 
@@ -144,10 +137,8 @@ private:
     RecentFiles m_files;
     QList<QAction*> m_newActions;  ///< The "New ensemble", "New local cluster" and "New window" menu actions.
     QMenu* m_recent = nullptr;
-    QMenu* m_profiles = nullptr;
-    QMenu* m_removeProfile = nullptr;
     QAction* m_export = nullptr;
-    std::optional<LaunchOptions> m_initialOptions;
+    std::optional<EnsembleOptions> m_initialOptions;
     std::optional<quint16> m_port;
     QList<ReplicaEndpoint> m_endpoints;
     QPointer<NewEnsembleDialog> m_dialog;

@@ -36,7 +36,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
     m_port->setAccessibleName(tr("First client port"));
     m_port->setToolTip(
         tr("Client port for node 1 of the next ensemble you start. The other nodes use consecutive ports. The "
-           "--client-port option overrides this setting."));
+           "--port option overrides this setting."));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* form = new QFormLayout(this);
     form->addRow(tr("&Theme"), m_themes);

@@ -8,6 +8,7 @@
 #include "app/common/built_in_scenarios.h"
 #include "app/model/store/text.h"
 #include "app/shell/run_files.h"
+#include "app/workspaces/clusters/cluster_monitor.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/start_page.h"
@@ -88,9 +89,15 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
     QObject::connect(page, &StartPage::ensembleRequested, &files, &RunFiles::startSimulator);
     QObject::connect(page, &StartPage::paxosEnsembleRequested, &files, &RunFiles::startPaxos);
     QObject::connect(page, &StartPage::customEnsembleRequested, &files, &RunFiles::promptForNewEnsemble);
-    QObject::connect(page, &StartPage::localClusterRequested, &files, [&files] { files.promptForLocalCluster(true); });
-    QObject::connect(page, &StartPage::customClusterRequested, &files,
-                     [&files] { files.promptForLocalCluster(false); });
+    QObject::connect(page, &StartPage::localClusterRequested, &files, &RunFiles::startDefaultCluster);
+    QObject::connect(page, &StartPage::customClusterRequested, &files, [&files] { files.promptForLocalCluster(); });
+    QObject::connect(new ClusterMonitor(*page), &ClusterMonitor::clustersRead, page,
+                     [page](const QList<ClusterStatus>& all) {
+                         QStringList running;
+                         for (const ClusterStatus& each : all)
+                             if (each.state == Cluster::State::Running) running << each.name;
+                         page->setRunningClusters(running);
+                     });
     QObject::connect(page, &StartPage::connectRequested, page, [page] { showConnectDialog(page->window()); });
     QObject::connect(&files, &RunFiles::recentFilesChanged, page,
                      [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });

@@ -19,18 +19,18 @@ BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
 
 QString WindowInfo::backendSummary() const {
     if (capabilities.isReadOnly) return MainWindow::tr("Recording - %1").arg(recordingFile);
-    if (capabilities.runsInBackground) return MainWindow::tr("Local cluster (background) - %1").arg(configFolder);
     return capabilities.isInMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
-                                   : MainWindow::tr("Local cluster - %1").arg(configFolder);
+                                   : MainWindow::tr("Local cluster - %1").arg(clusterName);
 }
 
 WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     WindowInfo out;
     out.capabilities = capabilitiesOf(backendOptions);
     out.listenAddress = listenAddressOf(backendOptions);
-    if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) {
-        out.configFolder = directoryOf(*local);
-        out.logFiles = logFilesOf(*local);
+    if (const auto* local = std::get_if<DaemonBackendOptions>(&backendOptions)) {
+        out.clusterName = local->cluster.name();
+        for (const auto& [id, server] : local->servers.servers)
+            out.logFiles[id] = server.logPath;
         return out;
     }
     if (const auto* file = std::get_if<FileBackendOptions>(&backendOptions)) {

@@ -14,7 +14,7 @@ namespace qs::app {
 struct WindowInfo {
     BilingualText title;                 ///< The scenario name, or empty if no scenario is playing.
     quint64 seed = 0;                    ///< The simulation seed, or 0 for a local cluster.
-    QString configFolder;                ///< The folder of the zoo.cfg files, or empty for the simulator.
+    QString clusterName;                 ///< The name of the local cluster, or empty for other backends.
     std::map<NodeId, QString> logFiles;  ///< The log file of each server process.
     Capabilities capabilities = SimulatorCapabilities;
     BilingualText question = {};                          ///< The question that the scenario answers. May be empty.
@@ -24,7 +24,7 @@ struct WindowInfo {
     QString recordingFile = {};                           ///< The recording or trace file that is shown, if any.
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
-    /// Returns the backend type with its seed or folder, such as "Simulator - seed 1", in the UI language.
+    /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };
 

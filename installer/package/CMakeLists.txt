@@ -34,6 +34,8 @@ configure_file(quorumscope.metainfo.xml.in org.quorumscope.quorumscope.metainfo.
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/quorumscope.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/org.quorumscope.quorumscope.metainfo.xml
         DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
+install(FILES quorumscope.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME quorumscope)
+install(FILES quorumscope.zsh DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions RENAME _quorumscope)
 install(FILES quorumscope.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/packages RENAME quorumscope.xml)
 install(FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg
         DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)

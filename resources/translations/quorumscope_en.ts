@@ -79,13 +79,6 @@
             <numerusform>Simulator: %1, %n nodes</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Local cluster: %1, %n node(s)</source>
-        <translation>
-            <numerusform>Local cluster: %1, %n node</numerusform>
-            <numerusform>Local cluster: %1, %n nodes</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>CallStrings</name>
@@ -260,6 +253,16 @@
         <translation>
             <numerusform>%n fault</numerusform>
             <numerusform>%n faults</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ClusterList</name>
+    <message numerus="yes">
+        <source>%1, %n server(s)</source>
+        <translation>
+            <numerusform>%1, %n server</numerusform>
+            <numerusform>%1, %n servers</numerusform>
         </translation>
     </message>
 </context>

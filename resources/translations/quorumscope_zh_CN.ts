@@ -575,15 +575,13 @@
             <numerusform>模拟器：%1，%n 个节点</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Local cluster: %1, %n node(s)</source>
-        <translation>
-            <numerusform>本地集群：%1，%n 个节点</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Simulate &amp;Multi-Paxos</source>
         <translation>模拟 Multi-Paxos(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Local cluster: %1</source>
+        <translation>本地集群：%1</translation>
     </message>
 </context>
 <context>
@@ -1939,6 +1937,10 @@
         <source>Some messages on %1 are held until released.</source>
         <translation>%1 上的部分消息在放行前不会投递。</translation>
     </message>
+    <message>
+        <source>Node %1 was shut down</source>
+        <translation>节点 %1 已关闭</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -3208,6 +3210,602 @@
     <message>
         <source>Connect a &amp;client</source>
         <translation>连接客户端(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>Cluster</name>
+    <message>
+        <source>&apos;%1&apos; is not a valid cluster name; use up to 63 letters, digits, dots, hyphens and underscores, starting with a letter or digit</source>
+        <translation>“%1”不是有效的集群名称；请使用不超过 63 个字母、数字、点、连字符或下划线，并以字母或数字开头</translation>
+    </message>
+    <message>
+        <source>no cluster is named &apos;%1&apos;; create it with &apos;quorumscope cluster create %1&apos;</source>
+        <translation>没有名为“%1”的集群；请用“quorumscope cluster create %1”创建</translation>
+    </message>
+    <message>
+        <source>no cluster is named &apos;%1&apos;; the clusters are: %2</source>
+        <translation>没有名为“%1”的集群；现有的集群：%2</translation>
+    </message>
+    <message>
+        <source>a cluster named &apos;%1&apos; already exists</source>
+        <translation>已存在名为“%1”的集群</translation>
+    </message>
+    <message>
+        <source>this path exists but is not a cluster; move it or use another name</source>
+        <translation>此路径已存在，但不是集群；请移走它或使用其他名称</translation>
+    </message>
+    <message>
+        <source>the file is damaged</source>
+        <translation>文件已损坏</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by cluster &apos;%2&apos;</source>
+        <translation>端口 %1 已被集群“%2”占用</translation>
+    </message>
+    <message>
+        <source>this data directory belongs to another cluster</source>
+        <translation>此数据目录属于另一个集群</translation>
+    </message>
+    <message>
+        <source>the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg</source>
+        <translation>该集群创建于 %1；请将其移回原处，或更正此文件和各 zoo.cfg 中的路径</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterCommand</name>
+    <message>
+        <source>Created cluster &apos;%1&apos;.</source>
+        <translation>已创建集群“%1”。</translation>
+    </message>
+    <message>
+        <source>cluster &apos;%1&apos; is busy with another command; try again</source>
+        <translation>集群“%1”正在执行另一条命令；请重试</translation>
+    </message>
+    <message>
+        <source>cluster &apos;%1&apos; has no server %2</source>
+        <translation>集群“%1”没有服务器 %2</translation>
+    </message>
+    <message>
+        <source>Stopped server %1.</source>
+        <translation>已停止服务器 %1。</translation>
+    </message>
+    <message>
+        <source>Stopped cluster &apos;%1&apos;.</source>
+        <translation>已停止集群“%1”。</translation>
+    </message>
+    <message>
+        <source>Removed cluster &apos;%1&apos;.</source>
+        <translation>已删除集群“%1”。</translation>
+    </message>
+    <message>
+        <source>The configuration is unchanged.</source>
+        <translation>配置没有变化。</translation>
+    </message>
+    <message>
+        <source>Saved. The change applies at the next start.</source>
+        <translation>已保存。更改将在下次启动时生效。</translation>
+    </message>
+    <message>
+        <source>Saved. To apply the change, run &apos;quorumscope cluster restart %1&apos;.</source>
+        <translation>已保存。要使更改生效，请运行“quorumscope cluster restart %1”。</translation>
+    </message>
+    <message>
+        <source>the request was submitted, but has no response yet</source>
+        <translation>请求已提交，但尚未收到响应</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+    <message>
+        <source>To accept only local connections, set the client address to 127.0.0.1 (clientPortAddress) in %1.</source>
+        <translation>若只接受本机连接，请在 %1 中将客户端地址（clientPortAddress）设为 127.0.0.1。</translation>
+    </message>
+    <message>
+        <source>Removed cluster &apos;%1&apos;. Your own files were kept: %2</source>
+        <translation>已移除集群“%1”。已保留你自己的文件：%2</translation>
+    </message>
+    <message>
+        <source>Changed %1.</source>
+        <translation>已修改 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterConfig</name>
+    <message>
+        <source>reconfigEnabled is not supported in a local cluster</source>
+        <translation>本地集群不支持 reconfigEnabled</translation>
+    </message>
+    <message>
+        <source>%1 cannot be set this way, because it defines the cluster&apos;s layout</source>
+        <translation>%1 决定集群的结构，不能以这种方式设置</translation>
+    </message>
+    <message>
+        <source>expected KEY=VALUE, found &apos;%1&apos;</source>
+        <translation>应为 KEY=VALUE，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>not saved, because the server would warn: %1</source>
+        <translation>未保存，因为服务器会发出警告：%1</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterConfigView</name>
+    <message>
+        <source>Set</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>Remove setting</source>
+        <translation>删除配置项</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>配置项</translation>
+    </message>
+    <message>
+        <source>KEY=VALUE, such as maxSessionTimeout=60000</source>
+        <translation>KEY=VALUE，例如 maxSessionTimeout=60000</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>配置项</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Double-click to edit</source>
+        <translation>双击以编辑</translation>
+    </message>
+    <message>
+        <source>To change this setting, edit the zoo.cfg files.</source>
+        <translation>要更改此配置项，请编辑 zoo.cfg 文件。</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterLifecycle</name>
+    <message>
+        <source>the daemon (PID %1) did not exit</source>
+        <translation>守护进程（PID %1）没有退出</translation>
+    </message>
+    <message>
+        <source>canceled after %1 of %2 servers</source>
+        <translation>已取消，%2 台服务器中已重启 %1 台</translation>
+    </message>
+    <message>
+        <source>Restarting server %1 (%2 of %3)</source>
+        <translation>正在重启服务器 %1（%2/%3）</translation>
+    </message>
+    <message>
+        <source>the ports, members or timeouts have changed, and all servers must adopt them at once; run &apos;quorumscope cluster restart %1&apos;</source>
+        <translation>端口、成员或超时设置已更改，所有服务器必须同时采用；请运行“quorumscope cluster restart %1”</translation>
+    </message>
+    <message>
+        <source>The server will not serve clients until a quorum of servers is running.</source>
+        <translation>在多数派服务器运行之前，该服务器不会为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>server %1 has exited</source>
+        <translation>服务器 %1 已退出</translation>
+    </message>
+    <message>
+        <source>server %1 is frozen</source>
+        <translation>服务器 %1 已冻结</translation>
+    </message>
+    <message>
+        <source>server %1 is not serving after 60 s</source>
+        <translation>服务器 %1 在 60 秒后仍未提供服务</translation>
+    </message>
+    <message>
+        <source>server %1 logged: %2</source>
+        <translation>服务器 %1 的日志：%2</translation>
+    </message>
+    <message>
+        <source>too few other servers are serving to keep a quorum while server %1 restarts</source>
+        <translation>其他正在服务的服务器太少，重启服务器 %1 期间无法保持多数派</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterList</name>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>Crashed</source>
+        <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>Local clusters and connections</source>
+        <translation>本地集群和连接</translation>
+    </message>
+    <message>
+        <source>Local clusters</source>
+        <translation>本地集群</translation>
+    </message>
+    <message>
+        <source>Invalid configuration</source>
+        <translation>配置无效</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n server(s)</source>
+        <translation>
+            <numerusform>%1，%n 台服务器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Port %1</source>
+        <translation>端口 %1</translation>
+    </message>
+    <message>
+        <source>Ports %1 to %2</source>
+        <translation>端口 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>无多数派</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterLogView</name>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>级别</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Auto-scroll</source>
+        <translation>自动滚动</translation>
+    </message>
+    <message>
+        <source>All servers</source>
+        <translation>所有服务器</translation>
+    </message>
+    <message>
+        <source>All levels</source>
+        <translation>所有级别</translation>
+    </message>
+    <message>
+        <source>Warnings and errors</source>
+        <translation>警告和错误</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Search logs</source>
+        <translation>搜索日志</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Open folder</source>
+        <translation>打开文件夹</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterPage</name>
+    <message>
+        <source>Rolling restart</source>
+        <translation>滚动重启</translation>
+    </message>
+    <message>
+        <source>Remove...</source>
+        <translation>删除...</translation>
+    </message>
+    <message>
+        <source>Open in Explore</source>
+        <translation>在“探索”中打开</translation>
+    </message>
+    <message>
+        <source>Keep running when this window closes</source>
+        <translation>关闭此窗口后继续运行</translation>
+    </message>
+    <message>
+        <source>Save recording</source>
+        <translation>保存录制文件</translation>
+    </message>
+    <message>
+        <source>Connect string</source>
+        <translation>连接串</translation>
+    </message>
+    <message>
+        <source>Copy the connect string</source>
+        <translation>复制连接串</translation>
+    </message>
+    <message>
+        <source>Restart one server at a time, the leader last, without losing the quorum</source>
+        <translation>逐台重启服务器，最后重启 Leader，期间不会失去多数派</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>指标</translation>
+    </message>
+    <message>
+        <source>Recordings</source>
+        <translation>录制文件</translation>
+    </message>
+    <message>
+        <source>A recording has everything since the cluster started. Double-click one to open it.</source>
+        <translation>录制文件包含集群启动以来的全部事件。双击即可打开。</translation>
+    </message>
+    <message>
+        <source>Not saved</source>
+        <translation>未保存</translation>
+    </message>
+    <message>
+        <source>Remove cluster</source>
+        <translation>删除集群</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>删除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 of %2 serving</source>
+        <translation>%2 台中有 %1 台在提供服务</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Rolling restart: waiting for server %1 (%2 of %3)</source>
+        <translation>滚动重启：正在等待服务器 %1（%2/%3）</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>An invariant was violated. The log has the details.</source>
+        <translation>有不变式被违反。详情见日志。</translation>
+    </message>
+    <message>
+        <source>The configuration has changed. The servers must restart to apply it.</source>
+        <translation>配置已更改。服务器重启后才会生效。</translation>
+    </message>
+    <message>
+        <source>Restart cluster</source>
+        <translation>重启集群</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>The cluster %1 will stop. Its logs, its recordings and the data in its directory will be deleted.</source>
+        <translation>集群 %1 将停止。其日志、录制文件及其目录中的数据将被删除。</translation>
+    </message>
+    <message>
+        <source>The cluster %1 will stop. Its logs and recordings will be deleted. Your own configuration files and data directories will be kept.</source>
+        <translation>集群 %1 将停止。其日志和录制文件将被删除。你自己的配置文件和数据目录将被保留。</translation>
+    </message>
+    <message>
+        <source>To enable Prometheus metrics, set metricsProvider.httpPort=7000 under Configuration.</source>
+        <translation>如需启用 Prometheus 指标，请在“配置”中设置 metricsProvider.httpPort=7000。</translation>
+    </message>
+    <message>
+        <source>Prometheus: %1</source>
+        <translation>Prometheus：%1</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterServerTable</name>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>PID</source>
+        <translation>PID</translation>
+    </message>
+    <message>
+        <source>Last zxid</source>
+        <translation>最新 zxid</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>内存</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>运行时间</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>Frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>Serving</source>
+        <translation>服务中</translation>
+    </message>
+    <message>
+        <source>Not serving</source>
+        <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>%1 MiB</source>
+        <translation>%1 MiB</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 小时 %2 分</translation>
+    </message>
+    <message>
+        <source>Start the server, after a graceful shutdown if it is running</source>
+        <translation>启动服务器；如果它正在运行，先将其正常关闭</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Shut the server down gracefully (SIGTERM)</source>
+        <translation>正常关闭服务器（SIGTERM）</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>终止</translation>
+    </message>
+    <message>
+        <source>Crash the server (SIGKILL)</source>
+        <translation>使服务器崩溃（SIGKILL）</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+</context>
+<context>
+    <name>ClustersTab</name>
+    <message>
+        <source>Equivalent command</source>
+        <translation>等效命令</translation>
+    </message>
+    <message>
+        <source>Copy the command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>New cluster...</source>
+        <translation>新建集群...</translation>
+    </message>
+    <message>
+        <source>Connect...</source>
+        <translation>连接...</translation>
+    </message>
+    <message>
+        <source>This build has no local clusters, which require Linux.</source>
+        <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
+    </message>
+    <message>
+        <source>No clusters yet</source>
+        <translation>还没有集群</translation>
+    </message>
+    <message>
+        <source>A local cluster is a set of server processes on this computer. It keeps its data, and any ZooKeeper client can connect to it.</source>
+        <translation>本地集群是运行在这台计算机上的一组服务器进程。它会保留数据，任何 ZooKeeper 客户端都可以连接。</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Forget</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>This ensemble opens in its own window, which is read-only until you allow changes.</source>
+        <translation>此集群将在单独的窗口中打开。在你允许更改之前，该窗口为只读。</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>失败：%1</translation>
     </message>
 </context>
 <context>
@@ -4756,6 +5354,17 @@ is running</source>
     </message>
 </context>
 <context>
+    <name>DaemonConnection</name>
+    <message>
+        <source>cluster &apos;%1&apos; is stopped; start it with &apos;quorumscope cluster start %1&apos;</source>
+        <translation>集群“%1”已停止；请用“quorumscope cluster start %1”启动</translation>
+    </message>
+    <message>
+        <source>the daemon of cluster &apos;%1&apos; exited unexpectedly; start it with &apos;quorumscope cluster start %1&apos;</source>
+        <translation>集群“%1”的守护进程意外退出；请用“quorumscope cluster start %1”启动</translation>
+    </message>
+</context>
+<context>
     <name>DataDirectoryWindow</name>
     <message>
         <source>Choose &amp;directory...</source>
@@ -5339,10 +5948,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>停止集群</translation>
     </message>
     <message>
-        <source>The servers in %1 will stop and their clients will be disconnected. The data will be kept.</source>
-        <translation>%1 中的服务器将停止运行，客户端连接将断开，数据会保留。</translation>
-    </message>
-    <message>
         <source>Pause or resume (also Space)</source>
         <translation>暂停或继续（也可按空格键）</translation>
     </message>
@@ -5405,6 +6010,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>W&amp;ithhold the best candidate&apos;s pre-votes</source>
         <translation>暂扣最佳候选节点的预投票(&amp;I)</translation>
+    </message>
+    <message>
+        <source>The servers of %1 will stop and their clients will be disconnected. The data will be kept.</source>
+        <translation>%1 的服务器将停止，其客户端将断开连接。数据会保留。</translation>
     </message>
 </context>
 <context>
@@ -6230,13 +6839,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>%1 s</source>
         <translation>%1 秒</translation>
-    </message>
-</context>
-<context>
-    <name>FolderScanner</name>
-    <message>
-        <source>Choose a folder for the servers&apos; data.</source>
-        <translation>请选择存放服务器数据的文件夹。</translation>
     </message>
 </context>
 <context>
@@ -7173,133 +7775,6 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
-    <name>LocalClusterDialog</name>
-    <message>
-        <source>Production t&amp;imeouts</source>
-        <translation>使用生产环境的超时设置(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;Keep running when this window closes</source>
-        <translation>关闭此窗口后继续运行(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Local cluster</source>
-        <translation>本地集群</translation>
-    </message>
-    <message>
-        <source>The folder that stores each server&apos;s zoo.cfg, data and log</source>
-        <translation>用于存放各服务器 zoo.cfg、数据和日志的文件夹</translation>
-    </message>
-    <message>
-        <source>The client port of server 1. The other servers use consecutive ports.</source>
-        <translation>服务器 1 的客户端端口，其余服务器的端口号依次递增。</translation>
-    </message>
-    <message>
-        <source>Lines to add to each server&apos;s zoo.cfg, such as tickTime, initLimit or syncLimit</source>
-        <translation>追加到各服务器 zoo.cfg 的配置，如 tickTime、initLimit 或 syncLimit</translation>
-    </message>
-    <message>
-        <source>Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program.</source>
-        <translation>使用与 Apache ZooKeeper 相同的超时设置：会话超时为 4 到 40 秒，Leader 故障后有半秒以上无法写入。更短的超时可能掩盖程序中的缺陷。</translation>
-    </message>
-    <message>
-        <source>A background daemon runs the servers. Open the folder again to reattach.</source>
-        <translation>服务器由后台守护进程托管。再次打开此文件夹即可重新连接。</translation>
-    </message>
-    <message>
-        <source>&amp;Browse...</source>
-        <translation>浏览(&amp;B)...</translation>
-    </message>
-    <message>
-        <source>&amp;Folder</source>
-        <translation>文件夹(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Voters</source>
-        <translation>投票节点(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Observers</source>
-        <translation>Observer(&amp;O)</translation>
-    </message>
-    <message>
-        <source>First client &amp;port</source>
-        <translation>首个客户端端口(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Extra &amp;zoo.cfg lines</source>
-        <translation>额外的 zoo.cfg 配置(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>文件夹</translation>
-    </message>
-    <message>
-        <source>&amp;Start</source>
-        <translation>启动(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Cluster folder</source>
-        <translation>集群文件夹</translation>
-    </message>
-    <message>
-        <source>Rea&amp;ttach</source>
-        <translation>重新连接(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Scanning the folder...</source>
-        <translation>正在扫描文件夹...</translation>
-    </message>
-    <message>
-        <source>Port %1 of server %2 is in use.</source>
-        <translation>服务器 %2 的端口 %1 已被占用。</translation>
-    </message>
-    <message>
-        <source>There are not enough free ports below %1 for all servers.</source>
-        <translation>%1 以下的空闲端口不足，无法启动所有服务器。</translation>
-    </message>
-    <message>
-        <source>Port %1 is in use, and there are not enough free ports above it.</source>
-        <translation>端口 %1 已被占用，后续的空闲端口也不足。</translation>
-    </message>
-    <message>
-        <source>Port %1 is in use. Ports %2 to %3 are free.</source>
-        <translation>端口 %1 已被占用。端口 %2 到 %3 可用。</translation>
-    </message>
-    <message>
-        <source>Another window is running the servers in this folder.</source>
-        <translation>另一个窗口正在运行此文件夹中的服务器。</translation>
-    </message>
-    <message>
-        <source>This cluster is already running in the background. Quorumscope will reattach to it.</source>
-        <translation>此集群已在后台运行，将直接重新连接。</translation>
-    </message>
-    <message>
-        <source>This folder contains external zoo.cfg files, which will be used unchanged. Clients connect to %1.</source>
-        <translation>此文件夹包含外部生成的 zoo.cfg，将按原配置启动。客户端连接地址为 %1。</translation>
-    </message>
-    <message>
-        <source>This folder contains a cluster. Its data will be reused.</source>
-        <translation>此文件夹中已有集群，将沿用其数据。</translation>
-    </message>
-    <message>
-        <source>A new cluster will be created.</source>
-        <translation>将创建新集群。</translation>
-    </message>
-    <message>
-        <source>The servers stop when this window closes.</source>
-        <translation>关闭此窗口时服务器将停止。</translation>
-    </message>
-    <message>
-        <source>&amp;Multi-Paxos instead of ZAB</source>
-        <translation>用 Multi-Paxos 代替 ZAB(&amp;M)</translation>
-    </message>
-    <message>
-        <source>The protocol of a cluster cannot be changed later.</source>
-        <translation>集群的协议之后无法更改。</translation>
-    </message>
-</context>
-<context>
     <name>LockScene</name>
     <message>
         <source>there is no leader</source>
@@ -7682,14 +8157,6 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>The cluster in %1 will keep running after this window closes</source>
-        <translation>关闭此窗口后，%1 中的集群将继续运行</translation>
-    </message>
-    <message>
-        <source>Starting a local cluster in %1</source>
-        <translation>正在 %1 中启动本地集群</translation>
-    </message>
-    <message>
         <source>An external client is waiting because the simulation is slowed down. Click the speed button to run in real time.</source>
         <translation>模拟已减速，外部客户端正在等待响应。单击速度按钮可切换为实时运行。</translation>
     </message>
@@ -7726,10 +8193,6 @@ token (czxid) %4</source>
         <translation>开始</translation>
     </message>
     <message>
-        <source>Local cluster (background) - %1</source>
-        <translation>本地集群（后台运行）- %1</translation>
-    </message>
-    <message>
         <source>Simulator - seed %1</source>
         <translation>模拟器 - 种子 %1</translation>
     </message>
@@ -7752,6 +8215,10 @@ token (czxid) %4</source>
     <message>
         <source>Recording - %1</source>
         <translation>录制文件 - %1</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>集群</translation>
     </message>
 </context>
 <context>
@@ -7942,6 +8409,85 @@ token (czxid) %4</source>
     <message>
         <source>Requires at least three voters.</source>
         <translation>至少需要 3 个投票节点。</translation>
+    </message>
+</context>
+<context>
+    <name>NewClusterDialog</name>
+    <message>
+        <source>Production t&amp;imeouts</source>
+        <translation>使用生产环境的超时设置(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep running when this window closes</source>
+        <translation>关闭此窗口后继续运行(&amp;K)</translation>
+    </message>
+    <message>
+        <source>New local cluster</source>
+        <translation>新建本地集群</translation>
+    </message>
+    <message>
+        <source>The client port of server 1. The other servers use consecutive ports.</source>
+        <translation>服务器 1 的客户端端口，其余服务器的端口号依次递增。</translation>
+    </message>
+    <message>
+        <source>Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program.</source>
+        <translation>使用与 Apache ZooKeeper 相同的超时设置：会话超时为 4 到 40 秒，Leader 故障后有半秒以上无法写入。更短的超时可能掩盖程序中的缺陷。</translation>
+    </message>
+    <message>
+        <source>Optional folder with your own configuration files</source>
+        <translation>可选：包含你自己的配置文件的文件夹</translation>
+    </message>
+    <message>
+        <source>Equivalent command</source>
+        <translation>等效命令</translation>
+    </message>
+    <message>
+        <source>&amp;Browse...</source>
+        <translation>浏览(&amp;B)...</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>P&amp;rotocol</source>
+        <translation>协议(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Voters</source>
+        <translation>投票节点(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Observers</source>
+        <translation>Observer(&amp;O)</translation>
+    </message>
+    <message>
+        <source>First client &amp;port</source>
+        <translation>首个客户端端口(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Extra &amp;zoo.cfg lines</source>
+        <translation>额外的 zoo.cfg 配置(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>&amp;Existing files</source>
+        <translation>现有文件(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Create and &amp;start</source>
+        <translation>创建并启动(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Configuration folder</source>
+        <translation>配置文件夹</translation>
+    </message>
+    <message>
+        <source>Port %1 is in use, and there are not enough free ports above it.</source>
+        <translation>端口 %1 已被占用，后续的空闲端口也不足。</translation>
+    </message>
+    <message>
+        <source>Port %1 is in use. Ports %2 to %3 are free.</source>
+        <translation>端口 %1 已被占用。端口 %2 到 %3 可用。</translation>
     </message>
 </context>
 <context>
@@ -12419,10 +12965,6 @@ token (czxid) %4</source>
         <translation>新建本地集群(&amp;L)...</translation>
     </message>
     <message>
-        <source>Run server processes on this machine, with data in a folder that you choose</source>
-        <translation>在本机运行服务器进程，数据保存在指定的文件夹中</translation>
-    </message>
-    <message>
         <source>New &amp;window</source>
         <translation>新建窗口(&amp;W)</translation>
     </message>
@@ -12455,14 +12997,6 @@ token (czxid) %4</source>
         <translation>最近打开(&amp;C)</translation>
     </message>
     <message>
-        <source>&amp;Profiles</source>
-        <translation>配置方案(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Remove</source>
-        <translation>删除(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;Save run...</source>
         <translation>保存运行记录(&amp;S)...</translation>
     </message>
@@ -12491,36 +13025,8 @@ token (czxid) %4</source>
         <translation>清空列表(&amp;L)</translation>
     </message>
     <message>
-        <source>&amp;Save this ensemble...</source>
-        <translation>保存此集群的配置(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Save this ensemble&apos;s startup settings as a named profile</source>
-        <translation>将此集群的启动参数保存为配置方案</translation>
-    </message>
-    <message>
-        <source>Removed profile %1</source>
-        <translation>已删除配置方案 %1</translation>
-    </message>
-    <message>
-        <source>Save this ensemble</source>
-        <translation>保存此集群</translation>
-    </message>
-    <message>
-        <source>Profile name (replaces any profile with the same name):</source>
-        <translation>配置方案名称（将覆盖同名方案）：</translation>
-    </message>
-    <message>
         <source>Not saved</source>
         <translation>未保存</translation>
-    </message>
-    <message>
-        <source>Saved profile %1</source>
-        <translation>已保存配置方案 %1</translation>
-    </message>
-    <message>
-        <source>Cannot start profile</source>
-        <translation>无法按配置方案启动集群</translation>
     </message>
     <message>
         <source>Select an empty folder for the zoo.cfg files</source>
@@ -12611,10 +13117,6 @@ token (czxid) %4</source>
         <translation>无法将当前运行加入最近打开的文件：%1</translation>
     </message>
     <message>
-        <source>The servers of the local cluster will stop. Their data will be kept.</source>
-        <translation>本地集群的服务器将停止，数据会保留。</translation>
-    </message>
-    <message>
         <source>Saving %1</source>
         <translation>正在保存 %1</translation>
     </message>
@@ -12673,6 +13175,14 @@ token (czxid) %4</source>
     <message>
         <source>Inspect the snapshots and transaction logs of a ZooKeeper server without changing them</source>
         <translation>查看 ZooKeeper 服务器的快照和事务日志，不做任何修改</translation>
+    </message>
+    <message>
+        <source>Create a named cluster of server processes on this machine</source>
+        <translation>在本机上创建由服务器进程组成的命名集群</translation>
+    </message>
+    <message>
+        <source>The servers of %1 will stop. Their data will be kept.</source>
+        <translation>%1 的服务器将停止。数据会保留。</translation>
     </message>
 </context>
 <context>
@@ -13049,6 +13559,13 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>ServerSupervisor</name>
+    <message>
+        <source>the ports, members or timeouts have changed, so the whole cluster must be restarted</source>
+        <translation>端口、成员或超时设置已更改，因此必须重启整个集群</translation>
+    </message>
+</context>
+<context>
     <name>ServerTableModel</name>
     <message>
         <source>Server</source>
@@ -13373,10 +13890,6 @@ token (czxid) %4</source>
         <translation>首个客户端端口</translation>
     </message>
     <message>
-        <source>Client port for node 1 of the next ensemble you start. The other nodes use consecutive ports. The --client-port option overrides this setting.</source>
-        <translation>下次启动集群时节点 1 使用的客户端端口，其余节点的端口依次递增。--client-port 选项优先于此设置。</translation>
-    </message>
-    <message>
         <source>&amp;Theme</source>
         <translation>主题(&amp;T)</translation>
     </message>
@@ -13411,6 +13924,10 @@ token (czxid) %4</source>
     <message>
         <source> MB</source>
         <translation> MB</translation>
+    </message>
+    <message>
+        <source>Client port for node 1 of the next ensemble you start. The other nodes use consecutive ports. The --port option overrides this setting.</source>
+        <translation>下次启动的集群中节点 1 的客户端端口，其余节点的端口号依次递增。--port 选项优先于此设置。</translation>
     </message>
 </context>
 <context>
@@ -14204,6 +14721,10 @@ token (czxid) %4</source>
     <message>
         <source>Three nodes replicate the same znode tree with Multi-Paxos instead of ZAB</source>
         <translation>三个节点用 Multi-Paxos 代替 ZAB，复制相同的 znode 树</translation>
+    </message>
+    <message>
+        <source>Running: %1</source>
+        <translation>运行中：%1</translation>
     </message>
 </context>
 <context>

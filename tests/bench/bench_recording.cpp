@@ -91,11 +91,9 @@ class BenchRecording : public QObject {
     Q_OBJECT
 private slots:
     void writesWithTheGui() {
-        ManagedClusterOptions cluster;
-        cluster.directory = m_directory.filePath(u"gui"_s);
+        ClusterPlan cluster;
         cluster.clientPort = findFreePortBlock(23'000, 9);
-        LocalBackendOptions options;
-        options.servers = cluster;
+        LocalBackendOptions options{*Cluster::create(u"gui"_s, cluster)->servers()};
         options.programPath = QStringLiteral(QS_BIN_DIR "/quorumscope-replica");
         LiveSession session(options, m_host, m_theme, m_language, {});
         const TraceIndex& index = session.run().index;
@@ -146,21 +144,38 @@ private slots:
         qInfo("seeking: median %lld ms, maximum %lld ms", times[times.size() / 2], times.back());
     }
 
+    void startsNewCluster() {
+        std::vector<qint64> times;
+        for (int i = 0; i < 9; ++i) {
+            const QString program = QStringLiteral(QS_BIN_DIR "/quorumscope");
+            QElapsedTimer clock;
+            clock.start();
+            QCOMPARE(QProcess::execute(program, u"cluster create demo --start"_s.split(u' ')), 0);
+            times.push_back(clock.elapsed());
+            QCOMPARE(QProcess::execute(program, u"cluster remove demo"_s.split(u' ')), 0);
+        }
+        std::ranges::sort(times);
+        qInfo("cluster create --start: median %lld ms, maximum %lld ms", times[times.size() / 2], times.back());
+    }
+
     /// Also reports the servers, which purge their old files.
     void writesWithoutTheGui() {
         const quint16 port = findFreePortBlock(24'000, 9);
-        const QString directory = m_directory.filePath(u"headless"_s);
-        QProcess headless;
-        headless.start(QStringLiteral(QS_BIN_DIR "/quorumscope"),
-                       {u"--headless"_s, u"--backend"_s, u"local"_s, u"--data-dir"_s, directory, u"--client-port"_s,
-                        QString::number(port)});
-        QVERIFY(headless.waitForStarted());
+        const auto manage = [](const QString& arguments) {
+            return QProcess::execute(QStringLiteral(QS_BIN_DIR "/quorumscope"),
+                                     QString(u"cluster "_s + arguments).split(u' '));
+        };
+        QCOMPARE(
+            manage(u"create soak --start --port %1 --owner %2"_s.arg(port).arg(QCoreApplication::applicationPid())), 0);
+        const Cluster cluster = *Cluster::open(u"soak"_s);
+        const QString& directory = cluster.directory();
+        const qint64 daemon = FileLock::holderOf(cluster.daemonLockPath())->pid;
         Writer writer(port);
         for (int sample = 1; sample <= Samples; ++sample) {
             writer.waitForSample(sample);
             double serverMiB = 0;
             qsizetype descriptors = 0;
-            for (const QString& pid : childrenOf(headless.processId())) {
+            for (const QString& pid : childrenOf(daemon)) {
                 serverMiB += memoryMiB(pid.toLongLong(), "VmRSS");
                 descriptors += QDir(u"/proc/%1/fd"_s.arg(pid)).entryList(QDir::AllEntries | QDir::System).size();
             }
@@ -168,12 +183,10 @@ private slots:
             for (QDirIterator file(directory, QDir::Files, QDirIterator::Subdirectories); file.hasNext();)
                 diskBytes += file.nextFileInfo().size();
             qInfo("%8d writes: %4.0f MiB; three servers: %4.0f MiB, %3lld descriptors, %5lld MiB on disk",
-                  writer.acknowledged(), memoryMiB(headless.processId(), "VmRSS"), serverMiB, qint64{descriptors},
-                  diskBytes >> 20);
+                  writer.acknowledged(), memoryMiB(daemon, "VmRSS"), serverMiB, qint64{descriptors}, diskBytes >> 20);
         }
         QCOMPARE(writer.acknowledged(), writeCount());
-        headless.terminate();
-        QVERIFY(headless.waitForFinished());
+        QCOMPARE(manage(u"remove soak"_s), 0);
     }
 
 private:

@@ -24,8 +24,8 @@
 #include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/playback/run_until_dialog.h"
+#include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/compare/compare_page.h"
-#include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/temporary_settings.h"
 
@@ -473,8 +473,6 @@ QList<Shot> shotsOfDebug() {
 QList<Shot> shots() {
     const QString overview = u"zab_overview"_s;
     const QString partition = u"minority_partition"_s;
-    ManagedClusterOptions servers;
-    servers.directory = u"/srv/ensemble"_s;
     return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfLessonPages() +
            shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
@@ -493,9 +491,9 @@ QList<Shot> shots() {
                {u"new-ensemble-chinese-dark"_s, overview, 172, dialog<NewEnsembleDialog>(EnsembleOptions{}), u"dark"_s,
                 u"zh_CN"_s},
                {u"run-until"_s, overview, 172, dialog<RunUntilDialog>(NodeSet(0b1110), VirtualTime::ofMs(1500))},
-               {u"new-servers"_s, overview, 172, dialog<LocalClusterDialog>(servers, false, CurrentRunResources{})},
+               {u"new-servers"_s, overview, 172, dialog<NewClusterDialog>(quint16{2181}, std::set<quint16>{})},
                {u"new-servers-chinese-dark"_s, overview, 172,
-                dialog<LocalClusterDialog>(servers, false, CurrentRunResources{}), u"dark"_s, u"zh_CN"_s},
+                dialog<NewClusterDialog>(quint16{2181}, std::set<quint16>{}), u"dark"_s, u"zh_CN"_s},
                {u"start-minimum"_s, overview, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
                {u"start-search"_s, overview, 172, startSearch},
                {u"start-demos"_s, overview, 172, startDemos, u"light"_s, u"en"_s, {1280, 720}},

@@ -13,9 +13,9 @@ add_executable(print_data_directory print_data_directory.cpp)
 target_link_libraries(print_data_directory PRIVATE app_workspaces)
 set_target_properties(print_data_directory PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
-# This GUI executable must be next to quorumscope-replica, which it launches from its own directory.
-add_executable(press_in_debug press_in_debug.cpp)
-target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Test)
+# This GUI executable must be next to quorumscope, which it launches from its own directory.
+add_executable(drive_gui drive_gui.cpp)
+target_link_libraries(drive_gui PRIVATE app_shell Qt6::Test)
 
 set(QS_INTEROP_PYTHON /usr/bin/python3 CACHE FILEPATH "A Python interpreter that can import kazoo")
 set(python ${QS_INTEROP_PYTHON} -B -W ignore)
@@ -37,13 +37,14 @@ macro(qs_interop_tests labels program)
   endforeach()
 endmacro()
 
-qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults oracle kills detach)
+qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults oracle kills clusters
+                 monitoring)
 qs_interop_tests(interop quorumscope-replica control_commands)
 # The "zookeeper" label marks the fast tests that need Debian's packages of Apache ZooKeeper.
 qs_interop_tests("interop;zookeeper" quorumscope cli_mt c_client java_client local)
 qs_interop_tests("interop;zookeeper" quorumscope-replica replica migration settings four_letter_words long_transactions)
 qs_interop_tests("interop;zookeeper" print_data_directory data_directory)
-qs_interop_tests("interop;full" quorumscope external_client_faults client_fault_injection ci code bad_bytes)
+qs_interop_tests("interop;full" quorumscope external_client_faults client_fault_injection ci code bad_bytes prometheus)
 qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks replay time_slicing
                  expensive_requests kazoo_suite)
 qs_interop_tests("interop;full" inspect_external attach)
@@ -52,7 +53,7 @@ qs_interop_tests(interop quorumscope kazoo_multipaxos kills_multipaxos)
 qs_interop_tests("interop;zookeeper" quorumscope c_client_multipaxos java_client_multipaxos)
 qs_interop_tests("interop;zookeeper" quorumscope-replica multipaxos)
 qs_interop_tests("interop;full" quorumscope code_multipaxos lock_multipaxos recipes_multipaxos oracle_multipaxos
-                 faults_multipaxos)
+                 faults_multipaxos clusters_multipaxos)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_multipaxos)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.

@@ -1,8 +1,10 @@
-"""Starts and controls `quorumscope --headless`. Tests wait for conditions with a deadline and rarely sleep for a fixed
-time."""
+"""Starts and controls `quorumscope run -` and named clusters. Tests wait for conditions with a deadline and rarely sleep
+for a fixed time."""
 
+import json
 import os
 import queue
+import re
 import signal
 import socket
 import subprocess
@@ -84,24 +86,58 @@ def servers_of(folder):
     return out
 
 
+class Cluster:
+    """Runs `quorumscope cluster` commands for one cluster, which is stored under the directory `home`."""
+
+    def __init__(self, home, name="test"):
+        self.name = name
+        self.directory = os.path.join(home, "clusters", name)
+        self.environment = dict(os.environ, QUORUMSCOPE_HOME=home)
+
+    def __call__(self, action, *arguments, **options):
+        name = [] if action == "list" else [self.name]
+        return subprocess.run([PROGRAM, "cluster", action, *name, *map(str, arguments)], env=self.environment,
+                              capture_output=True, text=True, timeout=DEADLINE, check=False, **options)
+
+    def ok(self, action, *arguments, **options):
+        done = self(action, *arguments, **options)
+        assert done.returncode == 0, "%s: %d %s" % (action, done.returncode, done.stderr)
+        return done.stdout.strip()
+
+    def start(self):
+        """Starts the cluster. It stops when this process exits, so a failed test leaves no server behind."""
+        return self.ok("start", "--owner", os.getpid())
+
+    def servers(self):
+        return json.loads(self.ok("status", "--json"))["servers"]
+
+    def daemon(self):
+        """Returns the PID of the daemon that was started last."""
+        return int(re.findall(r"daemon PID (\d+)", self.ok("logs"))[-1])
+
+
 class Headless:
     """A running headless ensemble, as a context manager."""
 
-    def __init__(self, replicas=3, observers=0, arguments=(), backend="sim", configured=None):
-        """If `arguments` refers to servers that are already configured, pass their first client port as
-        `configured`."""
+    def __init__(self, replicas=3, observers=0, arguments=(), backend="sim", cluster=None):
+        """With a Cluster, creates that cluster if necessary, starts it, attaches to it, and stops it at the end."""
         self.nodes = replicas + observers
-        self.port = configured or free_block(self.nodes)
-        ensemble_options = [] if configured else ["--replicas", str(replicas), "--observers", str(observers),
-                                        "--client-port", str(self.port)]
-        if PROTOCOL != "zab":
-            ensemble_options += ["--protocol", PROTOCOL]
-        self.process = subprocess.Popen(
-            [PROGRAM, "--headless", "--backend", backend, *ensemble_options, *arguments],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.port = free_block(self.nodes)
+        self.cluster = cluster
+        self.has_errors = False
+        options = ["--servers", str(replicas), "--observers", str(observers), "--port", str(self.port), "--protocol",
+                   PROTOCOL]
+        if cluster:
+            if not os.path.exists(cluster.directory):
+                cluster.ok("create", *options)
+            self.port = int(cluster.start().split(",")[0].split(":")[1])
+        options = ["--cluster", cluster.name] if cluster else ["--backend", backend, *options]
+        self.process = subprocess.Popen([PROGRAM, "run", "-", *options, *arguments],
+                                        env=cluster.environment if cluster else None, stdin=subprocess.PIPE,
+                                        stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.log = []
         self._responses = queue.Queue()
-        self._readers = [threading.Thread(target=self._read, args=(self.process.stdout, self._responses.put)),
+        self._readers = [threading.Thread(target=self._read, args=(self.process.stdout, self._respond)),
                          threading.Thread(target=self._read, args=(self.process.stderr, self.log.append))]
         for reader in self._readers:
             reader.daemon = True
@@ -113,6 +149,10 @@ class Headless:
         for line in stream:
             sink(line.decode().rstrip("\n"))
         stream.close()
+
+    def _respond(self, line):
+        self.has_errors |= line.startswith("error")
+        self._responses.put(line)
 
     def line(self, deadline=DEADLINE):
         """Returns the next line of standard output."""
@@ -193,6 +233,8 @@ class Headless:
         for reader in self._readers:
             reader.join(DEADLINE)
         self.process.stdin.close()
+        if self.cluster:
+            self.cluster("stop")
         violations = [line for line in self.log if "violated at record" in line]
         if violations:  # Regardless of what the clients did, a violation is a bug in a server or a checker.
             raise AssertionError("\n".join(violations))
@@ -205,7 +247,7 @@ class Headless:
         status = self.quit()
         if kind is not None:
             print("program log:\n  " + "\n  ".join(self.log[-40:]), file=sys.stderr)
-        elif status != 0:
+        elif status not in ((1, 2) if self.has_errors else (0,)):
             raise AssertionError("exit status %d; log: %s" % (status, self.log))
 
 

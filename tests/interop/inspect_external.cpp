@@ -1,4 +1,4 @@
-// Connects to an ensemble the way `quorumscope --connect` does and reads one znode. Prints the connection status that
+// Connects to an ensemble the way `quorumscope connect` does and reads one znode. Prints the connection status that
 // the GUI would show, one line per change, followed by the data.
 //
 // inspect_external ADDRESS PATH [AUTHORITIES [CERTIFICATE KEY]] (uses TLS if AUTHORITIES is given)

@@ -1,4 +1,4 @@
-// Tests the `quorumscope --connect` window against the three Apache servers that test_attach.py starts and populates.
+// Tests the `quorumscope connect` window against the three Apache servers that test_attach.py starts and populates.
 // QS_SERVERS lists their TLS addresses, and QS_FOLDER is the certificate directory. Server 3 allows only the srvr
 // four-letter word.
 #include <QChartView>

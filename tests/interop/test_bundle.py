@@ -137,7 +137,7 @@ class Bundle(unittest.TestCase):
         certificate, key = BARE + "/tmp/server.pem", BARE + "/tmp/server.key"
         host("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-addext",
              "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate)
-        with Headless(3, arguments=["--data-dir", HOME + "/ensemble"], backend="local") as ensemble:
+        with Headless(3, backend="local") as ensemble:
             ensemble.serving()
             self.assertEqual(len(running()), 4)
             zk = client(ensemble.servers)

@@ -36,7 +36,7 @@ class CClient(unittest.TestCase):
             self.assert_writes_persist(ensemble)
 
     def test_writes_survive_leader_crash_in_local_cluster(self):
-        with Headless(arguments=["--data-dir", os.path.join(self.folder, "servers")], backend="local") as local:
+        with Headless(backend="local") as local:
             local.serving()
             self.assert_writes_persist(local)
 

@@ -34,7 +34,7 @@ class Examples(unittest.TestCase):
         self.files = examples()
         port = str(free_block(3))
         for name in ("test_service.py", "ServiceTest.java", "test_worker.py"):
-            self.files[name] = self.files[name].replace('"--headless", ', '"--headless", "--client-port", "%s", ' % port)
+            self.files[name] = self.files[name].replace('"run", ', '"run", "--port", "%s", ' % port)
 
     def run_in_folder(self, command):
         for name, text in self.files.items():
@@ -91,7 +91,7 @@ class Files(unittest.TestCase):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
             file.write(text)
             file.flush()
-            return run(["--headless", file.name, "--client-port", str(free_block(3)), *arguments])
+            return run(["run", file.name, "--port", str(free_block(3)), *arguments])
 
     def test_scenario_runs_on_both_backends(self):
         """Runs the same scenario, which defines its own client, on both backends."""
@@ -108,9 +108,7 @@ expect present path=/a data=two on leader
 verify
 """
         def local():
-            folder = tempfile.mkdtemp(prefix="ci-")
-            self.addCleanup(shutil.rmtree, folder, True)
-            return ["--backend", "local", "--data-dir", folder]
+            return ["--backend", "local"]
 
         for backend in list, local:
             status, output, log = self.run_scenario(text % "wait client ada", *backend())
@@ -123,11 +121,11 @@ verify
             self.assertIn("client bob has not connected after 1s", output[-2])
 
     def test_local_cluster_rejects_simulator_only_steps(self):
-        status, _, log = self.run_scenario("settle\n", "--backend", "local", "--data-dir", "/nowhere")
+        status, _, log = self.run_scenario("settle\n", "--backend", "local")
         self.assertEqual((status, len(log)), (2, 1))
         self.assertIn(":1: this step requires the simulator", log[0])
         status, _, log = self.run_scenario("expect leader as A\nhold COMMIT A->2\n",
-                                   "--backend", "local", "--data-dir", "/nowhere")
+                                   "--backend", "local")
         self.assertEqual((status, len(log)), (2, 1))
         self.assertIn(":2: a local cluster does not support this command", log[0])
 
@@ -135,7 +133,7 @@ verify
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file, open("/dev/full", "wb") as full:
             file.write("expect leader\nexpect present path=/never on leader within 1s\n")
             file.flush()
-            command = [PROGRAM, "--headless", file.name, "--client-port", str(free_block(3))]
+            command = [PROGRAM, "run", file.name, "--port", str(free_block(3))]
             done = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, timeout=60, check=False)
         self.assertEqual(done.returncode, 1, done.stderr)
 

@@ -10,13 +10,14 @@ import sys
 import tempfile
 import threading
 import unittest
+import unittest.mock
 
 from curator import java, javac
-from harness import DEADLINE, PROGRAM, free_block, main, require
+from harness import DEADLINE, PROGRAM, Cluster, free_block, main, require
 from servers import word
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-GUI = os.path.join(os.path.dirname(PROGRAM), "press_in_debug")
+GUI = os.path.join(os.path.dirname(PROGRAM), "drive_gui")
 
 # The client may be connected to any server, so each server is isolated once.
 SCENARIO = """wait client {0} within 100s
@@ -64,15 +65,14 @@ class Witnesses:
         file = os.path.join(self.folder, "faults.scenario")
         with open(file, "w", encoding="ascii") as out:
             out.write(SCENARIO.format(self.NAME))
-        with self.running([PROGRAM, "--headless", file, "--client-port", str(self.port), *arguments]) as servers:
+        with self.running([PROGRAM, "run", file, "--port", str(self.port), *arguments]) as servers:
             self.assertRegex(servers.stdout.readline(), "^serving ")
             with self.witness():
                 output = servers.stdout.read()
             self.assertEqual(servers.wait(DEADLINE), 0, output)
 
     def press(self, *arguments):
-        with self.running([GUI, "--language", "en", "--replicas", "3", "--client-port", str(self.port),
-                           *arguments]) as gui:
+        with self.running([GUI, "--language", "en", *arguments]) as gui:
             require(lambda: all("Mode: " in word(self.port + each, "srvr") for each in range(3)),
                     "all servers are serving")
             with self.witness() as program:
@@ -97,13 +97,18 @@ class Witnesses:
         self.play()
 
     def test_scenario_injects_faults_in_local_cluster(self):
-        self.play("--backend", "local", "--data-dir", self.folder + "/data")
+        self.play("--backend", "local")
 
     def test_debug_tab_injects_faults_in_simulator(self):
-        self.press("--speed", "1")
+        self.press("--servers", "3", "--port", str(self.port), "--speed", "1")
 
     def test_debug_tab_injects_faults_in_local_cluster(self):
-        self.press("--backend", "local", "--data-dir", self.folder + "/data")
+        cluster = Cluster(self.folder)
+        cluster.ok("create", "--port", self.port)
+        cluster.start()
+        self.addCleanup(cluster, "stop")
+        with unittest.mock.patch.dict(os.environ, cluster.environment):
+            self.press("cluster", "open", cluster.name)
 
 
 class Kazoo(Witnesses, unittest.TestCase):

@@ -54,7 +54,7 @@ class Code(unittest.TestCase):
         self.folder = tempfile.mkdtemp(prefix="code-")
         self.addCleanup(shutil.rmtree, self.folder, True)
         self.trace = os.path.join(self.folder, "trace")
-        self.servers = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], backend="local")
+        self.servers = Headless(arguments=["--trace", self.trace], backend="local")
         self.servers.serving()
 
     def program(self, name):

@@ -25,7 +25,7 @@ def execute(command, **options):
 
 
 def headless(*arguments):
-    return [PROGRAM, "--headless", "--client-port", str(free_block(3)), *arguments]
+    return [PROGRAM, "run", "--port", str(free_block(3)), *(arguments or ["-"])]
 
 
 def limit_file_size(size):
@@ -100,7 +100,7 @@ class Results(Case):
         """Returns one command for each kind of result file. Each writes to self.out."""
         return [headless(scenario, "--junit", self.out), headless(scenario, "--trace", self.out),
                 [PROGRAM, scenario, "--at", "1s", "--screenshot", self.out], [PROGRAM, lesson, "--worksheet", self.out],
-                [PROGRAM, "--headless", "compare", comparison, "--report", self.out],
+                [PROGRAM, "compare", comparison, "--report", self.out],
                 *([SIM, "run", scenario, option, self.out] for option in ("--trace", "--trace-json", "--transcript")),
                 [SIM, "compare", comparison, "--history", self.folder / "out"]]
 

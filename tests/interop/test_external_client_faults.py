@@ -1,10 +1,8 @@
 """Tests faults between an external client and its servers, in the simulator and in a local cluster. An unmodified kazoo
 client loses its connection or session, receives delayed responses, or is cut off."""
 
-import shutil
 import subprocess
 import sys
-import tempfile
 import time
 import unittest
 
@@ -167,9 +165,7 @@ class InSimulator(Programs, unittest.TestCase):
 
 class InLocalCluster(Programs, unittest.TestCase):
     def start(self):
-        folder = tempfile.mkdtemp(prefix="programs-")
-        self.addCleanup(shutil.rmtree, folder, True)
-        return Headless(arguments=["--data-dir", folder], backend="local")
+        return Headless(backend="local")
 
 
 if __name__ == "__main__":

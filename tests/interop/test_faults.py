@@ -1,9 +1,7 @@
 """Tests an ensemble under faults with python3-kazoo: no acknowledged write is lost, sessions move to other servers,
 and clients reconnect."""
 
-import shutil
 import socket
-import tempfile
 import threading
 import time
 import unittest
@@ -93,10 +91,8 @@ class Faults(unittest.TestCase):
 
     def test_expire_command_expires_session(self):
         """An external client is notified that its session has expired, even though it kept sending heartbeats."""
-        folder = tempfile.mkdtemp(prefix="faults-")
-        self.addCleanup(shutil.rmtree, folder, True)
-        for backend, extra in (("sim", []), ("local", ["--data-dir", folder])):
-            with self.subTest(backend), Headless(backend=backend, arguments=extra) as ensemble:
+        for backend in "sim", "local":
+            with self.subTest(backend), Headless(backend=backend) as ensemble:
                 ensemble.serving()
                 zk = client(ensemble.servers)
                 zk.create("/mine", b"", ephemeral=True)

@@ -9,7 +9,7 @@ import subprocess
 import tempfile
 import unittest
 
-from harness import PROGRAM, free_block, main, require, servers_of
+from harness import PROGRAM, Cluster, free_block, main
 
 SIMULATOR = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
 REPLICA = os.path.join(os.path.dirname(PROGRAM), "quorumscope-replica")
@@ -42,25 +42,25 @@ class Files(unittest.TestCase):
         temporary = tempfile.TemporaryDirectory()
         self.addCleanup(temporary.cleanup)
         self.home = pathlib.Path(temporary.name)
-        self.cluster = self.home / "cluster"
+        self.manage = Cluster(str(self.home))
+        self.cluster = pathlib.Path(self.manage.directory)
         self.port = str(free_block(3))
-        self.local = [PROGRAM, "--backend", "local", "--data-dir", str(self.cluster), "--client-port", self.port]
 
     def run_program(self, command, commands="quit\n", **options):
         return subprocess.run(command, input=commands, capture_output=True, text=True, timeout=600, check=False,
                               env={**os.environ, "HOME": str(self.home)}, **options)
 
     def create_cluster(self):
-        result = self.run_program(self.local + ["--headless"])
-        self.assertEqual(result.returncode, 0, result.stderr)
+        self.manage.ok("create", "--port", self.port)
+        self.manage.start()
+        self.manage.ok("stop")
 
-    def assert_refused(self, reason, protected):
-        """Checks that neither a headless run nor the daemon modifies the directory `protected`."""
+    def assert_refused(self, action, reason, protected):
+        """Checks that the command fails without modifying the directory `protected`."""
         before = contents(protected)
-        for extra in [], ["--detach"]:
-            result = self.run_program(self.local + ["--headless"] + extra, "kill 3\ndisk 3 wipe\nend\n")
-            self.assertNotEqual(result.returncode, 0)
-            self.assertIn(reason, result.stderr)
+        result = self.manage(action)
+        self.assertNotEqual(result.returncode, 0)
+        self.assertIn(reason, result.stderr)
         self.assertEqual(contents(protected), before)
 
     def test_failed_write_keeps_the_old_file(self):
@@ -68,9 +68,9 @@ class Files(unittest.TestCase):
         scenario.write_text('scenario "short"\nwait 10ms\n')
         comparison = self.home / "short.comparison"
         comparison.write_text('scenario "short"\nsystem zab replicas=3\nsystem eventual replicas=3\nat 1s\n')
-        headless = [PROGRAM, "--headless", "--client-port", self.port]
+        headless = [PROGRAM, "run", "--port", self.port]
         for command in (headless + [scenario, "--trace"],
-                        [PROGRAM, "--headless", "compare", comparison, "--report"],
+                        [PROGRAM, "compare", comparison, "--report"],
                         [PROGRAM, LESSON, "--worksheet"],
                         [PROGRAM, LESSON, "--at", "1s", "--screenshot"],
                         [SIMULATOR, "run", LESSON, "--trace"],
@@ -87,8 +87,10 @@ class Files(unittest.TestCase):
     def test_failed_start_keeps_the_configuration(self):
         self.create_cluster()
         before = contents(self.cluster)
-        result = self.run_program(self.local + ["--headless"], preexec_fn=fill_disk)
+        result = self.manage("start", preexec_fn=fill_disk)
         self.assertGreater(result.returncode, 0)
+        self.assertRegex(result.stderr, "^quorumscope: .*server")
+        self.manage("stop")
         self.assertEqual(contents(self.cluster), before)
 
     def test_failed_start_keeps_the_input_log(self):
@@ -128,7 +130,7 @@ class Files(unittest.TestCase):
     def test_output_never_replaces_the_input(self):
         scenario = self.home / "short.scenario"
         scenario.write_text("wait 10ms\n")
-        for command in [PROGRAM, "--headless", scenario, "--junit"], [SIMULATOR, "run", scenario, "--trace"], \
+        for command in [PROGRAM, "run", scenario, "--junit"], [SIMULATOR, "run", scenario, "--trace"], \
                 [REPLICA, scenario, "--record-inputs"]:
             self.assertIn("would overwrite", self.run_program(command + [scenario]).stderr)
         self.assertEqual(scenario.read_text(), "wait 10ms\n")
@@ -151,7 +153,7 @@ class Files(unittest.TestCase):
         comparison = self.home / "held.comparison"
         comparison.write_text("system eventual replicas=9 antiEntropy=1ms\nsystem zab replicas=9\nload rate=1/s until=5s\n"
                               "at 2s hold all<->all\nat 86400s\n")
-        result = self.run_program([PROGRAM, "--headless", "compare", comparison, "--report", self.home / "report.html"])
+        result = self.run_program([PROGRAM, "compare", comparison, "--report", self.home / "report.html"])
         self.assertIn("messages in flight", result.stderr)
 
     def test_refuses_symbolic_links(self):
@@ -159,19 +161,19 @@ class Files(unittest.TestCase):
         (victim / "directory").mkdir(parents=True)
         (victim / "directory" / "file").write_text("precious")
         self.create_cluster()
-        for name in "2/zoo.cfg", "2/data/myid", "2/log", "lock", "3/data/version-2", "3/data":
+        for name in "2/zoo.cfg", "2/data/myid", "2/log", "daemon.lock", "3/data/version-2", "3/data":
             with self.subTest(name=name):
                 entry = self.cluster / name
                 entry.rename(self.home / "moved")
                 entry.symlink_to(victim / ("directory" if (self.home / "moved").is_dir() else "directory/file"))
-                self.assert_refused("%s: refusing to follow" % entry, victim)
+                self.assert_refused("start", "%s: refusing to follow" % entry, victim)
                 entry.unlink()
                 (self.home / "moved").rename(entry)
 
     def test_refuses_a_shared_directory(self):
-        self.cluster.mkdir()
-        self.cluster.chmod(0o777)
-        self.assert_refused("other users can write", self.cluster)
+        self.cluster.parent.mkdir()
+        self.cluster.parent.chmod(0o777)
+        self.assert_refused("create", "other users can write", self.cluster.parent)
 
     def test_refuses_data_of_other_programs(self):
         for number, names in enumerate((["1/conf/zoo.cfg", "1/data/myid", "3/data/version-2/log.1"],
@@ -180,16 +182,14 @@ class Files(unittest.TestCase):
                 for name in names:
                     (self.cluster / name).parent.mkdir(parents=True, exist_ok=True)
                     (self.cluster / name).write_text("7\n")
-                self.assert_refused("Quorumscope did not create it", self.cluster)
+                self.assert_refused("create", "is not a cluster", self.cluster)
+                self.assert_refused("remove", "no cluster is named", self.cluster)
                 self.cluster.rename(self.home / str(number))
 
     def test_secret_is_private(self):
-        gui = subprocess.Popen(self.local + ["--detach", "--set", "sessionSecret=" + SECRET],
-                                  env={**os.environ, "HOME": str(self.home)}, stderr=subprocess.DEVNULL)
-        self.addCleanup(self.run_program, self.local + ["--headless"], "end\n")
-        self.addCleanup(gui.wait)
-        self.addCleanup(gui.kill)
-        require(lambda: len(servers_of(str(self.cluster))) == 3, "the servers are running")
+        self.manage.ok("create", "--port", self.port, "--set", "-", input="sessionSecret=%s\n" % SECRET)
+        self.manage.start()
+        self.addCleanup(self.manage, "stop")
         self.assertEqual([line for line in command_lines() if SECRET in line], [])
         self.assertEqual(self.cluster.stat().st_mode & 0o777, 0o700)
         config = self.cluster / "1" / "zoo.cfg"

@@ -1,4 +1,4 @@
-"""Tests the `quorumscope --headless` interface: one response line per command, exit statuses, rejected input, busy
+"""Tests the `quorumscope run` interface: one response line per command, exit statuses, rejected input, busy
 ports and signals."""
 
 import signal
@@ -20,39 +20,39 @@ class Arguments(unittest.TestCase):
         return err[0]
 
     def test_rejects_unknown_option(self):
-        self.assertIn("bogus", self.refused("--headless", "--bogus"))
+        self.assertIn("bogus", self.refused("run", "-", "--bogus"))
 
     def test_rejects_too_few_replicas(self):
-        self.assertIn("--replicas", self.refused("--headless", "--replicas", "0"))
+        self.assertIn("--servers", self.refused("run", "-", "--servers", "0"))
 
     def test_rejects_too_many_replicas(self):
-        self.assertIn("--replicas", self.refused("--headless", "--replicas", "10"))
+        self.assertIn("--servers", self.refused("run", "-", "--servers", "10"))
 
     def test_rejects_port_out_of_range(self):
-        self.assertIn("--client-port", self.refused("--headless", "--client-port", "99999"))
+        self.assertIn("--port", self.refused("run", "-", "--port", "99999"))
 
     def test_rejects_port_range_above_65535(self):
-        self.assertIn("--client-port", self.refused("--headless", "--replicas", "3", "--client-port", "65534"))
+        self.assertIn("--port", self.refused("run", "-", "--servers", "3", "--port", "65534"))
 
     def test_rejects_scenario_port_range_above_65535(self):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
             file.write("ensemble zab replicas=9\nwait 1s\n")
             file.flush()
-            status, _, err = run(["--client-port", "65531", file.name])
+            status, _, err = run(["--port", "65531", file.name])
             self.assertEqual(status, 2, err)
             # Qt may first print a warning about the missing runtime directory.
             self.assertEqual(err[-1], "quorumscope: client port 65531 is too high for 9 nodes: "
                                       "all ports must be below 65536")
 
     def test_control_characters_in_errors_are_escaped(self):
-        self.assertIn(r"/\x1b\x7f", self.refused("--headless", "/\x1b\x7f"))
-        self.assertIn(r"\x1b", self.refused("--headless", "--replicas", "\x1b"))
+        self.assertIn(r"/\x1b\x7f", self.refused("run", "/\x1b\x7f"))
+        self.assertIn(r"\x1b", self.refused("run", "-", "--servers", "\x1b"))
 
     def test_scenario_name_is_escaped(self):
         with tempfile.TemporaryDirectory() as folder:
             with open(folder + "/s.scenario", "w") as file:
                 file.write(r'scenario "\xff\x1b\xc2\x9b\xef\xbf\xbf"' + "\nverify\n")
-            status, out, err = run(["--headless", "--client-port", str(free_block(3)), file.name,
+            status, out, err = run(["run", "--port", str(free_block(3)), file.name,
                                     "--junit", folder + "/out.xml"])
             self.assertEqual(status, 0, err)
             escaped = r"\xff\x1b\xc2\x9b\xef\xbf\xbf"
@@ -60,10 +60,10 @@ class Arguments(unittest.TestCase):
             self.assertIn("ok: " + escaped, "\n".join(out))
 
     def test_rejects_unknown_backend(self):
-        self.assertIn("--backend expects", self.refused("--headless", "--backend", "mars"))
+        self.assertIn("--backend expects", self.refused("run", "-", "--backend", "mars"))
 
     def test_rejects_unwritable_trace_file(self):
-        self.assertIn("/nowhere", self.refused("--headless", "--client-port", str(free_block(3)), "--trace",
+        self.assertIn("/nowhere", self.refused("run", "-", "--port", str(free_block(3)), "--trace",
                                                "/nowhere/at/all.trace"))
 
     def test_busy_port_error_suggests_free_range(self):
@@ -73,7 +73,7 @@ class Arguments(unittest.TestCase):
             other.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             other.bind(("127.0.0.1", port + 1))
             other.listen()
-            line = self.refused("--headless", "--replicas", "3", "--client-port", str(port))
+            line = self.refused("run", "-", "--servers", "3", "--port", str(port))
         self.assertIn("port %d is in use" % (port + 1), line)
         self.assertIn("next free range", line)
 
@@ -83,7 +83,7 @@ class Scenarios(unittest.TestCase):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
             file.write(text)
             file.flush()
-            return run(["--headless", "--client-port", str(free_block(3)), *arguments, file.name])
+            return run(["run", "--port", str(free_block(3)), *arguments, file.name])
 
     def test_every_branch_is_played_from_the_start(self):
         branches = ("scenario \"b\"\nexpect leader as L\nbranch \"one\"\n  kill L\n  expect leader not L\n"
@@ -106,7 +106,7 @@ class Scenarios(unittest.TestCase):
 class Commands(unittest.TestCase):
     def test_ap_store_serves_immediately(self):
         port = free_block(3)
-        status, out, err = run(["--headless", "--protocol", "eventual", "--client-port", str(port)],
+        status, out, err = run(["run", "-", "--protocol", "eventual", "--port", str(port)],
                                b"client a at 1\nquit\n", 20)
         self.assertEqual((status, err), (0, []))
         self.assertTrue(out[0].startswith("serving 127.0.0.1:%d," % port), out)
@@ -157,13 +157,13 @@ class Commands(unittest.TestCase):
 
     def test_commands_are_queued_until_serving(self):
         port = free_block(3)
-        status, out, _ = run(["--headless", "--client-port", str(port)], b"kill leader\nstatus\nquit\nstatus\n")
+        status, out, _ = run(["run", "-", "--port", str(port)], b"kill leader\nstatus\nquit\nstatus\n")
         self.assertEqual(status, 0)
         self.assertTrue(out[0].startswith("serving 127.0.0.1:%d," % port), out)
         self.assertEqual([line.split()[0] for line in out], ["serving", "ok", "ok", "ok"], out)
 
     def test_quits_at_end_of_input(self):
-        status, out, _ = run(["--headless", "--client-port", str(free_block(3))], b"status")
+        status, out, _ = run(["run", "-", "--port", str(free_block(3))], b"status")
         self.assertEqual(status, 0)
         self.assertEqual([line.split()[0] for line in out], ["serving", "ok"], out)
 
@@ -207,6 +207,64 @@ class Commands(unittest.TestCase):
             start = time.monotonic()
             sim.leader()
             self.assertLess(time.monotonic() - start, 20)
+
+
+class Statements(unittest.TestCase):
+    def test_waiting_steps_work_on_both_backends(self):
+        text = b"""scenario "piped"
+ensemble zab replicas=3
+expect leader as L
+client a at L
+client a: create /order x
+expect response a ok
+client a: create /order/1 x
+on leader acked path=/order/1
+  kill leader
+
+expect response a ConnectionLoss
+expect leader not L
+restart L
+wait 10ms
+expect converged
+verify
+"""
+        for backend in "sim", "local":
+            with self.subTest(backend):
+                status, out, err = run(["run", "-", "--backend", backend, "--port", str(free_block(3))], text)
+                self.assertEqual([line.split()[0] for line in out], ["serving"] + ["ok"] * 14, (out, err))
+                self.assertEqual(status, 0)
+
+    def test_exit_code_is_that_of_the_worst_statement(self):
+        for backend in "sim", "local":
+            for text, expected in ((b"thaw 1\nstatus\n", 1), (b"expect no leader within 100ms\nstatus\n", 1),
+                                   (b"kil 1\nthaw 1\nstatus\n", 2), (b"ensemble zab replicas=5\nstatus\n", 2)):
+                status, out, _ = run(["run", "-", "--backend", backend, "--port", str(free_block(3))], text)
+                self.assertEqual((status, out[1].split()[0], out[-1].split()[0]), (expected, "error", "ok"), text)
+
+
+class Programs(unittest.TestCase):
+    def play(self, text, *arguments):
+        with tempfile.TemporaryDirectory() as folder:
+            with open(folder + "/s", "w") as file:
+                file.write(text)
+            status, out, _ = run(["run", file.name, "--port", str(free_block(3)), "--junit", folder + "/x", *arguments])
+            return status, out, xml.parse(folder + "/x").getroot().get("failures")
+
+    def test_run_waits_for_the_program(self):
+        status, out, failures = self.play("verify\n", "--", "sh", "-c", "sleep 0.3; echo $ZOOKEEPER_HOSTS")
+        self.assertEqual((status, out[0], failures), (0, "serving " + out[1], "0"))
+
+    def test_failed_program_fails_the_run(self):
+        for text in "verify\n", "wait 100s\n":
+            status, out, failures = self.play(text, "--", "sh", "-c", "exit 7")
+            self.assertEqual((status, out[1], failures), (1, "the program sh exited with code 7", "1"))
+
+    def test_program_is_stopped_on_request_or_on_failure(self):
+        self.assertEqual(self.play("expect leader\n", "--terminate", "--", "sleep", "1000")[0], 0)
+        self.assertEqual(self.play("expect leader\nexpect no leader within 1s\n", "--", "sleep", "1000")[0], 1)
+
+    def test_missing_program_is_bad_input(self):
+        self.assertEqual(run(["run", "-", "--port", str(free_block(3)), "--", "/nowhere"])[0], 2)
 
 
 class Trace(unittest.TestCase):

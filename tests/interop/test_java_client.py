@@ -69,9 +69,7 @@ class JavaClient(unittest.TestCase):
             self.run_clients(sim)
 
     def test_works_with_local_cluster(self):
-        folder = tempfile.mkdtemp(prefix="java-servers-")
-        self.addCleanup(shutil.rmtree, folder, True)
-        with Headless(arguments=["--data-dir", folder], backend="local") as local:
+        with Headless(backend="local") as local:
             local.serving()
             self.run_clients(local)
 

@@ -1,9 +1,9 @@
-"""Sends SIGKILL at random times under load, for many rounds on one data directory. The targets are the headless process
-that supervises the servers, the servers (sometimes while one is frozen) and the GUI. Afterward, no process may be left
+"""Sends SIGKILL at random times under load, for many rounds on one data directory. The targets are the daemon
+that supervises the servers, the servers (sometimes while one is frozen) and the cluster's owner. Afterward, no process may be left
 running, every file must be readable, every acknowledged write must exist, and all servers must have the same data.
 
 Environment variables: QS_KILL_ROUNDS is the number of rounds (default: 12), and QS_KILL_SEED is the random seed
-(default: 1). The GUI uses the platform plugin named in QT_QPA_PLATFORM."""
+(default: 1)."""
 
 import collections
 import os
@@ -15,13 +15,12 @@ import tempfile
 import time
 import unittest
 
-from harness import PROGRAM, Headless, four_letter_word, free_block, main, require, servers_of
+from harness import Cluster, Headless, free_block, main, require, servers_of
 from kazoo_clients import client, found, stop, synced
 
 ROUNDS = int(os.environ.get("QS_KILL_ROUNDS", "12"))
 SEED = int(os.environ.get("QS_KILL_SEED", "1"))
 FROZEN_EVERY = 5
-GUI_KILL_EVERY = 50  # rounds per GUI kill; the GUI is killed at least twice
 FULL_CHECK_EVERY = 50
 SERVERS = 1, 2, 3
 
@@ -30,8 +29,7 @@ class Kills(unittest.TestCase):
     def setUp(self):
         self.folder = tempfile.mkdtemp(prefix="kills-")
         self.addCleanup(shutil.rmtree, self.folder, True)
-        self.home = tempfile.mkdtemp(prefix="home-")
-        self.addCleanup(shutil.rmtree, self.home, True)
+        self.cluster = Cluster(self.folder)
         self.acknowledged = {}  # maps each round's path to the names of its acknowledged znodes
         self.counts = collections.Counter()
 
@@ -54,13 +52,14 @@ class Kills(unittest.TestCase):
 
     def run_round(self, number, rng):
         path = "/round-%d" % number
-        local = Headless(len(SERVERS), 0, ["--data-dir", self.folder], backend="local")
+        local = Headless(len(SERVERS), cluster=self.cluster)
         try:
             local.serving()
             self.verify(local, list(self.acknowledged)[0 if number % FULL_CHECK_EVERY == 0 else -1:])
             zk = client(local.servers)
             zk.create(path)
             self.acknowledged[path] = set()
+            daemon = self.cluster.daemon()
             if number % FROZEN_EVERY == 0:
                 local.ok("freeze %d" % rng.choice(SERVERS))
                 self.counts["with a frozen server"] += 1
@@ -68,7 +67,7 @@ class Kills(unittest.TestCase):
             time.sleep(rng.random() * 0.15)
             if rng.random() < 0.5:
                 self.counts["supervisors"] += 1
-                local.process.kill()
+                os.kill(daemon, signal.SIGKILL)
                 local.process.wait(10)
             else:
                 self.kill_servers(local, rng)
@@ -88,7 +87,7 @@ class Kills(unittest.TestCase):
         """Returns the last lines of each server's log."""
         out = []
         for server in SERVERS:
-            with open(os.path.join(self.folder, str(server), "log"), encoding="utf-8") as log:
+            with open(os.path.join(self.cluster.directory, str(server), "log"), encoding="utf-8") as log:
                 out += ["end of the log of server %d:" % server, *log.read().splitlines()[-25:]]
         return "\n".join(out)
 
@@ -114,35 +113,19 @@ class Kills(unittest.TestCase):
         for number in range(1, ROUNDS + 1):
             with self.subTest(seed=SEED, round=number):
                 self.run_round(number, random.Random(SEED * 1_000_003 + number))
-        with Headless(len(SERVERS), 0, ["--data-dir", self.folder], backend="local") as local:
+        with Headless(len(SERVERS), cluster=self.cluster) as local:
             local.serving()
             self.verify(local, list(self.acknowledged))
         self.require_no_servers()
         print("%d rounds: %s" % (ROUNDS, ", ".join("%d %s" % (n, what) for what, n in sorted(self.counts.items()))))
         self.assertGreater(self.counts["acknowledged writes"], 0)
 
-    def test_killed_gui_leaves_no_servers(self):
-        port = free_block(len(SERVERS))
-        for number in range(max(2, ROUNDS // GUI_KILL_EVERY)):
-            rng = random.Random(SEED * 1_000_003 + number)
-            gui = subprocess.Popen([PROGRAM, "--backend", "local", "--data-dir", self.folder, "--client-port",
-                                    str(port)],
-                                      env={**os.environ, "HOME": self.home}, stdout=subprocess.DEVNULL,
-                                      stderr=subprocess.DEVNULL)
-            try:
-                require(lambda: self.serves(port), "the cluster started by the GUI is serving")
-                time.sleep(rng.random() * 0.5)
-            finally:
-                gui.kill()
-                gui.wait(10)
-            self.require_no_servers()
-
-    @staticmethod
-    def serves(port):
-        try:
-            return "Mode: " in four_letter_word(port, "srvr", 5)
-        except OSError:
-            return False
+    def test_killed_owner_leaves_no_servers(self):
+        self.cluster.ok("create", "--port", free_block(len(SERVERS)))
+        with subprocess.Popen(["sleep", "1000"]) as owner:
+            self.cluster.ok("start", "--owner", owner.pid)
+            owner.kill()
+            self.require_no_servers()  # The owner is still a zombie at this point.
 
 
 if __name__ == "__main__":

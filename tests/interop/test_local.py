@@ -1,5 +1,5 @@
-"""Tests `quorumscope --headless --backend local`: injects faults into a local cluster, clears them, restarts the
-cluster, and checks that no process is left behind."""
+"""Tests a local cluster through `quorumscope run - --cluster`: injects faults, clears them, restarts the cluster,
+and checks that no process is left behind."""
 
 import os
 import re
@@ -10,8 +10,9 @@ import subprocess
 import tempfile
 import time
 import unittest
+import unittest.mock
 
-from harness import PROGRAM, Headless, free_block, main, require, run, servers_of
+from harness import PROGRAM, Cluster, Headless, free_block, main, require, run, servers_of
 from kazoo_clients import client, found, stop
 from long_writes import long_writes
 from servers import APACHE, ask, word
@@ -21,13 +22,14 @@ class Local(unittest.TestCase):
     def setUp(self):
         self.folder = tempfile.mkdtemp(prefix="local-")
         self.addCleanup(shutil.rmtree, self.folder, True)
+        self.cluster = Cluster(self.folder)
 
     def ensemble(self, replicas=3, observers=0, arguments=()):
-        return Headless(replicas, observers, ["--data-dir", self.folder, *arguments], backend="local")
+        return Headless(replicas, observers, arguments, cluster=self.cluster)
 
     def test_production_times_sets_production_timeouts(self):
         """Checks only a lower bound on the failover time, so that machine load cannot make the test fail."""
-        with self.ensemble(arguments=["--production-times"]) as local:
+        with Headless(backend="local", arguments=["--production-times"]) as local:
             local.serving()
             for line in "tickTime=2000", "minSessionTimeout=4000", "maxSessionTimeout=40000", "syncLimit=5":
                 self.assertIn(line, local.word(1, "conf").splitlines())
@@ -87,8 +89,8 @@ class Local(unittest.TestCase):
     def test_directory_keeps_its_client_ports(self):
         with self.ensemble() as local:
             port = local.port
-        with Headless(arguments=["--data-dir", self.folder], backend="local", configured=port) as local:
-            self.assertEqual(local.first_line, "serving " + local.servers)
+        with self.ensemble() as local:
+            self.assertEqual((local.port, local.first_line), (port, "serving " + local.servers))
 
     def check_trace(self, trace):
         """Checks a trace with quorumscope-sim and fails if the servers violated an invariant. Returns, for each
@@ -227,7 +229,7 @@ class Local(unittest.TestCase):
             self.assertEqual(local.execute("disk %d full" % full), "ok disk full on %d" % full)
             zk.set("/x", b"without it")
             require(lambda: "%d down" % full in local.ok("status"), "the server exits")
-            with open(os.path.join(self.folder, str(full), "log")) as log:
+            with open(os.path.join(self.cluster.directory, str(full), "log")) as log:
                 self.assertIn("No space left on device", log.read())
             zk.set("/x", b"still")
             self.assertEqual(local.execute("disk %d ok" % full), "ok cleared the disk faults on %d" % full)
@@ -312,48 +314,24 @@ class Local(unittest.TestCase):
         with self.ensemble() as local:
             local.serving()
         for server in "2", "3":
-            with open(os.path.join(self.folder, server, "data", "version-2", "log.100000001"), "wb") as file:
+            with open(os.path.join(self.cluster.directory, server, "data", "version-2", "log.100000001"), "wb") as file:
                 file.write(b"no transaction log at all")
-        status, out, err = run(["--headless", "--backend", "local", "--data-dir", self.folder, "--client-port",
-                                str(free_block(9))])
-        self.assertEqual((status, out), (1, []))
-        self.assertRegex(err[-1], "server [23] exited: exit status 2; see its log at %s/[23]/log" % self.folder)
-        with open(os.path.join(self.folder, "2", "log"), encoding="utf-8") as file:
-            self.assertIn("2/data: log.100000001, byte 0: not a version 2 transaction log header",
-                          file.read().splitlines()[-1])
-        self.assertEqual(servers_of(self.folder), [])
+        done = self.cluster("start")
+        self.assertEqual((done.returncode, done.stdout), (1, ""))
+        self.assertRegex(done.stderr, "[23]/data: log.100000001, byte 0: not a version 2 transaction log header")
+        require(lambda: not servers_of(self.folder), "no server is left running")
 
-    def test_sigterm_leaves_no_orphans(self):
+    def test_sigterm_leaves_no_orphans_and_no_temporary_cluster(self):
         for frozen in False, True:
-            with self.subTest(frozen=frozen):
-                local = self.ensemble()
+            with self.subTest(frozen=frozen), unittest.mock.patch.dict(os.environ, TMPDIR=self.folder):
+                local = Headless(backend="local")
                 if frozen:
                     local.ok("freeze any follower")
                 self.assertEqual(len(servers_of(self.folder)), 3)
                 local.process.send_signal(signal.SIGTERM)
                 local.process.wait(10)
                 local.quit()
-                require(lambda: not servers_of(self.folder), "no server is left running")
-
-    def test_rejects_directory_in_use(self):
-        with self.ensemble():
-            for port in [], ["--client-port", str(free_block(9))]:
-                status, out, err = run(["--headless", "--backend", "local", "--data-dir", self.folder, *port])
-                self.assertEqual((status, out), (2, []))
-                self.assertEqual(err, ["quorumscope: %s/lock: the directory is in use by another Quorumscope instance"
-                                       % self.folder])
-
-    def test_rejects_size_that_differs_from_existing_cluster(self):
-        with self.ensemble(replicas=1):
-            pass
-        arguments = ["--headless", "--backend", "local", "--data-dir", self.folder, "--client-port", str(free_block(9))]
-        status, _, err = run([*arguments, "--replicas", "3"])
-        self.assertEqual(status, 2)
-        self.assertIn("the existing cluster has 1 voter and 0 observers, but 3 voters and 0 observers were requested",
-                      err[0])
-        status, out, _ = run(arguments)
-        self.assertEqual((status, len(out[0].split(","))), (0, 1),
-                         "without --replicas, the size is taken from the directory")
+                self.assertEqual((servers_of(self.folder), os.listdir(self.folder)), ([], []))
 
     def configure(self, count=3):
         """Writes zkN/conf/zoo.cfg and zkN/data/myid for each server, as a user would do manually. Returns the client
@@ -385,8 +363,8 @@ class Local(unittest.TestCase):
         ports = self.configure()
         before = self.config_files()
         trace = os.path.join(self.folder, "trace")
-        with Headless(3, 0, ["--configs", self.folder, "--trace", trace], backend="local",
-                      configured=ports[0]) as local:
+        self.cluster.ok("create", "--from-configs", self.folder)
+        with self.ensemble(arguments=["--trace", trace]) as local:
             self.assertEqual(local.first_line, "serving " + ",".join("127.0.0.1:%d" % port for port in ports))
             self.assertEqual(len(servers_of(self.folder)), 3)
             zk = client(local.servers)
@@ -400,10 +378,12 @@ class Local(unittest.TestCase):
             local.serving(dead)
             stop(zk)
         self.assertEqual(self.config_files(), before)
-        self.assertTrue(os.path.exists(os.path.join(self.folder, "zk1", "data", "quorumscope.log")))
         require(lambda: not servers_of(self.folder), "no server is left running")
         self.assertGreater(self.check_trace(trace)["Z-11"], 0)
-        with Headless(3, 0, ["--configs", self.folder], backend="local", configured=ports[0]) as local:
+        self.cluster.ok("remove")
+        self.assertEqual(self.config_files(), before)
+        self.cluster.ok("create", "--from-configs", self.folder)
+        with self.ensemble() as local:
             zk = client(local.servers)
             self.assertEqual(zk.get("/theirs")[0], b"1")
             stop(zk)
@@ -416,7 +396,7 @@ class Local(unittest.TestCase):
             stop(zk)
         for n in 1, 2, 3, 4:
             with open(os.path.join(self.folder, "apache%d.log" % n), "wb") as log:
-                server = subprocess.Popen(APACHE + [os.path.join(self.folder, str(n), "zoo.cfg")], stdout=log,
+                server = subprocess.Popen(APACHE + [os.path.join(self.cluster.directory, str(n), "zoo.cfg")], stdout=log,
                                           stderr=log)
             self.addCleanup(server.wait)
             self.addCleanup(server.kill)
@@ -430,25 +410,17 @@ class Local(unittest.TestCase):
         stop(zk)
 
     def test_rejects_unusable_configs(self):
-        ports = self.configure()
-        with Headless(3, 0, ["--configs", self.folder], backend="local", configured=ports[0]):
-            status, out, err = run(["--headless", "--backend", "local", "--configs", self.folder])
-            self.assertEqual((status, out), (2, []))
-            self.assertRegex(err[0], "/zoo.cfg: port %d of server 1 is in use" % ports[0])
-        shutil.rmtree(os.path.join(self.folder, "zk2"))
-        status, out, err = run(["--headless", "--backend", "local", "--configs", self.folder])
-        self.assertEqual((status, out), (2, []))
-        self.assertEqual(err, ["quorumscope: %s: no configuration file found for server 2" % self.folder])
-        shutil.rmtree(self.folder)
-        status, _, err = run(["--headless", "--backend", "local", "--configs", self.folder])
-        self.assertEqual((status, err), (2, ["quorumscope: %s: no zoo.cfg files found" % self.folder]))
+        self.configure()
+        for removed, reason in (("zk2", "no configuration file found for server 2"),
+                                ("zk1 zk3", "no ZooKeeper configuration files found")):
+            for name in removed.split():
+                shutil.rmtree(os.path.join(self.folder, name))
+            done = self.cluster("create", "--from-configs", self.folder)
+            self.assertEqual((done.returncode, done.stderr), (2, "quorumscope: %s: %s\n" % (self.folder, reason)))
 
     def test_busy_port_error_suggests_free_range(self):
         with self.ensemble() as local:
-            other = tempfile.mkdtemp(prefix="local-")
-            status, _, err = run(["--headless", "--backend", "local", "--data-dir", other, "--client-port",
-                                  str(local.port)])
-            shutil.rmtree(other)
+            status, _, err = run(["run", "-", "--backend", "local", "--port", str(local.port)])
             self.assertEqual(status, 2)
             self.assertRegex(err[0], "port %d is in use; the next free range is" % local.port)
 
@@ -456,7 +428,7 @@ class Local(unittest.TestCase):
         with self.ensemble() as local:
             local.serving()
             leader = local.leader()
-            with open(os.path.join(self.folder, str(leader), "zoo.cfg"), encoding="utf-8") as file:
+            with open(os.path.join(self.cluster.directory, str(leader), "zoo.cfg"), encoding="utf-8") as file:
                 ports = re.findall(r"^clientPort=(\d+)$|^server\.%d=127\.0\.0\.1:(\d+):(\d+)" % leader, file.read(),
                                    re.MULTILINE)
             local.ok("kill %d" % leader)

@@ -71,7 +71,7 @@ class Lock(unittest.TestCase):
                           'python3-3 waits, watches python3-2; data "cem"'])
 
     def test_recognizes_kazoo_lock_in_local_cluster(self):
-        local = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], backend="local")
+        local = Headless(arguments=["--trace", self.trace], backend="local")
         local.serving()
         self.assertEqual(self.queue(local, [("ada", "Lock"), ("bob", "Lock")]),
                          ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"'])
@@ -128,8 +128,7 @@ class Lock(unittest.TestCase):
         self.restart_in_another_order(Headless(arguments=["--trace", self.trace]))
 
     def test_restarted_workers_keep_their_names_in_local_cluster(self):
-        self.restart_in_another_order(Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"],
-                                               backend="local"))
+        self.restart_in_another_order(Headless(arguments=["--trace", self.trace], backend="local"))
 
     def test_readers_share_the_lock(self):
         sim = Headless(arguments=["--trace", self.trace])

@@ -65,7 +65,7 @@ class Installed(unittest.TestCase):
 
     def test_local_cluster_accepts_write(self):
         harness.PROGRAM = wrapper("gui", "quorumscope")
-        with Headless(3, arguments=["--data-dir", "/tmp/ensemble"], backend="local") as ensemble:
+        with Headless(3, backend="local") as ensemble:
             ensemble.serving()
             self.assertEqual(len(running()), 4)
             zk = client(ensemble.servers)

@@ -24,7 +24,7 @@ class Portable(unittest.TestCase):
 
     def test_explains_that_local_clusters_are_unavailable(self):
         self.assertFalse((BIN / "quorumscope-replica").exists())
-        done = run("quorumscope", "--headless", "--backend", "local", "--data-dir", self.folder)
+        done = run("quorumscope", "cluster", "create", "demo")
         self.assertEqual(done.returncode, 2)
         self.assertIn("no local clusters", done.stderr)
 

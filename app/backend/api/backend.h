@@ -18,6 +18,7 @@
 #include "app/common/capabilities.h"
 #include "app/common/clients.h"
 #include "app/common/handoff.h"
+#include "app/common/server_status.h"
 #include "app/common/usage.h"
 #include "engine/base/lesson.h"
 #include "engine/base/text.h"
@@ -74,6 +75,11 @@ signals:
     void clientResponseReceived(const qs::client::ResponseWithClientName& response);
     /// The scenario has finished. Emitted only by backends that set Capabilities::canPlayScenarios.
     void scenarioEnded(const qs::scenario::ScenarioReport& report);
+    void serversReported(const qs::app::ServersReport& report);
+    /// A trigger has paused the server. The trace up to `time` contains the records that matched.
+    void serverPaused(qs::NodeId server, qs::VirtualTime time);
+    /// The cluster is running again after failed(). A new backend is required to show it.
+    void clusterRestarted();
     void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     /// `leader` is the established leader, or null if no leader is serving.
@@ -106,6 +112,8 @@ signals:
     void recordingOpened(const std::shared_ptr<qs::trace::Recording>& recording);
     /// Emitted before the last batch if the rest of the trace cannot be read.
     void traceDamaged(const qs::Text& reason);
+    /// The backend keeps running, but emits no further batches.
+    void traceUnavailable(const qs::Text& reason);
     /// The lesson has advanced to another page or stage.
     void lessonAdvanced(const qs::LessonPosition& position);
 

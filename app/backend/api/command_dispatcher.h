@@ -18,6 +18,12 @@ public:
     using ResponseCallback = std::function<void(bool ok, const Text& text)>;
     void execute(const command::Command& command, trace::CommandSource source, ResponseCallback callback);
     void reportStatus(ResponseCallback callback);
+    /// Calls a method that emits one Backend::commandFinished(). The backend must implement the interface.
+    template <class Interface, class Parameter>
+    void call(void (Interface::*method)(Parameter), std::decay_t<Parameter> argument, ResponseCallback callback) {
+        m_pending.enqueue(std::move(callback));
+        m_backend.call(method, std::move(argument));
+    }
 
 private:
     void dispatchResponse(bool ok, const Text& text);

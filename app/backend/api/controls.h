@@ -7,6 +7,8 @@
 #include "app/common/speed_settings.h"
 #include "app/common/stop_condition.h"
 #include "engine/base/bilingual_text.h"
+#include "engine/server/control/control_command.h"
+#include "engine/simulation/scenario/scenario.h"
 
 namespace qs::app {
 
@@ -64,13 +66,35 @@ public:
     virtual void setReadTracing(bool on) = 0;
 };
 
-/// Controls servers that keep running after Backend::stop().
-class DaemonControl {
+/// Plays scenario steps in a run that is already in progress.
+class ScenarioControl {
 public:
-    virtual ~DaemonControl() = default;
+    virtual ~ScenarioControl() = default;
 
-    /// Stops the servers and their daemon.
-    virtual void stopCluster() = 0;
+    /// Emits Backend::scenarioEnded() when the last step is complete or a step has failed.
+    virtual void playSteps(const scenario::Scenario& steps) = 0;
+};
+
+/// Manages server processes.
+class ServerControl {
+public:
+    virtual ~ServerControl() = default;
+
+    /// Shuts the server down gracefully. Emits one Backend::commandFinished() once it has exited.
+    virtual void stopServer(NodeId server) = 0;
+    /// Emits one Backend::serversReported().
+    virtual void reportServers() = 0;
+};
+
+/// Pauses server processes at an event, so that a command can take effect at exactly that point.
+class TriggerControl {
+public:
+    virtual ~TriggerControl() = default;
+
+    /// Replaces the trigger of all servers. Emits one Backend::commandFinished() once they have armed it, and
+    /// Backend::serverPaused() for each match.
+    virtual void setTrigger(const control::SetTrigger& trigger) = 0;
+    virtual void resumeServer(NodeId server) = 0;
 };
 
 }  // namespace qs::app

@@ -1,19 +1,12 @@
 #include "app/backend/daemon/daemon_backend.h"
 
-#include <signal.h>
-
 #include <QCoreApplication>
-#include <QFile>
-#include <QFileInfo>
-#include <QProcess>
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
-#include "app/backend/daemon/daemon_socket.h"
-#include "app/backend/local/extra_config.h"
-#include "app/common/save_file.h"
-#include "engine/base/io/trusted_path.h"
+#include "app/backend/daemon/daemon_connection.h"
+#include "app/backend/daemon/socket_address.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -24,137 +17,107 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int RetryIntervalMs = 16;
-/// Maximum number of connection attempts while a new daemon starts.
-constexpr qint64 MaxAttempts = 20'000 / RetryIntervalMs;
-/// Maximum number of connection attempts after the launched daemon has exited. A daemon exits if another daemon already
-/// manages the cluster, so a later attempt may still succeed.
-constexpr qint64 MaxAttemptsAfterExit = 4'000 / RetryIntervalMs;
+constexpr int MaxAttempts = 20'000 / RetryIntervalMs;  ///< connection attempts while a daemon starts
+constexpr int RestartCheckIntervalMs = 250;
 constexpr int SilenceWarningMs = 2'000;  ///< a warning is logged if Hello does not arrive within this time
-constexpr qint64 MaxDaemonLogBytes = qint64{1} << 20;
-constexpr int ServerExitTimeoutMs = 5'000;  ///< time allowed for all servers to shut down gracefully
 constexpr qint64 ReadChunkBytes = qint64{1} << 20;
 constexpr qint64 ReadBufferBytes = 4 * ReadChunkBytes;
 constexpr std::size_t RecordsPerBatch = 4096;
 
-/// Returns the daemon's command-line arguments.
-QStringList argumentsFor(const LocalBackendOptions& options) {
-    QStringList out{u"--headless"_s, u"--detach"_s, u"--backend"_s, u"local"_s};
-    const auto* managed = std::get_if<ManagedClusterOptions>(&options.servers);
-    if (!managed) return out << u"--configs"_s << directoryOf(options);
-    out << u"--data-dir"_s << managed->directory << u"--replicas"_s << QString::number(managed->voters)
-        << u"--observers"_s << QString::number(managed->observers) << u"--client-port"_s
-        << QString::number(managed->clientPort) << u"--listen"_s << options.listenAddress.toString();
-    // The extra zoo.cfg lines can contain secrets, so they are passed in the environment. The empty --set prevents the
-    // daemon from reusing the lines stored in the data directory.
-    return out << u"--set"_s << QString();
+qint64 daemonPidOf(const Cluster& cluster) {
+    return FileLock::holderOf(cluster.daemonLockPath()).value_or(FileLock::Holder{}).pid;
+}
+
+client::ResponseWithClientName toResponse(const daemon_protocol::ClientResponse& m) {
+    client::ResponseWithClientName out{m.client, m.requestNumber, m.error, m.connectionLoss, m.path, m.data, {}, {}};
+    out.withdrawn = m.withdrawn;
+    return out;
 }
 
 }  // namespace
 
-DaemonBackend::DaemonBackend(const LocalBackendOptions& options) : m_options(options), m_checker(settingsOf(options)) {}
+QString quorumscopeProgramPath() {
+    return QCoreApplication::applicationDirPath() + u"/quorumscope"_s;
+}
 
 DaemonBackend::~DaemonBackend() {
     if (m_socket) m_socket->disconnect(this);
 }
 
-QString DaemonBackend::daemonLogPath() const {
-    return directoryOf(m_options) + u"/manager.log"_s;
-}
-
 void DaemonBackend::start() {
     m_socket = std::make_unique<QLocalSocket>();
     m_socket->setReadBufferSize(ReadBufferBytes);
-    m_retryTimer = std::make_unique<QTimer>();
-    m_retryTimer->setSingleShot(true);
+    m_timer = std::make_unique<QTimer>();
+    m_timer->setSingleShot(true);
     connect(m_socket.get(), &QLocalSocket::connected, this, &DaemonBackend::onConnected);
     connect(m_socket.get(), &QLocalSocket::readyRead, this, &DaemonBackend::read);
     connect(m_socket.get(), &QLocalSocket::disconnected, this, &DaemonBackend::onDisconnected);
     connect(m_socket.get(), &QLocalSocket::errorOccurred, this, [this] {
         if (m_state == State::Connecting) onRefused();
     });
-    connect(m_retryTimer.get(), &QTimer::timeout, this, [this] { isConnected() ? read() : tryConnect(); });
-    if (daemonSocketPath(directoryOf(m_options)).isEmpty())
-        return failWithReason(qs::makeText<Phrase::DaemonHasNoDirectory>());
-    tryConnect();
+    connect(m_timer.get(), &QTimer::timeout, this, &DaemonBackend::onTimer);
+    if (!m_options.startCommand.isEmpty() && m_options.cluster.state() != Cluster::State::Running) launch();
+    onTimer();
 }
 
-void DaemonBackend::tryConnect() {
-    const QString found = findDaemonSocket(directoryOf(m_options));
-    m_socket->connectToServer(found.isEmpty() ? daemonSocketPath(directoryOf(m_options)) : found);
+void DaemonBackend::launch() {
+    m_launcher = std::make_unique<QProcess>();
+    m_launcher->start(quorumscopeProgramPath(), QStringList{u"cluster"_s} + m_options.startCommand);
+}
+
+void DaemonBackend::onTimer() {
+    if (m_state == State::Connecting) return m_socket->connectToServer(SocketAddress(m_options.cluster).path());
+    if (m_state != State::Stopped) return read();
+    const qint64 pid = daemonPidOf(m_options.cluster);
+    if (pid == 0 || pid == m_daemonPid) return m_timer->start(RestartCheckIntervalMs);
+    emit clusterRestarted();
 }
 
 void DaemonBackend::onConnected() {
     if (m_state != State::Connecting) return;
     m_state = State::Connected;
+    m_daemonPid = daemonPidOf(m_options.cluster);
     QTimer::singleShot(SilenceWarningMs, m_socket.get(), [this] {
         if (m_state == State::Connected) emit messageLogged(qs::makeText<Phrase::DaemonUnresponsive>());
     });
 }
 
-void DaemonBackend::launchDaemon() {
-    const auto* managed = std::get_if<ManagedClusterOptions>(&m_options.servers);
-    const QString directory = directoryOf(m_options);
-    std::optional<Error> unsafe =
-        managed ? ServerFiles::claimDirectory(directory) : io::checkTrustedPath(nativePath(directory));
-    if (!unsafe) unsafe = io::checkDirectoryTreeOwnership(nativePath(daemonLogPath()));
-    if (unsafe) return failWithReason(unsafe->message());
-    QProcess daemon;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(QString::fromLatin1(ConfigLinesVariable), managed ? managed->extraConfig : QString());
-    daemon.setProcessEnvironment(environment);
-    daemon.setProgram(QCoreApplication::applicationFilePath());
-    daemon.setArguments(argumentsFor(m_options));
-    daemon.setStandardInputFile(QProcess::nullDevice());
-    daemon.setStandardOutputFile(QProcess::nullDevice());
-    if (QFileInfo(daemonLogPath()).size() > MaxDaemonLogBytes) QFile::remove(daemonLogPath());
-    m_logStartOffset = QFileInfo(daemonLogPath()).size();
-    daemon.setStandardErrorFile(daemonLogPath(), QIODevice::Append);
-    if (!daemon.startDetached(&m_daemonPid)) failWithReason(daemon.errorString().toStdString());
-}
-
-/// Launches a daemon unless this object has already done so, then retries the connection or fails.
+/// Retries the connection while a daemon is starting, and fails otherwise.
 void DaemonBackend::onRefused() {
     if (m_state == State::Stopped) return;
     m_state = State::Connecting;
-    if (m_daemonPid == 0) launchDaemon();
-    const bool gone = m_daemonPid != 0 && ::kill(static_cast<pid_t>(m_daemonPid), 0) != 0;
-    if (gone) ++m_attemptsAfterExit;
-    if (m_state == State::Stopped) return;  // the daemon could not be launched
-    if (++m_attempts < MaxAttempts && m_attemptsAfterExit < MaxAttemptsAfterExit)
-        return m_retryTimer->start(RetryIntervalMs);
-    QFile log(daemonLogPath());
-    const bool read = log.open(QIODevice::ReadOnly) && log.seek(m_logStartOffset);
-    const QStringList lines = read ? QString::fromUtf8(log.readAll()).trimmed().split(u'\n') : QStringList();
-    const QString prefix = u"quorumscope: "_s;
-    const QString last = lines.isEmpty() ? QString() : lines.last();
-    failWithReason(last.startsWith(prefix) ? Text(last.mid(prefix.size()).toStdString())
-                                           : qs::makeText<Phrase::DaemonUnreachable>());
+    const bool isLaunching = m_launcher && m_launcher->state() != QProcess::NotRunning;
+    const auto notRunning = DaemonConnection::checkRunning(m_options.cluster);
+    if ((isLaunching || !notRunning) && ++m_attempts < MaxAttempts) return m_timer->start(RetryIntervalMs);
+    m_daemonPid = daemonPidOf(m_options.cluster);
+    const QString output = m_launcher ? QString::fromUtf8(m_launcher->readAllStandardError()).trimmed() : QString();
+    if (!output.isEmpty()) return failWithReason(output.split(u"quorumscope: "_s).last().toStdString());
+    failWithReason(notRunning ? notRunning->text : qs::makeText<Phrase::DaemonUnreachable>());
 }
 
 void DaemonBackend::onDisconnected() {
     if (m_state == State::Connected) return onRefused();  // the daemon accepted the connection while it was exiting
-    const bool expected = m_state == State::Stopping;
     while (readOnce()) {
     }
-    failWithReason(expected ? qs::makeText<Phrase::ClusterStopped>() : qs::makeText<Phrase::DaemonExited>());
+    failWithReason(qs::makeText<Phrase::DaemonExited>());
 }
 
 void DaemonBackend::failWithReason(const Text& reason) {
     if (m_state == State::Stopped) return;
     flushTrace();
     m_state = State::Stopped;
-    m_retryTimer->stop();
+    m_timer->start(RestartCheckIntervalMs);
     failPendingRequests();
     emit endpointsChanged({});
     emit failed(reason);
 }
 
 void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
-    const QString command = m_pending.isEmpty() ? QString() : m_pending.dequeue().redactedCommand;
-    if (command.isEmpty()) {
-        emit statusReported(QString::fromStdString(text.english));
+    if (m_pending.isEmpty()) return;
+    if (const std::optional<QString> command = m_pending.dequeue().command) {
+        emit commandFinished(*command, ok, text);
     } else {
-        emit commandFinished(command, ok, text);
+        emit statusReported(QString::fromStdString(text.english));
     }
 }
 
@@ -164,9 +127,9 @@ void DaemonBackend::failPendingRequests() {
 }
 
 void DaemonBackend::stop() {
-    if (m_state == State::Stopping) m_socket->waitForDisconnected(ServerExitTimeoutMs);
     m_state = State::Stopped;
-    m_retryTimer.reset();
+    m_timer.reset();
+    m_launcher.reset();
     failPendingRequests();
     if (!m_socket) return;
     m_socket->disconnect(this);
@@ -174,25 +137,23 @@ void DaemonBackend::stop() {
     m_socket.reset();
 }
 
-void DaemonBackend::stopCluster() {
-    if (!isConnected()) return;
-    m_state = State::Stopping;
-    m_socket->write(daemon_protocol::encode(daemon_protocol::ShutdownRequest{}));
+void DaemonBackend::resumeServer(NodeId server) {
+    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(daemon_protocol::ResumeServer{server}));
 }
 
 void DaemonBackend::setReadTracing(bool on) {
-    if (isConnected()) m_socket->write(daemon_protocol::encode(daemon_protocol::ReadTracing{on}));
+    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(daemon_protocol::ReadTracing{on}));
 }
 
 /// Sends the command to the daemon with its plaintext password. The command text in commandFinished() is logged, so
 /// that copy contains only the password hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
-    sendRequest(
-        {QString::fromStdString(command::format(command)), QString::fromStdString(command::formatRedacted(command))});
+    sendRequest({daemon_protocol::Request{QString::fromStdString(command::format(command))},
+                 QString::fromStdString(command::formatRedacted(command))});
 }
 
 void DaemonBackend::reportStatus() {
-    sendRequest({});
+    sendRequest({daemon_protocol::Request{}, std::nullopt});
 }
 
 /// Sends the request, or queues it until the daemon's Hello arrives. A request sent earlier could be lost, because a
@@ -200,13 +161,12 @@ void DaemonBackend::reportStatus() {
 void DaemonBackend::sendRequest(const PendingRequest& request) {
     m_pending.enqueue(request);
     if (m_state == State::Stopped) return failPendingRequests();
-    if (m_state == State::Ready || m_state == State::Stopping)
-        m_socket->write(daemon_protocol::encode(daemon_protocol::Request{request.command}));
+    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(request.message));
 }
 
 void DaemonBackend::read() {
     while (m_socket && m_state != State::Stopped) {
-        if (isConsumerBehind()) return m_retryTimer->start(RetryIntervalMs);
+        if (isConsumerBehind()) return m_timer->start(RetryIntervalMs);
         if (!readOnce()) return;
     }
 }
@@ -235,8 +195,9 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
                 }
                 if (m_state == State::Connected) {
                     m_state = State::Ready;
+                    m_socket->write(daemon_protocol::encode(daemon_protocol::Subscribe{}));
                     for (const PendingRequest& each : std::as_const(m_pending))
-                        m_socket->write(daemon_protocol::encode(daemon_protocol::Request{each.command}));
+                        m_socket->write(daemon_protocol::encode(each.message));
                 }
                 emit speedChanged(1.0, {});
                 return true;
@@ -250,9 +211,14 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::UsageReport& m) { return emit usageMeasured(m.usage), true; },
             [this](const daemon_protocol::ReadTracing& m) { return emit readTracingChanged(m.isOn), true; },
             [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
+            [this](const daemon_protocol::ServerPaused& m) { return emit serverPaused(m.server, m.time), true; },
+            [this](const daemon_protocol::ClientResponse& m) {
+                return emit clientResponseReceived(toResponse(m)), true;
+            },
             [this](const daemon_protocol::TraceUnavailable& m) {
                 emit speedChanged(0, m.reason);
                 emit messageLogged(m.reason);
+                emit traceUnavailable(m.reason);
                 return true;
             },
             [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
@@ -268,8 +234,10 @@ bool DaemonBackend::handleTrace(const daemon_protocol::TraceChunk& message) {
         if (!reader) return failWithReason(reader.error().message()), false;
         m_reader = std::move(reader).value();
         if (m_reader->settings().membership != settingsOf(m_options).membership)
-            return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(directoryOf(m_options).toStdString())),
+            return failWithReason(
+                       qs::makeText<Phrase::ClusterMembershipDiffers>(m_options.cluster.directory().toStdString())),
                    false;
+        m_checker.emplace(m_reader->settings());
     } else {
         m_reader->continueWith(m_sections);
     }
@@ -291,7 +259,7 @@ void DaemonBackend::flushTrace() {
     const bool hasData = !m_batch.records.empty() || !m_batch.texts.empty() || !m_batch.txns.empty();
     if (!hasData && m_batch.endTime <= m_emittedUpTo) return;
     m_emittedUpTo = m_batch.endTime;
-    m_checker.check(m_batch);
+    if (m_checker) m_checker->check(m_batch);
     emitBatch(std::make_shared<const trace::Batch>(std::exchange(m_batch, {})));
 }
 

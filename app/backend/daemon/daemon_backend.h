@@ -1,13 +1,14 @@
-// A local cluster that outlives this process because a daemon (`quorumscope --headless --detach`) manages it. start()
-// connects to the cluster's daemon, or launches one if none is running. The daemon then sends the full trace since the
-// cluster started.
+// A named local cluster, which a daemon manages. start() connects to the daemon, which then sends the full trace since
+// the cluster started.
 #pragma once
 
 #include <QLocalSocket>
+#include <QProcess>
 #include <QQueue>
 #include <QTimer>
 #include <optional>
 
+#include "app/backend/cluster/cluster.h"
 #include "app/backend/daemon/daemon_protocol.h"
 #include "app/backend/local/local_backend.h"
 #include "engine/invariants/stream_checker.h"
@@ -15,16 +16,35 @@
 
 namespace qs::app {
 
-class DaemonBackend : public Backend, public DaemonControl, public ReadTracingControl {
+/// Returns the path of the quorumscope program, which is in the same directory as this executable.
+QString quorumscopeProgramPath();
+
+struct DaemonBackendOptions {
+    Cluster cluster;
+    ServerSet servers;
+    /// The arguments of the `quorumscope cluster` command that starts the cluster. If this is empty, the cluster must
+    /// be running.
+    QStringList startCommand = {};
+};
+
+inline trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
+    return settingsOf(LocalBackendOptions{options.servers});
+}
+inline Capabilities capabilitiesOf(const DaemonBackendOptions&) {
+    return {.hasServerLogs = true, .runsInBackground = true};
+}
+
+class DaemonBackend : public Backend, public ReadTracingControl, public TriggerControl {
     Q_OBJECT
 public:
-    explicit DaemonBackend(const LocalBackendOptions& options);
+    explicit DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
     ~DaemonBackend() override;
 
     void start() override;
-    /// Disconnects and leaves the cluster running. After stopCluster(), first waits up to 5 s for the servers to exit.
+    /// Disconnects and leaves the cluster running.
     void stop() override;
-    void stopCluster() override;
+    void setTrigger(const control::SetTrigger& trigger) override { sendRequest({trigger, QString()}); }
+    void resumeServer(NodeId server) override;
     void setReadTracing(bool on) override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
     Text unsupportedReason(const qs::command::Command& command) const override {
@@ -35,12 +55,11 @@ public:
 
 private:
     /// Connecting: no daemon has accepted the connection yet. Connected: waiting for the daemon's Hello. Ready: Hello
-    /// was received. Stopping: the daemon was asked to stop but is still running. Stopped: no more data is read.
-    enum class State : quint8 { Connecting, Connected, Ready, Stopping, Stopped };
+    /// was received. Stopped: no more data is read.
+    enum class State : quint8 { Connecting, Connected, Ready, Stopped };
 
-    bool isConnected() const { return m_state != State::Connecting && m_state != State::Stopped; }
-    void tryConnect();
-    void launchDaemon();
+    void launch();
+    void onTimer();
     void onConnected();
     void onRefused();
     void onDisconnected();
@@ -52,28 +71,26 @@ private:
     bool handleTrace(const daemon_protocol::TraceChunk& message);
     void flushTrace();
     struct PendingRequest {
-        QString command;          ///< empty for a status request
-        QString redactedCommand;  ///< the command with any password hashed
+        daemon_protocol::Message message;
+        std::optional<QString> command;  ///< the command with any password hashed, or nullopt for a status request
     };
 
     void sendRequest(const PendingRequest& request);
     void failWithReason(const Text& reason);
-    QString daemonLogPath() const;
 
-    const LocalBackendOptions m_options;
+    const DaemonBackendOptions m_options;
     std::unique_ptr<QLocalSocket> m_socket;
-    std::unique_ptr<QTimer> m_retryTimer;  ///< schedules the next connect or read attempt
-    qint64 m_daemonPid = 0;                ///< PID of the daemon that this object launched, or 0 if none
-    qint64 m_logStartOffset = 0;           ///< size of the daemon's log file before the launch
-    qint64 m_attempts = 0;                 ///< number of refused connections
-    qint64 m_attemptsAfterExit = 0;        ///< number of refused connections since the launched daemon exited
+    std::unique_ptr<QTimer> m_timer;       ///< schedules the next connect or read attempt, or the check for a restart
+    std::unique_ptr<QProcess> m_launcher;  ///< runs DaemonBackendOptions::startCommand
+    int m_attempts = 0;                    ///< number of refused connections
+    qint64 m_daemonPid = 0;                ///< the daemon that accepted the connection, or 0
     State m_state = State::Connecting;
     daemon_protocol::Decoder m_decoder;
     std::string m_sections;  ///< encoded trace data that m_reader decodes
     std::optional<trace::StreamReader> m_reader;
     trace::Batch m_batch;  ///< trace data that has been read but not yet emitted
     VirtualTime m_emittedUpTo;
-    check::StreamChecker m_checker;
+    std::optional<check::StreamChecker> m_checker;  ///< set together with m_reader
     std::optional<VirtualTime> m_clockOrigin;
     QQueue<PendingRequest> m_pending;  ///< requests that are waiting for a response
 };

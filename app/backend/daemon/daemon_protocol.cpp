@@ -30,6 +30,7 @@ public:
             m_out << value;
         }
     }
+    void operator()(const std::string& value) { m_out << QByteArray::fromStdString(value); }
     void operator()(const NodeId& value) { m_out << quint8{value.toByte()}; }
     void operator()(const VirtualTime& value) { m_out << qint64{value.us}; }
     /// Writes the phrase name followed by its arguments, or by the literal text if there is no phrase.
@@ -60,6 +61,11 @@ public:
         } else {
             m_input >> value;
         }
+    }
+    void operator()(std::string& value) {
+        QByteArray bytes;
+        m_input >> bytes;
+        value = bytes.toStdString();
     }
     void operator()(NodeId& value) {
         quint8 number = 0;

@@ -1,4 +1,4 @@
-// The protocol between the daemon and the GUIs that are attached to it:
+// The protocol between the daemon and its clients, which are GUIs and commands:
 //   message = u32 length, then that many bytes: u8 kind, fields
 // Integers are big-endian, as QDataStream writes them. The kind is the message's index in the variant below.
 #pragma once
@@ -13,9 +13,9 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 4;
+inline constexpr quint32 Version = 5;
 
-// --- Daemon to GUI
+// --- Daemon to client
 
 /// The first message of a connection.
 struct Hello {
@@ -29,7 +29,7 @@ struct TraceChunk {
     QByteArray sections;  ///< may be empty
     bool operator==(const TraceChunk&) const = default;
 };
-/// The response to a Request. Responses are sent in request order.
+/// The response to a Request, StopServer or control::SetTrigger. Responses are sent in request order.
 struct Response {
     bool ok = false;
     Text text;
@@ -67,7 +67,27 @@ struct ClusterFailed {
     bool operator==(const ClusterFailed&) const = default;
 };
 
-/// Follows Hello.
+/// A built-in client has received a response. See client::ResponseWithClientName. A client that has not
+/// subscribed receives only the responses to its own requests.
+struct ClientResponse {
+    std::string client;
+    quint64 requestNumber = 0;
+    tree::ErrorCode error = tree::ErrorCode::Ok;
+    bool connectionLoss = false;
+    bool withdrawn = false;
+    std::string path;
+    std::string data;
+    Text summary;
+    bool operator==(const ClientResponse&) const = default;
+};
+/// See Backend::serverPaused(). Only the client that set the trigger receives this message.
+struct ServerPaused {
+    NodeId server;
+    VirtualTime time;
+    bool operator==(const ServerPaused&) const = default;
+};
+
+/// The first response to Subscribe.
 struct ClockOrigin {
     VirtualTime origin;  ///< See Backend::clockOrigin().
     bool operator==(const ClockOrigin&) const = default;
@@ -81,20 +101,33 @@ struct ReadTracing {
     bool operator==(const ReadTracing&) const = default;
 };
 
-// --- GUI to daemon
+// --- Client to daemon
 
 struct Request {
     QString command;  ///< the command text, or empty for a status request
     bool operator==(const Request&) const = default;
 };
-/// Asks the daemon to stop the cluster.
-struct ShutdownRequest {
-    bool operator==(const ShutdownRequest&) const = default;
+/// Requests the trace and the updates that a GUI needs.
+struct Subscribe {
+    bool operator==(const Subscribe&) const = default;
+};
+/// Requests a ServersReport.
+struct ReportRequest {
+    bool operator==(const ReportRequest&) const = default;
+};
+struct StopServer {
+    NodeId server;
+    bool operator==(const StopServer&) const = default;
+};
+struct ResumeServer {
+    NodeId server;
+    bool operator==(const ResumeServer&) const = default;
 };
 
 using Message =
     std::variant<Hello, TraceChunk, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
-                 TraceUnavailable, ClusterFailed, Request, ShutdownRequest, ClockOrigin, ReadTracing>;
+                 TraceUnavailable, ClusterFailed, Request, Subscribe, ClockOrigin, ReadTracing, ClientResponse,
+                 ServerPaused, ReportRequest, ServersReport, StopServer, control::SetTrigger, ResumeServer>;
 
 QByteArray encode(Message message);
 

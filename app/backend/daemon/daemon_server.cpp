@@ -1,21 +1,16 @@
 #include "app/backend/daemon/daemon_server.h"
 
 #include <QDeadlineTimer>
-#include <QFileInfo>
-#include <QPointer>
 
-#include "app/backend/daemon/daemon_socket.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 constexpr qint64 SendChunkBytes = qint64{1} << 20;
-constexpr int SocketCheckIntervalMs = 5'000;
 constexpr int FlushTimeoutMs = 1'000;  ///< maximum time that the destructor spends flushing messages
 
 /// Returns true if the peer process belongs to the current user. This supplements the socket file's permissions.
@@ -25,17 +20,19 @@ bool isSameUser(const QLocalSocket& socket) {
 
 }  // namespace
 
-DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettings& settings, BackendHandle& backend,
+DaemonServer::DaemonServer(const Cluster& cluster, const trace::EnsembleSettings& settings, BackendHandle& backend,
                            CommandDispatcher& dispatcher, qint64 maxBytes)
-    : m_directory(directory),
+    : m_directory(cluster.directory()),
+      m_address(cluster),
       m_backend(backend),
       m_dispatcher(dispatcher),
-      m_spool(directory, settings, maxBytes),
+      m_spool(m_directory, settings, maxBytes),
       m_clockOrigin(backend.backend().clockOrigin()) {
-    m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &DaemonServer::accept);
-    connect(&m_socketCheckTimer, &QTimer::timeout, this, &DaemonServer::restoreSocketFile);
-    const Backend* from = &backend.backend();
+    forwardSignals(&backend.backend());
+}
+
+void DaemonServer::forwardSignals(const Backend* from) {
     connect(from, &Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {
         m_endpoints = {endpoints};
         broadcast(m_endpoints);
@@ -54,13 +51,24 @@ DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettin
             [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
     connect(from, &Backend::messageLogged, this,
             [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
-    connect(from, &Backend::failed, this,
-            [this](const Text& reason) { broadcast(daemon_protocol::ClusterFailed{reason}); });
+    connect(from, &Backend::clientResponseReceived, this, [this](const client::ResponseWithClientName& r) {
+        const daemon_protocol::ClientResponse message{r.client,    r.requestNumber, r.error, r.connectionLoss,
+                                                      r.withdrawn, r.path,          r.data,  client::formatResponse(r)};
+        broadcast(message);
+        const auto waiting = m_requesters.extract({r.client, r.requestNumber});
+        if (waiting && waiting.mapped()) waiting.mapped()->write(daemon_protocol::encode(message));
+    });
+    connect(from, &Backend::serversReported, this, [this](const ServersReport& report) {
+        if (const auto socket = m_reportRequesters.dequeue()) socket->write(daemon_protocol::encode(report));
+    });
+    connect(from, &Backend::serverPaused, this, [this](NodeId server, VirtualTime time) {
+        if (m_triggerOwner) m_triggerOwner->write(daemon_protocol::encode(daemon_protocol::ServerPaused{server, time}));
+    });
 }
 
 DaemonServer::~DaemonServer() {
     const QDeadlineTimer deadline(FlushTimeoutMs);
-    for (const auto& [socket, subscriber] : m_subscribers) {
+    for (const auto& [socket, subscriber] : m_clients) {
         socket->disconnect(this);
         while (socket->bytesToWrite() > 0 && !deadline.hasExpired())
             if (!socket->waitForBytesWritten(static_cast<int>(deadline.remainingTime()))) break;
@@ -69,32 +77,10 @@ DaemonServer::~DaemonServer() {
 
 Text DaemonServer::listen() {
     if (m_server.isListening()) return {};
-    const QString path = daemonSocketPath(m_directory);
-    if (path.isEmpty()) return makeText<Phrase::DaemonHasNoDirectory>();
-    if (!m_lock) {
-        m_lock = std::make_unique<QLockFile>(path + u".lock"_s);
-        m_lock->setStaleLockTime(0);
-        if (!m_lock->tryLock()) return makeText<Phrase::ClusterAlreadyRunning>(m_directory.toStdString());
-    }
-    QLocalServer::removeServer(path);  // Removes a stale socket file left by a killed process.
-    if (!m_server.listen(path))
-        return makeText<Phrase::DaemonSocketError>(path.toStdString(), m_server.errorString().toStdString());
-    m_socketCheckTimer.start(SocketCheckIntervalMs);
-    return {};
-}
-
-void DaemonServer::close() {
-    m_socketCheckTimer.stop();
-    m_server.close();
-}
-
-/// Recreates the socket file if it is missing. The system removes a user's runtime files at logout, and this process
-/// may outlive the login session.
-void DaemonServer::restoreSocketFile() {
-    if (QFileInfo::exists(m_server.fullServerName())) return;
-    m_server.close();
-    m_lock.reset();
-    (void)listen();
+    if (!m_address.isValid()) return makeText<Phrase::DaemonHasNoDirectory>();
+    QLocalServer::removeServer(m_address.path());  // Removes a stale socket file left by a killed process.
+    if (m_server.listen(m_address.path())) return {};
+    return makeText<Phrase::DaemonSocketError>(m_directory.toStdString(), m_server.errorString().toStdString());
 }
 
 void DaemonServer::accept() {
@@ -103,24 +89,27 @@ void DaemonServer::accept() {
             socket->deleteLater();
             continue;
         }
-        m_subscribers[socket];
+        m_clients[socket];
         connect(socket, &QLocalSocket::readyRead, this, [this, socket] { readMessages(socket); });
         connect(socket, &QLocalSocket::bytesWritten, this, [this, socket] { sendTrace(socket); });
-        // Use a queued connection, because the slot modifies m_subscribers and the signal can be emitted while
-        // m_subscribers is being iterated.
+        // Use a queued connection, because the slot modifies m_clients and the signal can be emitted while
+        // m_clients is being iterated.
         connect(
-            socket, &QLocalSocket::disconnected, this,
-            [this, socket] {
-                m_subscribers.erase(socket);
-                socket->deleteLater();
-            },
-            Qt::QueuedConnection);
-        sendHandshake(socket);
+            socket, &QLocalSocket::disconnected, this, [this, socket] { remove(socket); }, Qt::QueuedConnection);
+        socket->write(daemon_protocol::encode(daemon_protocol::Hello{}));
     }
 }
 
-void DaemonServer::sendHandshake(QLocalSocket* socket) {
-    socket->write(daemon_protocol::encode(daemon_protocol::Hello{}));
+void DaemonServer::remove(QLocalSocket* socket) {
+    m_clients.erase(socket);
+    socket->deleteLater();
+    if (m_triggerOwner != socket) return;
+    m_triggerOwner = nullptr;  // Nobody else would resume a paused server.
+    m_dispatcher.call(&TriggerControl::setTrigger, {}, [](bool, const Text&) {});
+}
+
+void DaemonServer::subscribe(QLocalSocket* socket) {
+    m_clients.at(socket).isSubscribed = true;
     if (m_clockOrigin) socket->write(daemon_protocol::encode(daemon_protocol::ClockOrigin{*m_clockOrigin}));
     socket->write(daemon_protocol::encode(m_endpoints));
     socket->write(daemon_protocol::encode(m_leader));
@@ -130,9 +119,9 @@ void DaemonServer::sendHandshake(QLocalSocket* socket) {
 
 void DaemonServer::readMessages(QLocalSocket* socket) {
     const QPointer<QLocalSocket> alive(socket);
-    m_subscribers.at(socket).decoder.feed(socket->readAll());
+    m_clients.at(socket).decoder.feed(socket->readAll());
     while (alive && socket->state() == QLocalSocket::ConnectedState) {
-        const auto message = m_subscribers.at(socket).decoder.next();
+        const auto message = m_clients.at(socket).decoder.next();
         if (!message) return socket->abort();
         if (!*message) return;
         handleRequestMessage(socket, **message);
@@ -144,25 +133,52 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
     const CommandDispatcher::ResponseCallback respond = [requester](bool ok, const Text& text) {
         if (requester) requester->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
     };
-    if (std::holds_alternative<daemon_protocol::ShutdownRequest>(message)) return emit shutdownRequested();
-    if (const auto* tracing = std::get_if<daemon_protocol::ReadTracing>(&message))
-        return m_backend.call(&ReadTracingControl::setReadTracing, tracing->isOn);
-    const auto* request = std::get_if<daemon_protocol::Request>(&message);
-    if (!request) return socket->abort();
-    if (request->command.isEmpty()) return m_dispatcher.reportStatus(respond);
-    const auto command = command::parse(request->command.toStdString());
-    // Call reportStatus() only so that the parse error is sent after the responses to earlier requests.
-    if (!command) {
-        const Text reason = command.error().message();
-        return m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
-    }
-    m_dispatcher.execute(command.value(), trace::CommandSource::User, respond);
+    using namespace daemon_protocol;
+    std::visit(overload{
+                   [&](const Subscribe&) { subscribe(socket); },
+                   [&](const Request& m) { execute(socket, m.command, respond); },
+                   [&](const ReadTracing& m) { m_backend.call(&ReadTracingControl::setReadTracing, m.isOn); },
+                   [&](const StopServer& m) { m_dispatcher.call(&ServerControl::stopServer, m.server, respond); },
+                   [&](const ResumeServer& m) { m_backend.call(&TriggerControl::resumeServer, m.server); },
+                   [&](const ReportRequest&) {
+                       m_reportRequesters.enqueue(socket);
+                       m_backend.call(&ServerControl::reportServers);
+                   },
+                   [&](const control::SetTrigger& m) {
+                       if (m_triggerOwner && m_triggerOwner != socket)
+                           return refuse("another run has armed a trigger in this cluster", respond);
+                       m_triggerOwner = m.events.empty() ? nullptr : socket;
+                       m_dispatcher.call(&TriggerControl::setTrigger, m, respond);
+                   },
+                   [&](const auto&) { socket->abort(); },
+               },
+               message);
+}
+
+void DaemonServer::execute(QLocalSocket* socket, const QString& command,
+                           const CommandDispatcher::ResponseCallback& respond) {
+    if (command.isEmpty()) return m_dispatcher.reportStatus(respond);
+    const auto parsed = command::parse(command.toStdString());
+    if (!parsed) return refuse(parsed.error().message(), respond);
+    const auto* request = std::get_if<command::ClientRequest>(&*parsed);
+    if (!request) return m_dispatcher.execute(*parsed, trace::CommandSource::User, respond);
+    const QPointer<QLocalSocket> requester(m_clients.at(socket).isSubscribed ? nullptr : socket);
+    m_dispatcher.execute(
+        *parsed, trace::CommandSource::User,
+        [self = QPointer(this), requester, respond, client = request->client](bool ok, const Text& text) {
+            if (ok && self) self->m_requesters[{client, ++self->m_requestCounts[client]}] = requester;
+            respond(ok, text);
+        });
+}
+
+void DaemonServer::refuse(const Text& reason, const CommandDispatcher::ResponseCallback& respond) {
+    m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
 }
 
 void DaemonServer::feed(const trace::Batch& batch) {
     const bool hasData = !batch.records.empty() || !batch.texts.empty() || !batch.txns.empty();
     if (hasData) m_spool.append(batch);
-    for (const auto& [socket, subscriber] : m_subscribers) {
+    for (const auto& [socket, subscriber] : m_clients) {
         if (hasData) {
             sendTrace(socket);
         } else if (subscriber.sentBytes == m_spool.size() && socket->bytesToWrite() == 0 && subscriber.sentBytes > 0 &&
@@ -173,8 +189,8 @@ void DaemonServer::feed(const trace::Batch& batch) {
 }
 
 void DaemonServer::sendTrace(QLocalSocket* socket) {
-    const auto subscriber = m_subscribers.find(socket);
-    if (subscriber == m_subscribers.end() || subscriber->second.hasLostTrace) return;
+    const auto subscriber = m_clients.find(socket);
+    if (subscriber == m_clients.end() || !subscriber->second.isSubscribed || subscriber->second.hasLostTrace) return;
     if (const Text reason = m_spool.unavailableReason(subscriber->second.sentBytes); !reason.empty()) {
         subscriber->second.hasLostTrace = true;
         socket->write(daemon_protocol::encode(daemon_protocol::TraceUnavailable{reason}));
@@ -188,10 +204,10 @@ void DaemonServer::sendTrace(QLocalSocket* socket) {
     }
 }
 
-void DaemonServer::broadcast(const daemon_protocol::Message& message) {
+void DaemonServer::broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly) {
     const QByteArray bytes = daemon_protocol::encode(message);
-    for (const auto& [socket, subscriber] : m_subscribers)
-        socket->write(bytes);
+    for (const auto& [socket, subscriber] : m_clients)
+        if (subscriber.isSubscribed || !toSubscribersOnly) socket->write(bytes);
 }
 
 }  // namespace qs::app

@@ -1,16 +1,15 @@
-// Lets GUIs attach to the cluster that this headless process manages. Each GUI receives the full trace since the
-// cluster started, with flow control, and can send commands.
+// The daemon's side of the daemon protocol. Any client can send commands. A client that subscribes also receives the
+// full trace since the cluster started, with flow control.
 #pragma once
 
 #include <QLocalServer>
 #include <QLocalSocket>
-#include <QLockFile>
-#include <QTimer>
+#include <QPointer>
 #include <map>
-#include <memory>
 
 #include "app/backend/api/command_dispatcher.h"
 #include "app/backend/daemon/daemon_protocol.h"
+#include "app/backend/daemon/socket_address.h"
 #include "app/backend/daemon/trace_spool.h"
 
 namespace qs::app {
@@ -21,48 +20,55 @@ public:
     /// Maximum size of the stored trace. Beyond it, only the GUIs that are already attached receive the trace.
     static constexpr qint64 MaxTraceBytes = qint64{2} << 30;
 
-    /// `directory` is the cluster's directory (see directoryOf()), where the trace is also stored. `maxBytes` limits
-    /// the size of the stored trace. `backend` and `dispatcher` must outlive this object.
-    DaemonServer(const QString& directory, const trace::EnsembleSettings& settings, BackendHandle& backend,
+    /// The trace is stored in the cluster's directory, up to `maxBytes`. `backend` and `dispatcher` must outlive this
+    /// object.
+    DaemonServer(const Cluster& cluster, const trace::EnsembleSettings& settings, BackendHandle& backend,
                  CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
     ~DaemonServer() override;
 
     /// Starts accepting connections, unless already listening. Returns an error message, or an empty text on success.
-    /// Call this only while the cluster is running, because no other process can be managing the servers at that point.
+    /// Requires: this process holds the cluster's daemon lock.
     Text listen();
     /// Stops accepting connections. Existing connections stay open.
-    void close();
+    void close() { m_server.close(); }
+    /// Tells all clients why the cluster has stopped.
+    void announceStop(const Text& reason) { broadcast(daemon_protocol::ClusterFailed{reason}, false); }
     /// Stores the next batch and sends it to all GUIs. If the batch cannot be stored, the GUIs receive an error message
     /// and no further trace data.
     void feed(const trace::Batch& batch);
 
-signals:
-    /// A GUI has requested that the cluster be stopped.
-    void shutdownRequested();
-
 private:
-    struct Subscriber {
+    struct Client {
         daemon_protocol::Decoder decoder;
         qint64 sentBytes = 0;  ///< number of bytes of the stored trace that have been sent to this GUI
+        bool isSubscribed = false;
         bool hasLostTrace = false;
     };
-    void restoreSocketFile();
+    void forwardSignals(const Backend* backend);
     void accept();
-    void sendHandshake(QLocalSocket* socket);
+    void subscribe(QLocalSocket* socket);
+    void remove(QLocalSocket* socket);
     void readMessages(QLocalSocket* socket);
     void handleRequestMessage(QLocalSocket* socket, const daemon_protocol::Message& message);
+    void execute(QLocalSocket* socket, const QString& command, const CommandDispatcher::ResponseCallback& respond);
+    /// Sends an error after the responses to all earlier requests.
+    void refuse(const Text& reason, const CommandDispatcher::ResponseCallback& respond);
     void sendTrace(QLocalSocket* socket);
-    void broadcast(const daemon_protocol::Message& message);
+    void broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly = true);
 
     const QString m_directory;
+    const SocketAddress m_address;
     BackendHandle& m_backend;
     CommandDispatcher& m_dispatcher;
     TraceSpool m_spool;
     const std::optional<VirtualTime> m_clockOrigin;
     QLocalServer m_server;
-    QTimer m_socketCheckTimer;          ///< periodically checks that the socket file still exists
-    std::unique_ptr<QLockFile> m_lock;  ///< ensures that there is only one daemon per directory
-    std::map<QLocalSocket*, Subscriber> m_subscribers;
+    std::map<std::string, std::uint64_t> m_requestCounts;  ///< by the name of the built-in client
+    /// The commands that wait for a built-in client's response, by client name and request number.
+    std::map<std::pair<std::string, std::uint64_t>, QPointer<QLocalSocket>> m_requesters;
+    QQueue<QPointer<QLocalSocket>> m_reportRequesters;  ///< oldest first
+    QLocalSocket* m_triggerOwner = nullptr;             ///< the client that has armed a trigger, if any
+    std::map<QLocalSocket*, Client> m_clients;
     daemon_protocol::EndpointsUpdate m_endpoints;
     daemon_protocol::LeaderUpdate m_leader;
     daemon_protocol::ReadTracing m_readTracing;

@@ -1,5 +1,7 @@
 #include "app/backend/daemon/trace_spool.h"
 
+#include <cerrno>
+
 #include <QFile>
 
 #include "engine/base/phrases.h"
@@ -28,7 +30,7 @@ void TraceSpool::append(const trace::Batch& batch) {
         m_size += message.size();
         return;
     }
-    m_error = makeText<Phrase::TraceNotStored>((m_fileTemplate + u": "_s + file.errorString()).toStdString());
+    m_error = makeText<Phrase::TraceNotStored>((m_fileTemplate + u": "_s + qt_error_string(errno)).toStdString());
     m_files.clear();  // A partial trace is useless, and the servers may need the disk space.
 }
 

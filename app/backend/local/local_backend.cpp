@@ -6,9 +6,7 @@
 #include <functional>
 #include <utility>
 
-#include "app/backend/local/extra_config.h"
 #include "app/backend/net/listen_address.h"
-#include "app/backend/net/port_block.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
@@ -31,29 +29,9 @@ QString replicaProgramPath() {
     return QCoreApplication::applicationDirPath() + u"/quorumscope-replica"_s;
 }
 
-QString directoryOf(const LocalBackendOptions& options) {
-    return std::visit([](const auto& servers) { return servers.directory; }, options.servers);
-}
-
-std::map<NodeId, QString> logFilesOf(const LocalBackendOptions& options) {
-    const auto* set = std::get_if<ServerSet>(&options.servers);
-    std::map<NodeId, QString> out;
-    for (const NodeId server : settingsOf(options).membership.allMembers().nodes())
-        out[server] = set ? set->servers.at(server).logPath : ServerFiles::logPath(directoryOf(options), server);
-    return out;
-}
-
 trace::EnsembleSettings settingsOf(const LocalBackendOptions& options) {
-    trace::EnsembleSettings out{};
-    if (const auto* managed = std::get_if<ManagedClusterOptions>(&options.servers)) {
-        const auto lines = parseExtraConfig(managed->extraConfig);
-        out = {Membership::ofSize(managed->voters, managed->observers), lines ? lines->limits : TimeLimits{}};
-        out.protocol = protocolOf(managed->extraConfig);
-    } else {
-        const auto& set = std::get<ServerSet>(options.servers);
-        out = {set.membership, set.limits};
-        out.protocol = set.protocol;
-    }
+    trace::EnsembleSettings out{options.servers.membership, options.servers.limits};
+    out.protocol = options.servers.protocol;
     // The checkers allow one extra tick, because a process may be delayed on a busy machine.
     ++out.timeLimits.initLimit;
     ++out.timeLimits.syncLimit;
@@ -64,12 +42,14 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
     : m_options(options),
       m_responses(ControlAckTimeout),
       m_trace(settingsOf(options), std::bind_front(&LocalBackend::onBatch, this), this),
-      m_servers(settingsOf(options).membership, m_trace, m_responses, this) {
+      m_servers(options.servers, m_trace, m_responses, this) {
     connect(&m_trace, &LocalTraceSource::messageLogged, this, &LocalBackend::messageLogged);
     connect(&m_trace, &LocalTraceSource::rateMeasured, this, &LocalBackend::rateMeasured);
     connect(&m_servers, &ServerSupervisor::leaderChanged, this, &LocalBackend::leaderChanged);
     connect(&m_servers, &ServerSupervisor::endpointsChanged, this, &LocalBackend::endpointsChanged);
     connect(&m_servers, &ServerSupervisor::usageMeasured, this, &LocalBackend::usageMeasured);
+    connect(&m_servers, &ServerSupervisor::serverPaused, this,
+            [this](NodeId server) { emit serverPaused(server, monotonicNow() - m_trace.origin()); });
     connect(&m_servers, &ServerSupervisor::serverExited, this, [this](const Text& message) {
         if (m_stopped) return;
         if (!m_servers.hasFailedToStart()) return emit messageLogged(message);
@@ -87,10 +67,12 @@ LocalBackend::~LocalBackend() = default;
 
 void LocalBackend::start() {
     if (!m_servers.empty() || m_stopped) return;
-    if (!std::visit([this](const auto& servers) { return prepare(servers); }, m_options.servers)) {
+    if (const Text error = findBusyPort(m_options.servers); !error.empty()) {
         m_stopped = true;
+        emit startFailed(error);
         return;
     }
+    m_servers.createServers(m_options.programPath);
     for (const NodeId server : m_servers.membership().allMembers().nodes()) {
         if (const Text error = m_servers.start(server); !error.empty()) {
             stop();
@@ -113,66 +95,10 @@ void LocalBackend::stop() {
     m_servers.shutDown();
 }
 
-bool LocalBackend::prepare(const ManagedClusterOptions& managed) {
-    const auto reject = [this](const Error& error) {
-        emit startFailed(error.message());
-        return false;
-    };
-    if (const auto lines = parseExtraConfig(managed.extraConfig); !lines) return reject(lines.error());
-    // Check whether the directory is in use before checking the ports. Servers running in the directory also occupy the
-    // ports, and an error that suggests other ports would be misleading.
-    if (const auto error = ServerFiles::checkNotInUse(managed.directory)) return reject(*error);
-    auto ports = choosePorts(managed);
-    if (!ports) return false;
-    auto files = ServerFiles::open(managed.directory, {m_servers.membership(),
-                                                       TimeLimits{},
-                                                       *std::move(ports),
-                                                       {},
-                                                       false,
-                                                       managed.extraConfig,
-                                                       m_options.listenAddress.toString()});
-    if (!files) return reject(files.error());
-    const ServerEntries entries = files->servers();
-    m_servers.createServers(m_options.programPath, entries, std::move(files).value());
-    return true;
-}
-
-bool LocalBackend::prepare(const ServerSet& set) {
-    for (const auto& [server, entry] : set.servers) {
-        for (const quint16 port : {entry.ports.clientPort, entry.ports.quorumPort, entry.ports.electionPort}) {
-            if (port == 0 || findFreePortBlock(port, 1) == port) continue;
-            emit startFailed(qs::makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, server));
-            return false;
-        }
-    }
-    m_servers.createServers(m_options.programPath, set.servers);
-    return true;
-}
-
-std::optional<std::vector<ServerPorts>> LocalBackend::choosePorts(const ManagedClusterOptions& managed) {
-    const int count = m_servers.membership().allMembers().size();
-    if (const PortBlockResult clients = probePortBlock(managed.clientPort, count); clients.busyPort != 0) {
-        emit startFailed(portInUseText(clients, count));
-        return std::nullopt;
-    }
-    const quint16 peers = findFreePortBlock(managed.clientPort + count, 2 * count);
-    if (peers == 0) {
-        emit startFailed(qs::makeText<Phrase::NoPortsForServers>(2 * count, managed.clientPort + count, MaxPort));
-        return std::nullopt;
-    }
-    std::vector<ServerPorts> out;
-    out.reserve(static_cast<std::size_t>(count));
-    for (int i = 0; i < count; ++i) {
-        out.push_back({static_cast<quint16>(managed.clientPort + i), static_cast<quint16>(peers + 2 * i),
-                       static_cast<quint16>(peers + 2 * i + 1)});
-    }
-    return out;
-}
-
 void LocalBackend::startClients() {
     const auto timeoutMs = static_cast<std::int32_t>(SessionTicks * settingsOf(m_options).timeLimits.tick.ms());
     LocalClients* clients = &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
-                                               localConnectAddress(m_options.listenAddress), timeoutMs,
+                                               localConnectAddress(m_options.servers.listenAddress), timeoutMs,
                                                m_servers.membership().allMembers().nodes());
     m_target.emplace(m_servers, m_trace, *clients);
     connect(clients, &LocalClients::aboutToConnect, this,
@@ -202,16 +128,34 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
-    const Result<Text> result =
-        m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()};
-    const auto respond = [this,
-                          text = QString::fromStdString(command::formatRedacted(command))](const Result<Text>& r) {
+    respond(command::formatRedacted(command),
+            m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
+}
+
+void LocalBackend::stopServer(NodeId server) {
+    respond(std::string(StopCommandPrefix) + toString(server),
+            m_target ? m_target->stop(server) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
+}
+
+void LocalBackend::setTrigger(const control::SetTrigger& trigger) {
+    m_servers.setTrigger(trigger);
+    respond({}, Text());
+}
+
+void LocalBackend::respond(const std::string& command, const Result<Text>& result) {
+    const auto finish = [this, text = QString::fromStdString(command)](const Result<Text>& r) {
         emit commandFinished(text, r.ok(), r.ok() ? r.value() : r.error().text);
     };
-    m_responses.enqueue([respond, result] { respond(result); },
-                        [respond](NodeId late) {
-                            respond(Error{{}, qs::makeText<Phrase::NotExecutedYet>(late)});
+    m_responses.enqueue([finish, result] { finish(result); },
+                        [finish](NodeId late) {
+                            finish(Error{{}, qs::makeText<Phrase::NotExecutedYet>(late)});
                         });
+}
+
+void LocalBackend::reportServers() {
+    ServersReport report = m_servers.report();
+    report.violationCount = m_trace.violationCount();
+    emit serversReported(report);
 }
 
 void LocalBackend::setReadTracing(bool on) {

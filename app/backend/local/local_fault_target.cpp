@@ -10,7 +10,7 @@ namespace qs::app {
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
     if (const Text reason = localUnsupportedReason(command); !reason.empty()) return Error{{}, reason};
     const auto* disk = std::get_if<command::DiskFault>(&command);
-    if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.files())
+    if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.ownsData())
         return Error{{}, makeText<Phrase::CannotWipeExternalData>()};
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && request->isPasswordHashed && client(request->client).startCommand &&
@@ -22,6 +22,15 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
 }
 
 // --- Servers and disks ---------------------------------------------------------------------------------------------
+
+Result<Text> LocalFaultTarget::stop(NodeId id) {
+    if (!m_servers.membership().allMembers().contains(id) || !node(id).alive)
+        return Error{{}, "server " + toString(id) + " is not running"};
+    setCause(record(std::string(StopCommandPrefix) + toString(id), trace::CommandSource::User));
+    m_servers.stop(id);
+    setCause(0);
+    return Text("stopped " + toString(id));
+}
 
 command::NodeRoles LocalFaultTarget::nodeRoles() const {
     command::NodeRoles out{m_servers.membership(), m_servers.leader(), {}, {}};
@@ -59,7 +68,7 @@ void LocalFaultTarget::changeDisk(NodeId id, trace::DiskChanged change) {
 
 /// Wipes the disk. localUnsupportedReason() rejects all other kinds of disk damage.
 Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
-    Text error = m_servers.files()->wipe(id).toStdString();
+    Text error = m_servers.wipe(id);
     if (error.empty()) m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, makeText<Phrase::DiskWiped>()});
     return error;
 }

@@ -16,6 +16,8 @@ public:
         : m_servers(servers), m_trace(traceSource), m_clients(clients) {}
 
     Result<Text> execute(const command::Command& command, trace::CommandSource source);
+    /// Shuts a server down gracefully.
+    Result<Text> stop(NodeId id);
     /// Names each external client that has opened a session, and applies client faults to new sessions.
     void trackClients(const trace::Batch& batch);
     /// Records why a request of a built-in client ended without a response.

@@ -35,15 +35,20 @@ void LocalTraceSource::publish(VirtualTime upTo) {
     trace::Batch batch = m_collector.takeRecords(upTo);
     measureRate(batch.records.size());
     for (const trace::Record& record : batch.records)
-        trackZxid(record);
+        trackServer(record);
     const bool wasPartial = m_suite.isTracePartial();
     m_suite.observe(batch, m_collector.tables());
+    m_violationCount += batch.violations.size();
     if (!wasPartial && m_suite.isTracePartial()) emit messageLogged(makeText<Phrase::NotChecked>());
     m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
 }
 
-void LocalTraceSource::trackZxid(const trace::Record& record) {
-    Zxid& last = m_servers[record.node].lastZxid;
+void LocalTraceSource::trackServer(const trace::Record& record) {
+    Server& server = m_servers[record.node];
+    if (const auto* opened = trace::as<trace::ClientConnected>(record)) server.connections.insert(opened->connection);
+    if (const auto* closed = trace::as<trace::ClientDisconnected>(record)) server.connections.erase(closed->connection);
+    if (trace::as<trace::NodeKilled>(record)) server.connections.clear();
+    Zxid& last = server.lastZxid;
     if (const auto* txn = trace::as<trace::TxnLogged>(record)) last = txn->zxid;
     if (const auto* durable = trace::as<trace::Persisted>(record))
         last = durable->what == trace::PersistedKind::Truncation ? durable->zxid : std::max(last, durable->zxid);

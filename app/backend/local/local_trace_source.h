@@ -5,6 +5,7 @@
 #include <QObject>
 #include <functional>
 #include <map>
+#include <set>
 
 #include "app/backend/net/client_socket.h"
 #include "engine/invariants/checker.h"
@@ -37,6 +38,9 @@ public:
     bool isBacklogged(NodeId server) const;
     /// The last zxid in the server's history, according to the published records.
     Zxid lastZxid(NodeId server) { return m_servers[server].lastZxid; }
+    /// The number of the server's client connections, according to the published records.
+    int connectionCount(NodeId server) { return static_cast<int>(m_servers[server].connections.size()); }
+    std::uint64_t violationCount() const { return m_violationCount; }
 
     /// Passes all records up to the monotonic time `upTo` to the sink.
     void publish(VirtualTime upTo);
@@ -48,10 +52,11 @@ signals:
 private:
     struct Server {
         Zxid lastZxid;
+        std::set<ConnectionId> connections;
         bool unreadable = false;  ///< The server's trace is malformed, and is ignored until the server restarts.
     };
 
-    void trackZxid(const trace::Record& record);
+    void trackServer(const trace::Record& record);
     void measureRate(std::size_t records);
 
     const Sink m_sink;
@@ -59,6 +64,7 @@ private:
     check::CheckerSuite m_suite;
     std::map<NodeId, Server> m_servers;
     std::uint64_t m_cause = 0;
+    std::uint64_t m_violationCount = 0;
     VirtualTime m_rateSince = monotonicNow();
     std::size_t m_rateRecords = 0;
 };

@@ -51,8 +51,10 @@ private:
     bool m_ok = false;
 };
 
-ServerProcess::ServerProcess(const QString& program, const QString& config, const QString& log, QObject* parent)
-    : QObject(parent), m_process(this), m_log(log) {
+ServerProcess::ServerProcess(const QString& program, const QString& directory, const QString& config,
+                             const QString& log)
+    : m_process(this), m_log(log) {
+    m_process.setWorkingDirectory(directory);
     m_process.setProgram(program);
     m_process.setArguments({config});
     m_process.setStandardInputFile(QProcess::nullDevice());
@@ -90,6 +92,7 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
     m_reader = {};
     m_commandsSent = 0;
     m_channelBroken = false;
+    m_killing = false;
     control::Status initial;
     initial.role = trace::Role::Looking;
     setStatus(initial);
@@ -177,6 +180,8 @@ bool ServerProcess::readSome() {
             setStatus(*status);
         } else if (const auto* done = std::get_if<control::ChannelReader::CommandsCompleted>(&**message)) {
             emit commandsAcknowledged(done->commandCount);
+        } else if (std::holds_alternative<control::ChannelReader::Paused>(**message)) {
+            emit paused();
         } else {
             emit traceReceived(std::get<control::ChannelReader::TraceSections>(**message).bytes);
         }

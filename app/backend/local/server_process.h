@@ -17,8 +17,8 @@ namespace qs::app {
 class ServerProcess : public QObject {
     Q_OBJECT
 public:
-    /// The child's standard error is appended to the file `log`.
-    ServerProcess(const QString& program, const QString& config, const QString& log, QObject* parent = nullptr);
+    /// The child runs in `directory`. Its standard error is appended to the file `log`.
+    ServerProcess(const QString& program, const QString& directory, const QString& config, const QString& log);
     ~ServerProcess() override;
 
     bool isAlive() const { return m_process.state() != QProcess::NotRunning; }
@@ -49,6 +49,8 @@ public:
 
 signals:
     void statusChanged();
+    /// A trigger has paused the child.
+    void paused();
     /// The child has executed its first `count` control commands.
     void commandsAcknowledged(std::uint64_t count);
     /// The child has sent trace sections (engine/server/control/channel.h). All sections are delivered before

@@ -2,14 +2,19 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QHostAddress>
+#include <QNetworkInterface>
 #include <QRegularExpression>
+#include <algorithm>
 #include <utility>
 #include <vector>
 
+#include "app/backend/net/listen_address.h"
+#include "app/backend/net/port_block.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
+#include "engine/base/phrases.h"
+#include "engine/zookeeper/config/properties.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
 namespace qs::app {
@@ -26,68 +31,73 @@ Result<std::string> readConfigFile(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
 }
 
-/// Returns true if the file is a ZooKeeper server configuration. The extension is not enough, because other programs
-/// also use *.cfg files.
-bool isZooConfig(const QString& path) {
-    if (QFileInfo(path).fileName().startsWith(u"zoo"_s)) return true;
-    static const QRegularExpression dataDir(u"^[ \\t]*dataDir[ \\t]*[=:]"_s, QRegularExpression::MultilineOption);
-    const auto text = readConfigFile(path);
-    return text && QString::fromStdString(*text).contains(dataDir);
-}
-
-QStringList findConfigFiles(const QString& directory) {
-    QStringList out;
-    QStringList level{directory};
-    int visited = 0;
-    for (int depth = 0; depth <= MaxDepth; ++depth) {
-        QStringList below;
-        for (const QString& each : std::as_const(level)) {
-            if (++visited > MaxDirectories) return out;
-            const QDir here(each);
-            for (const QString& file : here.entryList({u"*.cfg"_s}, QDir::Files, QDir::Name))
-                if (file != u"zoo_sample.cfg" && isZooConfig(here.filePath(file))) out << here.filePath(file);
-            for (const QString& child :
-                 here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks, QDir::Name))
-                below << here.filePath(child);
-        }
-        level = std::move(below);
+/// Returns true if the file is a ZooKeeper server configuration: a properties file that sets a data directory and a
+/// port. Documentation that quotes these settings is not a properties file.
+bool isZooConfig(const QFileInfo& file) {
+    constexpr qint64 MaxBytes = 64 << 10;
+    static const QRegularExpression copy(uR"(^zoo_sample\.cfg$|(~|\.(bak|orig|old|dpkg-\w+|rpm\w+|template))$)"_s);
+    static const QRegularExpression assignment(uR"(^\s*[\w.-]+\s*[=:])"_s);
+    const QString name = file.fileName();
+    if (name.contains(copy)) return false;
+    if (name.startsWith(u"zoo") && name.endsWith(u".cfg")) return true;
+    const auto text = file.size() <= MaxBytes ? readConfigFile(file.filePath()) : Error{};
+    if (!text) return false;
+    const QStringList lines = QString::fromStdString(*text).split(u'\n');
+    bool hasDataDir = false;
+    bool hasPort = false;
+    for (const config::Property& each : config::readProperties(*text)) {
+        if (!lines.value(each.line - 1).contains(assignment)) return false;
+        hasDataDir = hasDataDir || each.key == "dataDir";
+        hasPort =
+            hasPort || each.key == "clientPort" || each.key == "dynamicConfigFile" || each.key.starts_with("server.");
     }
-    return out;
+    return hasDataDir && hasPort;
 }
 
-/// Returns true if a server that listens on `host` is reachable at 127.0.0.1.
-bool listensOnLoopback(const std::string& host) {
-    const QString name = QString::fromStdString(host);
-    if (name == u"localhost") return true;
-    const QHostAddress address(name);
-    return address == QHostAddress(QHostAddress::AnyIPv4) || address == QHostAddress(QHostAddress::AnyIPv6) ||
-           address == QHostAddress(QHostAddress::LocalHost);
+/// Returns the IPv4 address of this machine on which a server listens, or a null address if there is none.
+QHostAddress localAddress(const std::string& host) {
+    const QHostAddress address =
+        host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(QString::fromStdString(host));
+    if (address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6) return QHostAddress::AnyIPv4;
+    const bool isLocal = address == QHostAddress::LocalHost || QNetworkInterface::allAddresses().contains(address);
+    return isLocal && address.protocol() == QAbstractSocket::IPv4Protocol ? address : QHostAddress();
 }
 
 struct ParsedServer {
     NodeId id;
     config::ZooConfig config;
     ServerEntry entry;
+    QHostAddress listenAddress = {};
 };
 
-Result<ParsedServer> parseServer(const QString& path) {
+QUrl httpUrl(const std::optional<config::HostPort>& address, const QString& path) {
+    if (!address) return {};
+    QUrl out(u"http:"_s);
+    out.setHost(QString::fromStdString(address->host));
+    out.setPort(address->port);
+    out.setPath(path);
+    return out;
+}
+
+Result<ParsedServer> parseServer(const QDir& directory, const QString& path) {
+    const auto absolute = [&](const std::string& other) {
+        return QDir::cleanPath(directory.absoluteFilePath(QString::fromStdString(other)));
+    };
     const auto text = readConfigFile(path);
     if (!text) return text.error();
-    auto config = config::parseZooConfig(*text, path.toStdString(), [](const std::string& other) {
-        return readConfigFile(QString::fromStdString(other));
-    });
+    auto config = config::parseZooConfig(*text, path.toStdString(),
+                                         [&](const std::string& other) { return readConfigFile(absolute(other)); });
     if (!config) return config.error();
     ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
-    out.entry.dataDir = QDir(QString::fromStdString(out.config.dataDir)).absolutePath();
-    out.entry.logPath = out.entry.dataDir + u"/quorumscope.log"_s;
+    out.entry.dataDir = absolute(out.config.dataDir);
+    out.entry.adminUrl = httpUrl(out.config.adminAddress, u"/commands"_s);
+    out.entry.metricsUrl = httpUrl(out.config.metricsAddress, u"/metrics"_s);
     // Check who can modify the configuration file and data directories. Another user with write access could make the
     // server overwrite arbitrary files.
-    const QString logDir =
-        out.config.dataLogDir.empty() ? out.entry.dataDir : QString::fromStdString(out.config.dataLogDir);
+    const QString logDir = out.config.dataLogDir.empty() ? out.entry.dataDir : absolute(out.config.dataLogDir);
     for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.dataDir, logDir,
                                 out.entry.dataDir + u"/version-2"_s, logDir + u"/version-2"_s})
         if (const auto unsafe = io::checkTrustedPath(nativePath(used))) return *unsafe;
-    if (const auto unsafe = io::checkDirectoryTreeOwnership(nativePath(out.entry.logPath))) return *unsafe;
     std::optional<config::HostPort> client = out.config.clientAddress;
     if (out.config.isEnsemble()) {
         const QString idFile = out.entry.dataDir + u"/myid"_s;
@@ -103,8 +113,9 @@ Result<ParsedServer> parseServer(const QString& path) {
         if (line->second.clientAddress) client = line->second.clientAddress;
     }
     if (!client) return fileError(path, u"clientPort is not set"_s);
-    if (!listensOnLoopback(client->host)) {
-        return fileError(path, u"the server listens only on %1 and is not reachable at 127.0.0.1"_s.arg(
+    out.listenAddress = localAddress(client->host);
+    if (out.listenAddress.isNull()) {
+        return fileError(path, u"the server listens only on %1, which is not an IPv4 address of this machine"_s.arg(
                                    QString::fromStdString(client->host)));
     }
     out.entry.ports.clientPort = client->port;
@@ -130,6 +141,9 @@ std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& o
     }
     if (a.protocol != b.protocol)
         return fileError(other.entry.configPath, u"consensus differs from the value in %1"_s.arg(one.entry.configPath));
+    if (localConnectAddress(one.listenAddress) != localConnectAddress(other.listenAddress))
+        return fileError(other.entry.configPath,
+                         u"clientPortAddress differs from the value in %1"_s.arg(one.entry.configPath));
     if (one.entry.dataDir == other.entry.dataDir)
         return fileError(other.entry.configPath, u"dataDir is also used by %1"_s.arg(one.entry.configPath));
     return std::nullopt;
@@ -138,7 +152,7 @@ std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& o
 std::optional<Error> findPortConflict(const ServerSet& set) {
     std::map<quint16, NodeId> taken;
     for (const auto& [id, server] : set.servers) {
-        for (const quint16 port : {server.ports.clientPort, server.ports.quorumPort, server.ports.electionPort}) {
+        for (const quint16 port : server.ports.all()) {
             if (port == 0) continue;
             const auto [it, first] = taken.emplace(port, id);
             if (first) continue;
@@ -168,6 +182,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
             if (auto error = findConflict(before, each)) return *std::move(error);
         }
         out.servers.emplace(each.id, each.entry);
+        if (!each.listenAddress.isLoopback()) out.listenAddress = each.listenAddress;
     }
     for (const NodeId id : out.membership.allMembers().nodes()) {
         if (!id.canBeTraced()) {
@@ -188,25 +203,76 @@ Error fileError(const QString& path, const QString& what) {
     return {path.toStdString(), what.toStdString()};
 }
 
-Result<std::optional<ServerSet>> findServerSet(const QString& directory) {
-    const QString absolute = QDir(directory).absolutePath();
+std::set<quint16> ServerEntry::usedPorts() const {
+    std::set<quint16> out{ports.clientPort, ports.quorumPort, ports.electionPort,
+                          static_cast<quint16>(adminUrl.port(0)), static_cast<quint16>(metricsUrl.port(0))};
+    out.erase(0);
+    return out;
+}
+
+QStringList ServerSet::urls(QUrl ServerEntry::*which) const {
+    QStringList out;
+    for (const auto& [id, server] : servers)
+        if (!(server.*which).isEmpty()) out << (server.*which).toString();
+    return out;
+}
+
+QStringList ServerSet::configPaths() const {
+    QStringList out;
+    for (const auto& [id, server] : servers)
+        out << server.configPath;
+    return out;
+}
+
+QStringList findConfigFiles(const QString& directory) {
+    constexpr qsizetype MaxFilesPerDirectory = 200;
+    QStringList out;
+    QStringList level{QDir(directory).absolutePath()};
+    int visited = 0;
+    for (int depth = 0; depth <= MaxDepth; ++depth) {
+        QStringList below;
+        for (const QString& each : std::as_const(level)) {
+            if (++visited > MaxDirectories) return out;
+            const QDir here(each);
+            for (const QFileInfo& file : here.entryInfoList(QDir::Files, QDir::Name).mid(0, MaxFilesPerDirectory))
+                if (isZooConfig(file)) out << file.filePath();
+            for (const QString& child :
+                 here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks, QDir::Name))
+                if (!child.startsWith(u"version-2")) below << here.filePath(child);
+        }
+        level = std::move(below);
+    }
+    return out;
+}
+
+Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths) {
+    if (configPaths.isEmpty()) return fileError(directory, u"no ZooKeeper configuration files found"_s);
     std::vector<ParsedServer> all;
-    for (const QString& path : findConfigFiles(absolute)) {
-        auto one = parseServer(path);
+    for (const QString& path : configPaths) {
+        auto one = parseServer(directory, path);
         if (!one) return one.error();
         all.push_back(std::move(one).value());
     }
-    if (all.empty()) return std::optional<ServerSet>();
-    auto set = buildServerSet(absolute, all);
-    if (!set) return set.error();
-    return std::optional(std::move(set).value());
+    return buildServerSet(QDir(directory).absolutePath(), all);
 }
 
-Result<ServerSet> openServerSet(const QString& directory) {
-    auto found = findServerSet(directory);
-    if (!found) return found.error();
-    if (!*found) return fileError(directory, u"no zoo.cfg files found"_s);
-    return **found;
+Text findBusyPort(const ServerSet& set) {
+    for (const auto& [server, entry] : set.servers)
+        for (const quint16 port : entry.usedPorts())
+            if (findFreePortBlock(port, 1) != port)
+                return makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, server);
+    return {};
+}
+
+bool areCompatible(const ServerSet& one, const ServerSet& other) {
+    const auto shared = [](const ServerSet& set) {
+        return std::tie(set.membership, set.protocol, set.listenAddress, set.limits.tick, set.limits.initLimit,
+                        set.limits.syncLimit, set.limits.finalizeWait);
+    };
+    const auto isSameServer = [](const auto& a, const auto& b) {
+        return a.second.ports == b.second.ports && a.second.dataDir == b.second.dataDir;
+    };
+    return shared(one) == shared(other) && std::ranges::equal(one.servers, other.servers, isSameServer);
 }
 
 }  // namespace qs::app

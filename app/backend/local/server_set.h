@@ -2,9 +2,13 @@
 // can run together.
 #pragma once
 
-#include <QString>
+#include <QHostAddress>
+#include <QStringList>
+#include <QUrl>
+#include <array>
 #include <map>
 #include <optional>
+#include <set>
 
 #include "engine/base/membership.h"
 #include "engine/base/protocol.h"
@@ -15,9 +19,12 @@ namespace qs::app {
 
 /// The ports of one server. `quorumPort` and `electionPort` may be 0 for a standalone server, which does not use them.
 struct ServerPorts {
-    quint16 clientPort = 0;  ///< client port, reachable at 127.0.0.1
+    quint16 clientPort = 0;
     quint16 quorumPort = 0;
     quint16 electionPort = 0;
+
+    std::array<quint16, 3> all() const { return {clientPort, quorumPort, electionPort}; }
+    bool operator==(const ServerPorts&) const = default;
 };
 
 struct ServerEntry {
@@ -25,32 +32,47 @@ struct ServerEntry {
     QString dataDir;     ///< path of the server's dataDir
     QString logPath;     ///< path of the file that receives the server's standard error
     ServerPorts ports;
+    QUrl adminUrl = {};    ///< empty if the admin server is disabled
+    QUrl metricsUrl = {};  ///< empty if the Prometheus endpoint is disabled
+
+    /// Returns all ports that the server uses.
+    std::set<quint16> usedPorts() const;
 };
 
 using ServerEntries = std::map<NodeId, ServerEntry>;
 
 struct ServerSet {
-    QString directory;  ///< contains the configuration files, possibly in subdirectories
+    QString directory;  ///< the servers' working directory, against which relative paths are resolved
     ServerEntries servers;
     Membership membership;  ///< exactly the members in `servers`
     TimeLimits limits;      ///< timeouts, with tickTime, initLimit and syncLimit taken from the zoo.cfg files
     Protocol protocol = Protocol::Zab;
+    QHostAddress listenAddress{QHostAddress::LocalHost};  ///< the listen address for clients
+    bool ownsData = false;                                ///< Quorumscope created the data directories
+
+    QStringList configPaths() const;
+    /// Returns the non-empty values of adminUrl or metricsUrl.
+    QStringList urls(QUrl ServerEntry::*which) const;
 };
 
 /// Returns an error about `path`.
 Error fileError(const QString& path, const QString& what);
-/// Finds the ensemble whose configuration files are in `directory` or up to three levels below it. A configuration file
-/// is a zoo*.cfg file other than zoo_sample.cfg, or any *.cfg file that sets dataDir. Searches at most 300 directories,
-/// and returns nullopt if no such file is found.
+/// Returns the server configurations in `directory` or up to three levels below it. They are recognized by their
+/// content, except that any zoo*.cfg file counts. Samples and backup files are left out. Searches at most 300
+/// directories.
+QStringList findConfigFiles(const QString& directory);
+/// Reads the configuration files of one ensemble, and leaves ServerEntry::logPath empty.
 ///
 /// Returns an error that includes the path if:
-/// - a file is unreadable,
+/// - there is no file, or a file is unreadable,
 /// - a server does not have exactly one configuration,
 /// - the configurations conflict or use a port twice,
-/// - a server is not reachable at 127.0.0.1, or
+/// - the servers are not reachable at one address of this machine, or
 /// - another user can modify a configuration file or data directory.
-Result<std::optional<ServerSet>> findServerSet(const QString& directory);
-/// Like findServerSet(), but returns an error if there are no configuration files.
-Result<ServerSet> openServerSet(const QString& directory);
+Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths);
+/// Returns an error message if a port of a server is in use, or an empty text otherwise.
+Text findBusyPort(const ServerSet& set);
+/// Returns true if servers of both sets can run together, so that one set can replace the other in a rolling restart.
+bool areCompatible(const ServerSet& one, const ServerSet& other);
 
 }  // namespace qs::app

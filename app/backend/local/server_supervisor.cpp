@@ -1,27 +1,40 @@
 #include "app/backend/local/server_supervisor.h"
 
+#include <filesystem>
 #include <utility>
 
+#include "app/backend/net/listen_address.h"
+#include "app/common/save_file.h"
+#include "engine/base/io/read_file.h"
+#include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
 
-ServerSupervisor::ServerSupervisor(Membership membership, LocalTraceSource& traceSource, ResponseQueue& responses,
+namespace {
+
+constexpr int GracePeriodMs = 3'000;  ///< time allowed for a graceful shutdown
+
+}  // namespace
+
+ServerSupervisor::ServerSupervisor(ServerSet servers, LocalTraceSource& traceSource, ResponseQueue& responses,
                                    QObject* parent)
-    : QObject(parent), m_membership(std::move(membership)), m_trace(traceSource), m_responses(responses) {
+    : QObject(parent), m_set(std::move(servers)), m_trace(traceSource), m_responses(responses) {
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
 }
 
-void ServerSupervisor::createServers(const QString& program, ServerEntries entries, std::optional<ServerFiles> files) {
-    m_entries = std::move(entries);
-    m_files = std::move(files);
-    for (const NodeId server : m_membership.allMembers().nodes()) {
-        const ServerEntry& entry = m_entries.at(server);
-        auto* child = new ServerProcess(program, entry.configPath, entry.logPath);
+void ServerSupervisor::createServers(const QString& program) {
+    for (const NodeId server : membership().allMembers().nodes()) {
+        const ServerEntry& entry = m_set.servers.at(server);
+        auto* child = new ServerProcess(program, m_set.directory, entry.configPath, entry.logPath);
         m_servers[server].process.reset(child);
         connect(child, &ServerProcess::traceReceived, this,
                 [this, server](const std::string& sections) { m_trace.feed(server, sections); });
         connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
+        connect(child, &ServerProcess::paused, this, [this, server] {
+            if (!m_trigger.events.empty()) m_servers.at(server).pausedFor.start();
+            emit serverPaused(server);
+        });
         connect(child, &ServerProcess::commandsAcknowledged, this,
                 [this, server](std::uint64_t count) { m_responses.acknowledge(server, count); });
         const auto onExit = [this, server, log = entry.logPath.toStdString()](const Text& reason) {
@@ -36,7 +49,7 @@ void ServerSupervisor::createServers(const QString& program, ServerEntries entri
 }
 
 void ServerSupervisor::shutDown() {
-    constexpr int GracePeriodMs = 3'000;
+    setTrigger({});
     m_logTimer.stop();
     m_usageTimer.stop();
     for (const auto& [server, s] : m_servers)
@@ -49,7 +62,6 @@ void ServerSupervisor::shutDown() {
     m_trace.publish(VirtualTime::never());
     m_servers.clear();
     measureUsage();  // Reports that no process is running.
-    m_files.reset();
 }
 
 NodeId ServerSupervisor::leader() const {
@@ -67,8 +79,8 @@ NodeId ServerSupervisor::leader() const {
 bool ServerSupervisor::hasFailedToStart() const {
     NodeSet voters;
     for (const auto& [server, s] : m_servers)
-        if (s.process->isAlive() && m_membership.voters.contains(server)) voters.insert(server);
-    return !m_hasServed && !m_membership.isQuorum(voters);
+        if (s.process->isAlive() && membership().voters.contains(server)) voters.insert(server);
+    return !m_hasServed && !membership().isQuorum(voters);
 }
 
 std::string ServerSupervisor::statusText() const {
@@ -85,9 +97,52 @@ std::string ServerSupervisor::statusText() const {
     return out;
 }
 
+ServersReport ServerSupervisor::report() const {
+    constexpr qint64 MaxNormalPauseMs = 1'000;  // A longer pause means that the trigger's owner has been suspended.
+    ServersReport out{m_set.protocol, advertisedHost(m_set.listenAddress), {}};
+    bool hasChanged = false;
+    for (const auto& [server, s] : m_servers) {
+        ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
+        const bool isEdited = readConfig(server) != s.config;
+        hasChanged = hasChanged || isEdited;
+        if (!s.process->isAlive()) continue;
+        status.pid = s.process->pid();
+        status.role = s.process->status().role;
+        status.isServing = s.process->status().serving;
+        status.isFrozen = s.process->isFrozen() || (s.pausedFor.isValid() && s.pausedFor.hasExpired(MaxNormalPauseMs));
+        status.needsRestart = isEdited;
+        status.lastZxid = m_trace.lastZxid(server).value;
+        status.connectionCount = m_trace.connectionCount(server);
+        status.residentBytes = ProcessMonitor().sample(status.pid).value_or(ProcessUsage{}).residentBytes;
+        status.uptimeMs = s.uptime.elapsed();
+    }
+    if (!hasChanged) return out;
+    const auto edited = readServerSet(m_set.directory, m_set.configPaths());
+    out.needsClusterRestart = edited && !areCompatible(m_set, *edited);
+    return out;
+}
+
+std::string ServerSupervisor::readConfig(NodeId server) const {
+    const auto text = io::readFile(m_set.servers.at(server).configPath.toStdString(), io::MaxConfigBytes);
+    return text ? *text : std::string();
+}
+
+Text ServerSupervisor::checkConfig() const {
+    const auto edited = readServerSet(m_set.directory, m_set.configPaths());
+    if (!edited) return edited.error().message();
+    if (areCompatible(m_set, *edited)) return {};
+    return tr("the ports, members or timeouts have changed, so the whole cluster must be restarted").toStdString();
+}
+
 Text ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand> faults) {
-    if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
     Server& s = m_servers.at(server);
+    if (const Text problem = s.uptime.isValid() ? checkConfig() : Text(); !problem.empty())
+        return makeText<Phrase::ServerFailedToStart>(server, problem);
+    s.config = readConfig(server);
+    s.uptime.start();
+    s.pausedFor.invalidate();
+    if (!m_trigger.events.empty()) faults.emplace_back(m_trigger);
+    if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
     s.ports.release();
     m_trace.onServerStarting(server);
     const QString error = s.process->start(faults);
@@ -102,6 +157,25 @@ void ServerSupervisor::kill(NodeId server) {
     m_killedAt = monotonicNow();
     m_servers.at(server).process->kill();
     m_killedAt.reset();
+}
+
+void ServerSupervisor::stop(NodeId server) {
+    ServerProcess& child = *m_servers.at(server).process;
+    m_killedAt = monotonicNow();
+    child.sendCommand(control::SetTrigger{});
+    child.terminate();
+    child.waitForExit(QDeadlineTimer(GracePeriodMs));
+    child.kill();
+    m_killedAt.reset();
+}
+
+Text ServerSupervisor::wipe(NodeId server) const {
+    const std::filesystem::path data = nativePath(m_set.servers.at(server).dataDir);
+    std::error_code error;
+    // A symbolic link may have been added since the cluster started.
+    if (const auto unsafe = io::checkDirectoryTreeOwnership(data)) return unsafe->message();
+    std::filesystem::remove_all(data / "version-2", error);
+    return error ? (data / "version-2").string() + ": " + error.message() : std::string();
 }
 
 void ServerSupervisor::freeze(NodeId server) {
@@ -128,6 +202,21 @@ void ServerSupervisor::setReadTracing(bool on) {
         send(server, control::SetReadTracing{on});
 }
 
+void ServerSupervisor::setTrigger(const control::SetTrigger& trigger) {
+    m_trigger = trigger;
+    for (auto& [server, s] : m_servers) {
+        if (trigger.events.empty()) s.pausedFor.invalidate();
+        send(server, trigger);
+    }
+}
+
+void ServerSupervisor::resume(NodeId server) {
+    const auto found = m_servers.find(server);
+    if (found == m_servers.end() || !found->second.process->isAlive()) return;
+    found->second.pausedFor.invalidate();
+    found->second.process->sendCommand(control::Resume{});
+}
+
 void ServerSupervisor::applyBackpressure() {
     for (const auto& [server, s] : m_servers)
         s.process->setReadEnabled(!m_trace.isBacklogged(server));
@@ -150,7 +239,7 @@ void ServerSupervisor::onStatus(NodeId server) {
 /// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
 void ServerSupervisor::onExited(NodeId server) {
     m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()));
-    const ServerPorts& ports = m_entries.at(server).ports;
+    const ServerPorts& ports = m_set.servers.at(server).ports;
     m_servers.at(server).ports.reservePorts({ports.clientPort, ports.quorumPort, ports.electionPort});
 }
 

@@ -1,6 +1,7 @@
 // Starts, monitors and stops the server processes of a local cluster, and sends control commands to them.
 #pragma once
 
+#include <QElapsedTimer>
 #include <QTimer>
 #include <map>
 #include <memory>
@@ -10,9 +11,10 @@
 #include "app/backend/local/port_reservation.h"
 #include "app/backend/local/process_monitor.h"
 #include "app/backend/local/response_queue.h"
-#include "app/backend/local/server_files.h"
 #include "app/backend/local/server_process.h"
+#include "app/backend/local/server_set.h"
 #include "app/common/clients.h"
+#include "app/common/server_status.h"
 
 namespace qs::app {
 
@@ -20,40 +22,49 @@ class ServerSupervisor : public QObject {
     Q_OBJECT
 public:
     /// `responses` is notified of every control command and its completion.
-    ServerSupervisor(Membership membership, LocalTraceSource& traceSource, ResponseQueue& responses, QObject* parent);
+    ServerSupervisor(ServerSet servers, LocalTraceSource& traceSource, ResponseQueue& responses, QObject* parent);
 
-    /// Creates the servers without starting them. `files` is set if Quorumscope manages the servers' directory.
-    void createServers(const QString& program, ServerEntries entries, std::optional<ServerFiles> files = {});
+    /// Creates the servers without starting them.
+    void createServers(const QString& program);
     /// Stops and removes all servers, and publishes the rest of the trace.
     void shutDown();
     bool empty() const { return m_servers.empty(); }
 
-    const Membership& membership() const { return m_membership; }
+    const Membership& membership() const { return m_set.membership; }
     const ServerProcess& process(NodeId server) const { return *m_servers.at(server).process; }
-    quint16 clientPort(NodeId server) const { return m_entries.at(server).ports.clientPort; }
-    const std::optional<ServerFiles>& files() const { return m_files; }
+    quint16 clientPort(NodeId server) const { return m_set.servers.at(server).ports.clientPort; }
+    bool ownsData() const { return m_set.ownsData; }
     /// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
     NodeId leader() const;
     /// Returns true if no leader has ever served and the live voters do not form a quorum.
     bool hasFailedToStart() const;
     /// The response to the `status` command, or an empty string if there are no servers.
     std::string statusText() const;
+    ServersReport report() const;
 
     /// Starts a server with these faults. Returns an error message, or an empty text on success.
     Text start(NodeId server, std::vector<control::ControlCommand> faults = {});
     void kill(NodeId server);
+    /// Sends SIGTERM and waits for the server to exit. Kills a server that is frozen or takes too long.
+    void stop(NodeId server);
+    /// Deletes all of a stopped server's data except myid. Returns an error message, or an empty text on success.
+    Text wipe(NodeId server) const;
     void freeze(NodeId server);
     void thaw(NodeId server);
     /// Does nothing if the server is dead.
     void send(NodeId server, const control::ControlCommand& controlCommand);
     /// Also applies to servers that start later.
     void setReadTracing(bool on);
+    /// Also applies to servers that start later.
+    void setTrigger(const control::SetTrigger& trigger);
+    void resume(NodeId server);
     /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
     void applyBackpressure();
     void announceEndpoints();
 
 signals:
     void leaderChanged(qs::NodeId leader);
+    void serverPaused(qs::NodeId server);
     void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
     /// A server has exited unexpectedly. The receiver may call shutDown().
@@ -65,21 +76,26 @@ private:
         ProcessMonitor monitor;
         PortReservation ports;        ///< Reserves the server's ports while it is down.
         bool announcedAlive = false;  ///< Whether the last endpointsChanged signal reported the server as running.
+        std::string config;           ///< The content of the configuration file when the server started.
+        QElapsedTimer pausedFor;      ///< valid while a trigger has paused the server
+        QElapsedTimer uptime;
     };
 
+    std::string readConfig(NodeId server) const;
+    /// Returns an error message if the configuration files no longer allow a server to join the others.
+    Text checkConfig() const;
     void onStatus(NodeId server);
     void onExited(NodeId server);
     void measureUsage();
 
-    const Membership m_membership;
+    const ServerSet m_set;
     LocalTraceSource& m_trace;
     ResponseQueue& m_responses;
-    std::optional<ServerFiles> m_files;
-    ServerEntries m_entries;
+    control::SetTrigger m_trigger;
     NodeId m_leader;
     bool m_hasServed = false;
     bool m_tracesReads = false;
-    std::optional<VirtualTime> m_killedAt;  ///< Monotonic time at which SIGKILL was sent. Set only during kill().
+    std::optional<VirtualTime> m_killedAt;  ///< Monotonic time of the signal. Set only during kill() and stop().
     QTimer m_logTimer{this};
     QTimer m_usageTimer{this};
     std::map<NodeId, Server> m_servers;

@@ -96,6 +96,10 @@ void SimulatorBackend::createRun() {
             m_clock.setSpeed(SpeedSettings{false, true, m_options.speed.factor});
         }
         if (m_options.lessonPage > 0) m_run->startLesson(m_options.lessonPage);
+    } else if (m_options.acceptsSteps) {
+        scenario::Scenario empty;
+        empty.config = m_options.config;
+        m_run.emplace(empty).setOpenEnded();
     } else {
         m_run.emplace(m_options.config);
     }
@@ -168,6 +172,10 @@ void SimulatorBackend::reportStatus() {
     QString text = QStringLiteral("the cluster is not running");
     guarded([&] { text = QString::fromStdString(simulator().status()); });
     emit statusReported(text);
+}
+
+void SimulatorBackend::playSteps(const scenario::Scenario& steps) {
+    intervene([&] { m_run->playSteps(steps); });
 }
 
 void SimulatorBackend::continueLesson() {

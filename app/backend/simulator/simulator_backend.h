@@ -25,6 +25,8 @@ struct SimulatorBackendOptions {
     /// The scenario is a saved run. The simulator replays it at full speed, rejects other commands in the meantime, and
     /// pauses at the end.
     bool isReplay = false;
+    /// The scenario's steps arrive later, through ScenarioControl. Requires: `scenario` is unset.
+    bool acceptsSteps = false;
     /// Lesson page to start at, or 0 to play the scenario without pausing for a student.
     std::size_t lessonPage = 0;
     quint16 clientPort = 2181;                            ///< client port of replica 1; 0 disables external clients
@@ -42,7 +44,11 @@ inline Capabilities capabilitiesOf(const SimulatorBackendOptions&) {
     return SimulatorCapabilities;
 }
 
-class SimulatorBackend : public Backend, public TimeControl, public LessonControl, public RunRecorder {
+class SimulatorBackend : public Backend,
+                         public TimeControl,
+                         public LessonControl,
+                         public RunRecorder,
+                         public ScenarioControl {
     Q_OBJECT
 public:
     explicit SimulatorBackend(const SimulatorBackendOptions& options);
@@ -57,6 +63,8 @@ public:
     void stepEvent() override;
     void stepMessage() override;
     void runUntil(const StopCondition& goal) override;
+
+    void playSteps(const scenario::Scenario& steps) override;
 
     void continueLesson() override;
     void performTask() override;

@@ -14,7 +14,7 @@ SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
     append(m_pending, m_run.takeBatch());
     if (!m_backend.thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
         if ((m_run.failure() || m_run.isInterrupted()) && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
-        if (m_run.report() && !std::exchange(m_resultReported, true)) emit m_backend.scenarioEnded(*m_run.report());
+        if (const auto report = m_run.takeReport()) emit m_backend.scenarioEnded(*report);
     }
     m_rateRecords += m_pending.records.size() - records;
     if (!m_pending.records.empty()) m_lastSeq = m_pending.records.back().seq;

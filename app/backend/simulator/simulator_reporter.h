@@ -52,7 +52,6 @@ private:
     std::uint64_t m_lastSeq = 0;  ///< sequence number of the last collected record, or 0
     std::optional<VirtualTime> m_publishedUpTo;
     bool m_earlyEndReported = false;
-    bool m_resultReported = false;
     LessonPosition m_lesson;
     NodeId m_leader;
     std::optional<SimulatorClock::SpeedReport> m_speed;

@@ -80,7 +80,16 @@ void SimulatorRun::checkScenarioEnd() {
     takeCommands();
     auto responses = m_runner->takeResponses();
     m_responses.insert(m_responses.end(), responses.begin(), responses.end());
-    if (m_runner->finished()) releaseRunner();
+    if (!m_runner->finished()) return;
+    if (!m_isOpenEnded) return releaseRunner();
+    if (m_runner->scenario().steps.empty()) return;
+    m_report = m_runner->report();
+    m_runner->replaceSteps({});
+}
+
+void SimulatorRun::playSteps(const scenario::Scenario& steps) {
+    m_runner->replaceSteps(steps);
+    step();
 }
 
 void SimulatorRun::releaseRunner() {
@@ -189,7 +198,7 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     m_runner->onUserCommand(resolved);
     if (source != trace::CommandSource::User) return response;
     m_hasUserCommand = true;
-    if (isClientCommand(command) || m_isLesson) return response;
+    if (isClientCommand(command) || m_isLesson || m_isOpenEnded) return response;
     checkScenarioEnd();
     if (m_runner) releaseRunner();
     return response;

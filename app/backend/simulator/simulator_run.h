@@ -36,12 +36,17 @@ public:
     void limitReplayTraceSize();
     /// Returns the error of the step that ended the scenario, or nullopt if no step has failed.
     const std::optional<Error>& failure() const { return m_failure; }
-    /// Returns the scenario's result, or nullopt if it is still playing or there is no scenario.
-    const std::optional<scenario::ScenarioReport>& report() const { return m_report; }
+    /// Returns the scenario's result once, after the scenario has ended.
+    std::optional<scenario::ScenarioReport> takeReport() { return std::exchange(m_report, std::nullopt); }
     /// Returns true if the scenario ended early because the user intervened. This happens if a user command affects
     /// nodes, links or timers, or if a step fails after the user has issued a client command. Lessons are never
     /// interrupted.
     bool isInterrupted() const { return m_isInterrupted; }
+
+    /// Keeps the scenario's state after its last step, so that playSteps() can continue it.
+    void setOpenEnded() { m_isOpenEnded = true; }
+    /// Requires: setOpenEnded() was called before the run started.
+    void playSteps(const scenario::Scenario& steps);
 
     /// Starts the scenario as a lesson. See scenario::Runner.
     void startLesson(std::size_t page);
@@ -102,6 +107,7 @@ private:
     bool m_isLesson = false;        ///< startLesson() was called
     bool m_hasUserCommand = false;  ///< the user issued a command while the scenario was playing
     bool m_isInterrupted = false;
+    bool m_isOpenEnded = false;
 };
 
 /// Returns the highest external connection ID in the scenario's commands, or a null ID if there is none.

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "app/common/server_status.h"
 #include "app/model/store/text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
@@ -101,6 +102,12 @@ private:
         const bool power = m_c.event<trace::NodeKilled>().powerFailure;
         QString title = m_c.previousRole == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
         if (power) title = tr("Node %1 lost power");
+        const auto& records = m_index.records();
+        const auto* issued = records.contains(m_c.record.cause)
+                                 ? trace::as<trace::CommandIssued>(records.at(m_c.record.cause))
+                                 : nullptr;
+        if (issued && m_index.tables().text(issued->text).starts_with(StopCommandPrefix))
+            title = tr("Node %1 was shut down");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
         if (m_c.previousRole == Role::Leading && m_c.uncommittedProposalCount > 0)
             what = uncommittedProposalsText(m_c, m_index);

@@ -22,12 +22,11 @@ std::optional<QString> shellCommand(const EnsembleOptions& options) {
     if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulatorConfig) ||
         options.clientPort == 0)
         return {};
-    const QString line =
-        u"quorumscope --replicas %1 --observers %2 --seed %3 --client-port %4"_s.arg(expressible.voterCount)
-            .arg(expressible.observerCount)
-            .arg(expressible.seed)
-            .arg(options.clientPort) +
-        (hasSlots ? u" --protocol multipaxos"_s : QString());
+    const QString line = u"quorumscope --servers %1 --observers %2 --seed %3 --port %4"_s.arg(expressible.voterCount)
+                             .arg(expressible.observerCount)
+                             .arg(expressible.seed)
+                             .arg(options.clientPort) +
+                         (hasSlots ? u" --protocol multipaxos"_s : QString());
     return options.startsPaused ? line + u" --paused"_s : line;
 }
 

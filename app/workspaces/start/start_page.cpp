@@ -193,6 +193,11 @@ StartPageCard* StartPage::createServersCard() {
     auto* running = named(new PageButton(tr("Connect...")), u"startConnect"_s);
     running->setToolTip(tr("Connect to a running ZooKeeper ensemble"));
     connect(running, &QPushButton::clicked, this, &StartPage::connectRequested);
+    m_runningClusters = named(new PageButton({}), u"startRunningClusters"_s);
+    m_runningClusters->setMaximumWidth(scaled(180));
+    connect(m_runningClusters, &QPushButton::clicked, this, &StartPage::clustersRequested);
+    card->addHeaderWidget(m_runningClusters);
+    m_runningClusters->hide();
     QHBoxLayout* row = rowOf({three, other, running});
     row->addStretch();
     card->bodyLayout().addSpacing(scaled(16));
@@ -238,6 +243,11 @@ QWidget* StartPage::createRecentFilesRow(const QList<RecentFileEntry>& files) {
         row->addWidget(button, 1);
     }
     return whole;
+}
+
+void StartPage::setRunningClusters(const QStringList& names) {
+    m_runningClusters->setPlainText(tr("Running: %1").arg(names.join(u", ")));
+    m_runningClusters->setVisible(!names.isEmpty());
 }
 
 void StartPage::focusSearchField() {

@@ -17,6 +17,7 @@ namespace qs::app {
 class StartPageCard;
 class EntryList;
 class StartEntryModel;
+class PageButton;
 class SearchField;
 
 class StartPage : public QScrollArea, public Searchable {
@@ -26,6 +27,8 @@ public:
 
     /// Replaces the content and clears the search.
     void setContent(const StartPageContent& content);
+    /// Lists the names of the local clusters that are running.
+    void setRunningClusters(const QStringList& names);
     /// Moves focus to the search field.
     void focusSearchField() override;
     /// Opens the selected search result. Does nothing if there is no search.
@@ -42,6 +45,8 @@ signals:
     /// Requests a local cluster of three servers with default settings.
     void localClusterRequested();
     void customClusterRequested();
+    /// Requests the Clusters tab.
+    void clustersRequested();
     /// Requests the Compare tab.
     void comparisonRequested();
     /// Requests a connection to an external ensemble.
@@ -69,6 +74,7 @@ private:
     EntryList* m_list;
     QLabel* m_emptyLabel;  ///< Replaces the list when it is empty.
     QWidget* m_files;      ///< The row of recent files.
+    PageButton* m_runningClusters = nullptr;
     QList<StartPageCard*> m_cards;
     QLabel* m_faultToleranceLabel;          ///< Hidden if the page is very short.
     QList<QPushButton*> m_categoryButtons;  ///< Lessons, then demos.

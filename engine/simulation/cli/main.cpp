@@ -434,7 +434,7 @@ int dispatch(int argc, char** argv) {
     auto* checkCommand =
         app.add_subcommand("check", "Check a trace file against all invariants; exit 3 on a violation");
     for (auto* command : {traceCommand, checkCommand})
-        command->add_option("FILE", recorded.file, "A trace written by run --trace or quorumscope --headless --trace")
+        command->add_option("FILE", recorded.file, "A trace written by the --trace option of either run command")
             ->required();
     traceCommand->add_flag("--json", recorded.json, "Print JSON Lines instead of text");
 

@@ -29,16 +29,16 @@ private slots:
         QCOMPARE(options->observerCount, 0);
         QVERIFY(!options->clientPort);
         QCOMPARE(options->seed, quint64(1));
-        QVERIFY(!options->headless && !options->speed && options->scenarioPath.isEmpty());
+        QVERIFY(options->subcommand == Subcommand::None && !options->speed && options->scenarioPath.isEmpty());
     }
 
     void parsesHeadlessEnsemble() {
         const auto result = parsed(
-            u"--headless --backend sim --replicas 5 --observers 2 --client-port 3000 --seed 42 "
+            u"run - --backend sim --servers 5 --observers 2 --port 3000 --seed 42 "
             u"--speed 0.5 --trace t"_s);
         const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
-        QVERIFY(options->headless);
+        QVERIFY(options->subcommand == Subcommand::Run);
         QCOMPARE(options->voterCount, 5);
         QCOMPARE(options->observerCount, 2);
         QCOMPARE(options->clientPort, std::optional<quint16>(3000));
@@ -47,12 +47,18 @@ private slots:
         QCOMPARE(options->traceFile, u"t"_s);
     }
 
-    void parsesLocalCluster() {
-        const auto result = parsed(u"--headless --backend local --data-dir /d --observers 1"_s);
-        const auto* options = std::get_if<CommandLineOptions>(&result);
-        QVERIFY(options);
-        QCOMPARE(options->dataDir, u"/d"_s);
-        QCOMPARE(options->observerCount, 1);
+    void passesTrailingArgumentsOn() {
+        QCOMPARE(std::get<CommandLineOptions>(parsed(u"run a --backend local -- b --help -- c"_s)).program,
+                 u"b --help -- c"_s.split(u' '));
+        QStringList exec = u"quorumscope cluster exec run client a: create -e /a"_s.split(u' ');
+        const auto options = std::get<CommandLineOptions>(parseArguments(exec << u"two words"_s));
+        QCOMPARE(options.clusterName, u"run"_s);
+        QCOMPARE(options.command, u"client a: create -e /a \"two words\""_s);
+    }
+
+    void completesSubcommandsAndOptions() {
+        QCOMPARE(std::get<TextRequested>(parsed(u"--complete cluster re"_s)).text, "restart\nremove\nrecord\n");
+        QCOMPARE(std::get<TextRequested>(parsed(u"--complete cluster restart a --r"_s)).text, "--rolling\n");
     }
 
     void parsesScreenshot() {
@@ -68,7 +74,7 @@ private slots:
     }
 
     void parsesReport() {
-        const auto result = parsed(u"--headless compare a.comparison --report o.pdf --language zh_CN"_s);
+        const auto result = parsed(u"compare a.comparison --report o.pdf --language zh_CN"_s);
         const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
         QCOMPARE(options->comparisonPath, u"a.comparison"_s);
@@ -92,20 +98,22 @@ private slots:
     }
 
     void helpAndVersionTakePrecedence() {
-        QVERIFY(std::holds_alternative<HelpRequested>(parsed(u"--help --replicas x"_s)));
-        QVERIFY(std::holds_alternative<VersionRequested>(parsed(u"--version"_s)));
+        QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--help --replicas x"_s)));
+        QVERIFY(std::get<TextRequested>(parsed(u"cluster restart --help"_s)).text.find("--rolling") !=
+                std::string::npos);
+        QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--version"_s)));
     }
 
     void emptyValueDoesNotConsumeTheNextArgument() {
-        const auto result = parsed(u"--headless --trace= a.scenario"_s);
+        const auto result = parsed(u"run --trace= a.scenario"_s);
         QCOMPARE(std::get<CommandLineOptions>(result).traceFile, QString());
         QCOMPARE(std::get<CommandLineOptions>(result).scenarioPath, u"a.scenario"_s);
     }
 
     void repeatedOptionKeepsTheLastValueExceptForSet() {
-        const auto result = parsed(u"--backend local --data-dir d --replicas 0 --replicas 09 --set a=1 --set [b,c]"_s);
+        const auto result = parsed(u"cluster create d --replicas 0 --servers 09 --set a=1 --set [b,c]"_s);
         QCOMPARE(std::get<CommandLineOptions>(result).voterCount, 9);
-        QCOMPARE(std::get<CommandLineOptions>(result).extraConfig, (QStringList{u"a=1"_s, u"[b,c]"_s}));
+        QCOMPARE(std::get<CommandLineOptions>(result).settings, (QStringList{u"a=1"_s, u"[b,c]"_s}));
     }
 
     void rejectsInvalidArguments_data() {
@@ -113,57 +121,54 @@ private slots:
         QTest::addColumn<QString>("expectedError");
         QTest::newRow("unknown option") << u"--frobnicate"_s << u"frobnicate"_s;
         QTest::newRow("single dash") << u"-headless"_s << u"eadless"_s;
-        QTest::newRow("flag with a value") << u"--headless=false"_s << u"--headless"_s;
-        QTest::newRow("connect with a seed") << u"--connect localhost:2181 --seed 2"_s << u"--seed"_s;
+        QTest::newRow("flag with a value") << u"--paused=false"_s << u"--paused"_s;
+        QTest::newRow("connect with a seed") << u"connect localhost:2181 --seed 2"_s << u"--seed"_s;
         QTest::newRow("invalid address") << u"--listen everywhere"_s << u"'everywhere'"_s;
-        QTest::newRow("listen with configs") << u"--backend local --configs /d --listen 0.0.0.0"_s << u"--listen"_s;
+        QTest::newRow("listen with configs")
+            << u"cluster create a --from-configs /d --listen 0.0.0.0"_s << u"--listen"_s;
         QTest::newRow("worksheet without a lesson") << u"--worksheet o.pdf"_s << u"--worksheet"_s;
-        QTest::newRow("no replicas") << u"--replicas 0"_s << u"--replicas"_s;
+        QTest::newRow("no replicas") << u"--replicas 0"_s << u"--servers"_s;
         QTest::newRow("too many replicas") << u"--replicas 10"_s << u"'10'"_s;
         QTest::newRow("replicas not a number") << u"--replicas three"_s << u"'three'"_s;
         QTest::newRow("negative seed") << u"--seed -4"_s << u"--seed"_s;
-        QTest::newRow("unknown protocol") << u"--headless --protocol raft"_s << u"'raft'"_s;
+        QTest::newRow("unknown protocol") << u"run - --protocol raft"_s << u"'raft'"_s;
         QTest::newRow("protocol with a scenario") << u"a --protocol eventual"_s << u"--protocol"_s;
         QTest::newRow("AP store on a local cluster")
-            << u"--headless --protocol eventual --backend local --data-dir d"_s << u"--backend sim"_s;
-        QTest::newRow("AP store with observers") << u"--headless --protocol eventual --observers 1"_s << u"observers"_s;
-        QTest::newRow("port 0") << u"--client-port 0"_s << u"--client-port"_s;
+            << u"run - --protocol eventual --backend local"_s << u"--backend sim"_s;
+        QTest::newRow("AP store with observers") << u"run - --protocol eventual --observers 1"_s << u"observers"_s;
+        QTest::newRow("port 0") << u"--port 0"_s << u"--port"_s;
         QTest::newRow("port range overflows") << u"--client-port 65535"_s << u"65535"_s;
         QTest::newRow("speed 0") << u"--speed 0"_s << u"--speed"_s;
         QTest::newRow("speed not a number") << u"--speed nan"_s << u"'nan'"_s;
-        QTest::newRow("unknown backend") << u"--backend mars"_s << u"'mars'"_s;
-        QTest::newRow("local cluster with a scenario")
-            << u"--backend local --data-dir d f.scenario"_s << u"a scenario"_s;
-        QTest::newRow("paused local cluster") << u"--backend local --data-dir d --paused"_s << u"--paused"_s;
-        QTest::newRow("local cluster without a directory") << u"--headless --backend local"_s << u"--data-dir"_s;
-        QTest::newRow("configs with the simulator") << u"--configs d"_s << u"--configs"_s;
-        QTest::newRow("two directories") << u"--backend local --configs d --data-dir e"_s << u"--data-dir"_s;
-        QTest::newRow("replicas with configs") << u"--backend local --configs d --replicas 3"_s << u"--replicas"_s;
-        QTest::newRow("seed with a local cluster")
-            << u"--headless --backend local --data-dir d --seed 1"_s << u"--seed"_s;
-        QTest::newRow("speed with a local cluster")
-            << u"--headless --backend local --data-dir d --speed 2"_s << u"--speed"_s;
-        QTest::newRow("data directory with the simulator") << u"--data-dir /tmp/x"_s << u"--data-dir"_s;
+        QTest::newRow("unknown backend") << u"run - --backend mars"_s << u"'mars'"_s;
+        QTest::newRow("paused local cluster") << u"run - --backend local --paused"_s << u"--paused"_s;
+        QTest::newRow("replicas with configs") << u"cluster create a --from-configs d --servers 3"_s << u"--servers"_s;
+        QTest::newRow("seed with a local cluster") << u"run - --backend local --seed 1"_s << u"--seed"_s;
+        QTest::newRow("speed with a local cluster") << u"run - --backend local --speed 2"_s << u"--speed"_s;
         QTest::newRow("two files") << u"a.scenario b.scenario"_s << u"b.scenario"_s;
         QTest::newRow("file and scenario") << u"a --scenario b"_s << u"not both"_s;
         QTest::newRow("seed with a scenario") << u"a --seed 3"_s << u"--seed"_s;
-        QTest::newRow("paused and headless") << u"--headless --paused"_s << u"--paused"_s;
+        QTest::newRow("paused and headless") << u"run - --paused"_s << u"--paused"_s;
         QTest::newRow("screenshot without time") << u"--scenario a --screenshot o.png"_s << u"--at"_s;
         QTest::newRow("screenshot without a scenario") << u"--at 3s --screenshot o.png"_s << u"--scenario"_s;
         QTest::newRow("time without unit") << u"--scenario a --at 3 --screenshot o.png"_s << u"'3'"_s;
         QTest::newRow("negative time") << u"--scenario a --at=-3s --screenshot o.png"_s << u"'-3s'"_s;
         QTest::newRow("tiny window") << u"--scenario a --at 3s --screenshot o.png --size 1x1"_s << u"'1x1'"_s;
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
-        QTest::newRow("headless screenshot")
-            << u"--headless --scenario a --at 3s --screenshot o.png"_s << u"--headless"_s;
+        QTest::newRow("headless screenshot") << u"run a --at 3s --screenshot o.png"_s << u"--screenshot"_s;
         QTest::newRow("trace without headless") << u"--trace t"_s << u"--trace"_s;
-        QTest::newRow("comparison without a report") << u"--headless compare a"_s << u"--report"_s;
-        QTest::newRow("JUnit without a scenario") << u"--headless --junit o.xml"_s << u"--junit"_s;
+        QTest::newRow("comparison without a report") << u"compare a"_s << u"--report"_s;
+        QTest::newRow("JUnit without a scenario") << u"run - --junit o.xml"_s << u"--junit"_s;
         QTest::newRow("JUnit without headless") << u"a --junit o.xml"_s << u"--junit"_s;
-        QTest::newRow("detach with a scenario")
-            << u"--headless a --backend local --data-dir d --detach"_s << u"--detach"_s;
-        QTest::newRow("report without headless") << u"compare a --report o.html"_s << u"--headless"_s;
-        QTest::newRow("report without a comparison") << u"--headless --report o.html"_s << u"compare FILE"_s;
+        QTest::newRow("report without a comparison") << u"compare --report o.html"_s << u"FILE"_s;
+        QTest::newRow("replaced option") << u"--headless --data-dir d"_s << u"use quorumscope run"_s;
+        QTest::newRow("action without cluster") << u"status"_s << u"quorumscope cluster status"_s;
+        QTest::newRow("cluster without action") << u"cluster"_s << u"subcommand"_s;
+        QTest::newRow("option before subcommand") << u"--seed 2 run -"_s << u"--seed"_s;
+        QTest::newRow("setting for running cluster") << u"run - --cluster a --set a=1"_s << u"--set"_s;
+        QTest::newRow("setting for simulator") << u"run - --set a=1"_s << u"--set"_s;
+        QTest::newRow("rolling restart of one server") << u"cluster restart a 1 --rolling"_s << u"--rolling"_s;
+        QTest::newRow("exec without command") << u"cluster exec a"_s << u"command"_s;
     }
     void rejectsInvalidArguments() {
         QFETCH(QString, line);

@@ -24,7 +24,7 @@
 #include "app/views/znodes/actions/duplicate_or_move_dialog.h"
 #include "app/views/znodes/actions/import_dialog.h"
 #include "app/views/znodes/editor/merge_dialog.h"
-#include "app/workspaces/start/local_cluster_dialog.h"
+#include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/temporary_settings.h"
@@ -41,24 +41,11 @@ class TestDialogText : public QObject {
 private:
     using Make = std::function<QDialog*()>;
 
-    /// Waits until the dialog has scanned the selected folder and shows the cluster that it would start.
-    static QDialog* waitForScan(LocalClusterDialog* dialog) {
-        const auto* scanner = dialog->findChild<FolderScanner*>();
-        if (!QTest::qWaitFor([scanner] { return !scanner->isScanning(); })) qFatal("the folder scan timed out");
-        return dialog;
-    }
-
     QList<std::pair<const char*, Make>> dialogs() {
         return {
             {"new ensemble", [] { return new NewEnsembleDialog({}); }},
-            {"local cluster",
-             [] {
-                 return waitForScan(new LocalClusterDialog({3, 0, 2181, u"/nowhere/e"_s, {}}, false));
-             }},
-            {"local cluster with ports out of range",
-             [] {
-                 return waitForScan(new LocalClusterDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
-             }},
+            {"local cluster", [] { return new NewClusterDialog(2181, {}); }},
+            {"local cluster with ports out of range", [] { return new NewClusterDialog(65535, {}); }},
             {"new ensemble", [] { return new NewEnsembleDialog({}); }},
             {"new ensemble with invalid input", [] { return dialogWithInvalidInput(u"newTick"_s, u"never"_s); }},
             {"new ensemble without a quorum", [] { return dialogWithInvalidInput(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},

@@ -14,9 +14,8 @@
 #include "app/common/save_file.h"
 #include "app/shell/run_files.h"
 #include "app/ui/style/theme.h"
+#include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/remote/connect_dialog.h"
-#include "app/workspaces/start/local_cluster_dialog.h"
-#include "app/workspaces/start/profiles.h"
 #include "engine/trace/command/tokens.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/fake_zookeeper_server.h"
@@ -257,11 +256,10 @@ wait 1s
         QVERIFY2(m_inspector->faults().isEmpty(), qPrintable(m_inspector->faults()));
     }
 
-    /// The sources are file names, errors that quote a file, branch names, profile names and saved connections.
+    /// The sources are file names, errors that quote a file, branch names and saved connections.
     void filesAndSettings() {
         const QString name = QString::fromStdString(m_name);
         const QString file = m_directory.filePath(name.left(240) + u".scenario"_s);
-        QCOMPARE(ProfileStore().save(name, EnsembleOptions{}), QString());
         saveConnection({u"127.0.0.1:1"_s, name});
         const auto scene = openScenario("wait 1s\n", {{}, {}, {}, {}, WindowSize});
         QVERIFY(scene);
@@ -272,14 +270,17 @@ wait 1s
             QCOMPARE(m_inspector->inspectPopups([&] { files.openScenarioFile(file, false); }), 1);
         }
         files.addRecentFile(file, false);
-        for (const char* menu : {"recentFiles", "profiles"})
-            QCOMPARE(
-                m_inspector->inspectPopups([&] { scene->window().findChild<QMenu*>(QLatin1String(menu))->popup({}); }),
-                1);
+        QCOMPARE(m_inspector->inspectPopups([&] { scene->window().findChild<QMenu*>(u"recentFiles"_s)->popup({}); }),
+                 1);
         QCOMPARE(m_inspector->inspectPopups([&] { showConnectDialog(&scene->window()); }), 1);
-        LocalClusterDialog dialog({3, 0, 2181, m_directory.filePath(u"cluster"_s), u"tickTime="_s + name}, false, {});
+        NewClusterDialog dialog(2181, {});
+        dialog.findChild<QLineEdit*>(u"clusterName"_s)->setText(name);
         QCOMPARE(m_inspector->inspectPopups([&] { dialog.show(); }), 1);
         scene->window().frame().open(u"start"_s);
+        scene->waitForStableLayout();
+        m_inspector->inspectPage(scene->window());
+        scene->window().frame().open(u"clusters"_s);
+        QTRY_VERIFY(scene->window().findChild<QWidget*>(u"openConnection"_s)->isVisible());
         scene->waitForStableLayout();
         m_inspector->inspectPage(scene->window());
         QVERIFY2(m_inspector->faults().isEmpty(), qPrintable(m_inspector->faults()));

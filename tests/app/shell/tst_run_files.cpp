@@ -1,10 +1,9 @@
-// Tests the File menu: new ensembles, recent files, profiles, exports, and what happens to an unsaved run when it
+// Tests the File menu: new ensembles, recent files, clusters, exports, and what happens to an unsaved run when it
 // ends.
 #include <QApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
-#include <QInputDialog>
 #include <QLineEdit>
 #include <QMenu>
 #include <QMessageBox>
@@ -133,52 +132,28 @@ private slots:
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost, busy));
         m_preferences->setClientPort(busy);
-        QCOMPARE(offeredPort(), int{findFreePortBlock(busy, 3)});
+        QVERIFY(offeredPort() > busy);
         QCOMPARE(m_preferences->clientPort(), busy);
         m_files->setEndpoints({{NodeId{1}, busy}});
+        QVERIFY(offeredPort() > busy);  // A named cluster keeps its ports.
+        m_files->setInitialOptions(EnsembleOptions{});
         QCOMPARE(offeredPort(), int{busy});
-        m_files->setEndpoints({{NodeId{1}, 0}});  // the run reserves the port of a stopped server
-        LocalBackendOptions servers{ManagedClusterOptions{3, 0, busy, {}, {}}};
-        m_files->setInitialOptions(servers);
-        QCOMPARE(offeredPort(), int{busy});
-        servers.detach = true;
-        m_files->setInitialOptions(servers);
-        QVERIFY(offeredPort() != busy);
     }
 
-    void remembersClusterOnlyAfterItHasServed() {
-        entry(u"Ctrl+Alt+N"_s)->trigger();
-        auto* dialog = m_window->findChild<LocalClusterDialog*>();
-        dialog->findChild<QLineEdit*>(u"localFolder"_s)->setText(path(u"servers"_s));
+    void openingClusterKeepsUnsavedRun() {
+        startUnsavedRun();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
-        QTest::mouseClick(dialog->findChild<QPushButton*>(u"localStart"_s), Qt::LeftButton);
-        QTRY_COMPARE(opened.count(), 1);
-        QVERIFY(!QSettings().contains(u"local/folder"_s));
-        m_files->setInitialOptions(std::get<LocalBackendOptions>(opened.first().first().value<OpenRequest>()));
-        m_files->saveClusterDefaults();
-        QCOMPARE(QSettings().value(u"local/folder"_s).toString(), path(u"servers"_s));
-    }
-
-    void profileWithBusyPortsKeepsCurrentRun() {
-        QTcpServer other;
-        QVERIFY(other.listen(QHostAddress::LocalHost));
-        ManagedClusterOptions own;
-        own.clientPort = other.serverPort();
-        own.directory = path(u"servers"_s);
-        m_files->setInitialOptions(LocalBackendOptions{own});
-        saveProfile(u"busy"_s);
-        QString message;
-        whenModal([&](QWidget* box) {
-            message = qobject_cast<QMessageBox*>(box)->text();
-            QTest::keyClick(box, Qt::Key_Return);
-        });
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        profile(u"busy"_s)->trigger();
-        QTRY_VERIFY(message.startsWith(u"Port %1 is in use"_s.arg(other.serverPort())));
+        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
+        m_files->openCluster(u"a"_s, {}, true);
+        QCOMPARE(asked.count(), 0);  // The cluster does not exist.
+        QVERIFY(Cluster::create(u"a"_s, {}).ok());
+        m_files->openCluster(u"a"_s, {}, true);
+        QCOMPARE(asked.count(), 1);
         QCOMPARE(opened.count(), 0);
+        m_files->save(u"kill 1\n"_s);
+        QCOMPARE(opened.count(), 1);
     }
 
-    /// The folder of the built-in scenarios is never remembered, because it exists only inside the program.
     void fileDialogsOpenInLastUsedFolder() {
         const QString builtIn = builtInScenarioDirectory();
         QVERIFY(QFile::exists(builtIn + u"/zab_overview.scenario"_s));
@@ -214,49 +189,6 @@ private slots:
         QTRY_VERIFY(message.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
         QCOMPARE(opened.count(), 0);
         QVERIFY(m_run->hasUnsavedChanges());
-    }
-
-    /// A local cluster run cannot be saved, and external clients may still need the servers.
-    void confirmsBeforeStoppingCluster() {
-        const auto connect = [this](std::uint32_t connection) {
-            trace::Batch batch;
-            const auto add = [&](const trace::Event& event) {
-                const std::uint64_t seq = m_run->index.records().lastSeq() + batch.records.size() + 1;
-                batch.records.push_back({seq, {}, 0, NodeId{1}, event});
-            };
-            add(trace::ClientConnected{ConnectionId{connection}, true});
-            add(trace::SessionOpened{ConnectionId{connection}, SessionId{connection}, 4000, false});
-            m_run->append(batch);
-        };
-        m_files->setSavingDisabled(true);
-        LocalBackendOptions local;
-        m_files->setInitialOptions(local);
-        int ended = 0;
-        const auto end = [&] { m_files->confirmEndRun([&] { ++ended; }); };
-        end();  // No server is running yet.
-        QCOMPARE(ended, 1);
-        m_run->append(sim::Simulator(sim::SimulatorConfig{}).takeBatch());
-        connect(0x51);
-        connect(0x52);
-        end();
-        auto* box = m_window->findChild<QMessageBox*>(u"endServers"_s);
-        QVERIFY(box && box->text().contains(u"0x51, 0x52"_s));
-        QTest::keyClick(box, Qt::Key_Escape);
-        QCOMPARE(ended, 1);
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-        end();
-        box = m_window->findChild<QMessageBox*>(u"endServers"_s);
-        for (QAbstractButton* each : box->buttons())
-            if (box->buttonRole(each) == QMessageBox::DestructiveRole) each->click();
-        QCOMPARE(ended, 2);
-        m_preferences->setConfirmBeforeStoppingCluster(false);
-        end();
-        QCOMPARE(ended, 3);
-        m_preferences->setConfirmBeforeStoppingCluster(true);
-        local.detach = true;  // a detached cluster keeps running
-        m_files->setInitialOptions(local);
-        end();
-        QCOMPARE(ended, 4);
     }
 
     void keepsRunOnceAndRunsLatestRequest() {
@@ -420,38 +352,6 @@ private slots:
         QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"mine.scenario"_s), true}}));
     }
 
-    void profilesAreSavedOpenedAndRemoved() {
-        QVERIFY(!profiles()->findChild<QAction*>(u"saveProfile"_s)->isEnabled());
-        EnsembleOptions lab;
-        lab.simulatorConfig.voterCount = 7;
-        m_files->setInitialOptions(lab);
-        saveProfile(u"  seven  of them "_s);
-        saveProfile(u"   "_s);
-        QCOMPARE(ProfileStore().names(), QStringList{u"seven of them"_s});
-        build();
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        profile(u"seven of them"_s)->trigger();
-        QTRY_COMPARE(opened.count(), 1);
-        QCOMPARE(std::get<EnsembleOptions>(opened.at(0).at(0).value<OpenRequest>()).simulatorConfig.voterCount, 7);
-        QAction* remove = profiles()->findChild<QMenu*>(u"removeProfile"_s)->actions().first();
-        remove->trigger();
-        QTRY_VERIFY(ProfileStore().names().isEmpty());
-        QVERIFY(!profile(u"seven of them"_s));
-    }
-
-    void openingProfileKeepsUnsavedRun() {
-        startUnsavedRun();
-        m_files->setInitialOptions(EnsembleOptions{});
-        saveProfile(u"a"_s);
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
-        profile(u"a"_s)->trigger();
-        QTRY_COMPARE(asked.count(), 1);
-        QCOMPARE(opened.count(), 0);
-        m_files->save(u"kill 1\n"_s);
-        QCOMPARE(opened.count(), 1);
-    }
-
     /// With a protocol that has znodes, Ctrl+S saves the znode's data instead.
     void ctrlSSavesARunWithoutZnodes() {
         const auto savesRun = [this] {
@@ -483,11 +383,7 @@ private slots:
         answerFileDialog(folder);
         exports->trigger();
         QCOMPARE(notices.count(), 1);
-        const auto set = findServerSet(folder);
-        QVERIFY(set.ok() && set->has_value());
-        QCOMPARE((*set)->servers.size(), std::size_t{3});
-        m_files->setInitialOptions(LocalBackendOptions{**set});
-        QVERIFY(!exports->isEnabled());
+        QCOMPARE(findConfigFiles(folder).size(), 3);
     }
 
     void finishedRunEndsWithoutConfirmation() {
@@ -509,21 +405,6 @@ private:
         m_files->addSaveActionsTo(*m_menu);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
-    }
-
-    QMenu* profiles() { return m_menu->findChild<QMenu*>(u"profiles"_s); }
-    QAction* profile(const QString& name) {
-        for (QAction* each : profiles()->actions())
-            if (each->text() == name) return each;
-        return nullptr;
-    }
-    /// Types the name of a new profile into its dialog.
-    void saveProfile(const QString& name) {
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
-        profiles()->findChild<QAction*>(u"saveProfile"_s)->trigger();
-        auto* dialog = m_window->findChild<QInputDialog*>(u"profileName"_s);
-        QTest::keyClicks(dialog->findChild<QLineEdit*>(), name);
-        QTest::keyClick(dialog, Qt::Key_Return);
     }
 
     QString path(const QString& name) const { return m_folder->filePath(name); }
@@ -550,7 +431,7 @@ private:
     int offeredPort() {
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
         entry(u"Ctrl+Alt+N"_s)->trigger();
-        const auto* port = m_window->findChild<QSpinBox*>(u"localPort"_s);
+        const auto* port = m_window->findChild<QSpinBox*>(u"clusterPort"_s);
         const int offered = port->value();
         port->window()->close();
         return offered;

@@ -5,7 +5,6 @@
 #include <QTest>
 
 #include "app/shell/settings_file.h"
-#include "app/workspaces/start/profiles.h"
 #include "tests/support/full_disk.h"
 
 namespace tst_settings_file {
@@ -51,13 +50,18 @@ private slots:
     }
 
     void fullDiskKeepsTheFileAndIsReported() {
-        QCOMPARE(ProfileStore().save(u"first"_s, EnsembleOptions{}), QString());
+        const auto save = [](const QString& key) {
+            QSettings settings;
+            settings.setValue(key, QString(500, u'x'));
+            settings.sync();
+            return settings.status();
+        };
+        QCOMPARE(save(u"first"_s), QSettings::NoError);
         QFile file(QSettings().fileName());
         const qint64 size = file.size();
         // The lock file still fits.
-        const QString error = test::onFullDisk([] { return ProfileStore().save(u"second"_s, EnsembleOptions{}); },
-                                               static_cast<rlim_t>(size) - 1);
-        QVERIFY2(error.contains(file.fileName()), qPrintable(error));
+        QCOMPARE(test::onFullDisk([&] { return save(u"second"_s); }, static_cast<rlim_t>(size) - 1),
+                 QSettings::AccessError);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll().size(), size);
     }

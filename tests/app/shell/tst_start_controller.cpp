@@ -107,26 +107,14 @@ private slots:
         QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulatorConfig.voterCount, 5);
     }
 
-    /// The cluster starts immediately, unless the folder contains a cluster of a different size. In that case the
-    /// dialog opens and shows it.
-    void localClusterStartsWithoutDialog() {
-        const QTemporaryDir folder;
-        QSettings().setValue(u"local/folder"_s, folder.path());
+    void startsExistingDefaultClusterWithoutDialog() {
+        QVERIFY(Cluster::create(u"default"_s, {}).ok());
         make();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startServers"_s)->click();
-        QTRY_COMPARE(opened.count(), 1);
-        const auto options = std::get<LocalBackendOptions>(opened.first().first().value<OpenRequest>());
-        QCOMPARE(std::get<ManagedClusterOptions>(options.servers).voters, 3);
-        QCOMPARE(directoryOf(options), folder.path());
-
-        EnsembleOptions five;
-        five.simulatorConfig.voterCount = 5;
-        QVERIFY(exportServerConfigs(folder.path(), five).ok());
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
-        button(u"startServers"_s)->click();
-        QTRY_VERIFY(m_window->findChild<QDialog*>() && m_window->findChild<QDialog*>()->isVisible());
         QCOMPARE(opened.count(), 1);
+        const auto options = std::get<ClusterRequest>(opened.first().first().value<OpenRequest>()).backend;
+        QCOMPARE(options.startCommand.mid(0, 3), u"start default --owner"_s.split(u' '));
     }
 
     void recentFilesShowTypeAndDuration() {

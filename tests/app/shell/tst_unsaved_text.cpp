@@ -39,7 +39,7 @@ private slots:
         lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
         m_run = std::make_unique<Run>(lab.ensembleSettings());
         WindowInfo info;
-        info.configFolder = u"/servers"_s;
+        info.clusterName = u"dev"_s;
         info.capabilities = capabilitiesOf(LocalBackendOptions{});
         m_window = std::make_unique<MainWindow>(info, ViewContext{*m_run, m_sink, m_live}, m_theme, m_language);
         m_window->show();

@@ -34,9 +34,17 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::TraceUnavailable{makeText<Phrase::JoinedErrors>("too much", makeText<Phrase::Paused>())},
         daemon_protocol::ClusterFailed{"it ends"},
         daemon_protocol::Request{QStringLiteral("kill leader")},
-        daemon_protocol::ShutdownRequest{},
+        daemon_protocol::Subscribe{},
         daemon_protocol::ClockOrigin{VirtualTime{7}},
         daemon_protocol::ReadTracing{true},
+        daemon_protocol::ClientResponse{"a", 3, tree::ErrorCode::NoNode, true, false, "/p", std::string("\0d", 2), "x"},
+        daemon_protocol::ServerPaused{NodeId{2}, VirtualTime{9}},
+        daemon_protocol::ReportRequest{},
+        ServersReport{
+            Protocol::MultiPaxos, QStringLiteral("h"), {{NodeId{1}, 2181, 77, trace::Role::Leading}}, true, 1},
+        daemon_protocol::StopServer{NodeId{3}},
+        control::SetTrigger{"Applied", "ACK", "/a", true},
+        daemon_protocol::ResumeServer{NodeId{1}},
     };
     return all;
 }
@@ -74,7 +82,7 @@ private slots:
 
     void rejectsMalformedMessage_data() {
         QTest::addColumn<QByteArray>("bytes");
-        QByteArray longer = daemon_protocol::encode(daemon_protocol::ShutdownRequest{});
+        QByteArray longer = daemon_protocol::encode(daemon_protocol::Subscribe{});
         longer[3] = 2;
         longer += '\0';
         QByteArray many = daemon_protocol::encode(daemon_protocol::EndpointsUpdate{});

@@ -1,4 +1,4 @@
-// Tests DaemonServer, which lets GUIs connect to a headless cluster. DaemonBackend acts as the GUI. Each GUI receives
+// Tests DaemonServer, which lets GUIs connect to a cluster's daemon. DaemonBackend acts as the GUI. Each GUI receives
 // the full trace, regardless of when it connects, and the responses to its own commands.
 #include <QLocalServer>
 #include <QSignalSpy>
@@ -6,11 +6,8 @@
 #include <QTest>
 #include <atomic>
 
-#include "engine/base/phrases.h"
-
 #include "app/backend/daemon/daemon_backend.h"
 #include "app/backend/daemon/daemon_server.h"
-#include "app/backend/daemon/daemon_socket.h"
 #include "tests/support/batches.h"
 
 namespace tst_daemon_server {
@@ -26,8 +23,13 @@ QString english(const QVariant& text) {
 }
 
 /// A backend that acknowledges every command and does nothing.
-class IdleBackend : public Backend, public ReadTracingControl {
+class IdleBackend : public Backend, public ReadTracingControl, public TriggerControl {
 public:
+    void setTrigger(const control::SetTrigger& trigger) override {
+        isArmed = !trigger.events.empty();
+        emit commandFinished({}, true, {});
+    }
+    void resumeServer(NodeId) override {}
     void setReadTracing(bool on) override { emit readTracingChanged(on); }
     void start() override {}
     void stop() override {}
@@ -38,12 +40,13 @@ public:
     }
     void reportStatus() override { emit statusReported(QStringLiteral("idle")); }
     std::atomic<int> executed = 0;
+    std::atomic<bool> isArmed = false;
 };
 
 /// Connects like a GUI and stores the sequence numbers of the records it receives.
 class DaemonClient {
 public:
-    explicit DaemonClient(const LocalBackendOptions& options) : backend(options) {
+    explicit DaemonClient(const DaemonBackendOptions& options) : backend(options) {
         QObject::connect(&backend, &Backend::batchReady, &backend, [this](const trace::BatchPtr& batch) {
             backend.acknowledge();
             for (const trace::Record& record : batch->records)
@@ -65,8 +68,8 @@ class TstDaemonServer : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_directory;
-    QTemporaryDir m_runtime;
-    LocalBackendOptions m_options;
+    DaemonBackendOptions m_options{Cluster(m_directory.path()), {}};
+    const SocketAddress m_address{m_options.cluster};
     std::unique_ptr<BackendHandle> m_handle;
     std::unique_ptr<CommandDispatcher> m_dispatcher;
     std::unique_ptr<DaemonServer> m_server;
@@ -75,7 +78,7 @@ class TstDaemonServer : public QObject {
     void startDaemon(qint64 maxBytes = DaemonServer::MaxTraceBytes) {
         m_handle = std::make_unique<BackendHandle>(std::make_unique<IdleBackend>());
         m_dispatcher = std::make_unique<CommandDispatcher>(*m_handle);
-        m_server = std::make_unique<DaemonServer>(m_directory.path(), settingsOf(m_options), *m_handle, *m_dispatcher,
+        m_server = std::make_unique<DaemonServer>(m_options.cluster, settingsOf(m_options), *m_handle, *m_dispatcher,
                                                   maxBytes);
         m_batches = std::make_unique<test::Batches>();
         QVERIFY(m_server->listen().empty());
@@ -88,12 +91,7 @@ class TstDaemonServer : public QObject {
     std::int64_t m_now = 0;
 
 private slots:
-    void initTestCase() {
-        QVERIFY(m_directory.isValid() && m_runtime.isValid());
-        qputenv("XDG_RUNTIME_DIR", m_runtime.path().toLocal8Bit());
-        m_options.servers = ManagedClusterOptions{3, 0, 2181, m_directory.path(), {}};
-        m_options.detach = true;
-    }
+    void initTestCase() { m_options.servers.membership = Membership::ofSize(3, 0); }
     void init() {
         m_now = 0;
         startDaemon();
@@ -104,26 +102,22 @@ private slots:
         m_handle.reset();
     }
 
-    void detectsRunningDaemon() {
-        QVERIFY(isDaemonRunning(m_directory.path()));
-        QVERIFY(isDaemonRunning(m_directory.path() + QStringLiteral("/../") + QDir(m_directory.path()).dirName()));
-        m_server.reset();
-        QVERIFY(!isDaemonRunning(m_directory.path()));
-    }
     /// A killed process leaves its socket file behind.
     void replacesStaleSocketFile() {
         m_server.reset();
-        QFile left(daemonSocketPath(m_directory.path()));
+        QFile left(m_address.path());
         QVERIFY(left.open(QIODevice::WriteOnly));
-        QVERIFY(!isDaemonRunning(m_directory.path()));
+        QVERIFY(m_options.cluster.state() == Cluster::State::Crashed);
         startDaemon();
-        QVERIFY(isDaemonRunning(m_directory.path()));
+        feedRecords(1);
+        const DaemonClient client(m_options);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
     }
     /// A frozen daemon accepts connections but sends nothing. The GUI keeps waiting and logs a message.
     void reportsUnresponsiveDaemon() {
         m_server.reset();
         QLocalServer silent;
-        QVERIFY(silent.listen(daemonSocketPath(m_directory.path())));
+        QVERIFY(silent.listen(m_address.path()));
         DaemonClient client(m_options);
         QSignalSpy logged(&client.backend, &Backend::messageLogged);
         QSignalSpy failed(&client.backend, &Backend::failed);
@@ -134,7 +128,7 @@ private slots:
     void doesNotReconnectAfterMalformedMessage() {
         m_server.reset();
         QLocalServer malformedServer;
-        QVERIFY(malformedServer.listen(daemonSocketPath(m_directory.path())));
+        QVERIFY(malformedServer.listen(m_address.path()));
         int connections = 0;
         connect(&malformedServer, &QLocalServer::newConnection, &malformedServer, [&] {
             ++connections;
@@ -146,11 +140,6 @@ private slots:
         QTest::qWait(200);
         QCOMPARE(failed.count(), 1);
         QCOMPARE(connections, 1);
-    }
-    void socketIsAccessibleOnlyToOwner() {
-        QVERIFY(QFileInfo::exists(daemonSocketPath(m_directory.path())));
-        const auto permissions = QFileInfo(daemonSocketPath(m_directory.path())).permissions();
-        QVERIFY(!(permissions & (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther)));
     }
 
     /// A GUI receives the records from before it connected, and all later ones.
@@ -227,23 +216,6 @@ private slots:
         QCOMPARE(static_cast<IdleBackend&>(m_handle->backend()).executed.load(), 2);
     }
 
-    /// A daemon that is shutting down may accept a connection and then close it. The requests go to the next daemon.
-    void resendsRequestsToNextDaemon() {
-        m_server.reset();
-        QLocalServer leaving;
-        QVERIFY(leaving.listen(daemonSocketPath(m_directory.path())));
-        DaemonClient client(m_options);
-        QSignalSpy answered(&client.backend, &Backend::commandFinished);
-        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
-        QVERIFY(leaving.waitForNewConnection(10'000));
-        leaving.nextPendingConnection()->abort();
-        leaving.close();
-        startDaemon();
-        client.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
-        QTRY_COMPARE(answered.size(), 2);
-        QCOMPARE(english(answered.at(0).at(2)), QStringLiteral("done: kill 1"));
-        QCOMPARE(english(answered.at(1).at(2)), QStringLiteral("done: kill 2"));
-    }
     void stopFailsPendingCommands() {
         DaemonClient client(m_options);
         QSignalSpy answered(&client.backend, &Backend::commandFinished);
@@ -256,17 +228,18 @@ private slots:
         QVERIFY(!answered.at(0).at(1).toBool());
     }
 
-    void shutsDownOnRequest() {
-        QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
-        DaemonClient client(m_options);
-        QSignalSpy ended(&client.backend, &Backend::failed);
-        feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
-        client.backend.stopCluster();
-        QTRY_COMPARE(stopRequests.size(), 1);
-        m_server.reset();
-        QTRY_COMPARE(ended.size(), 1);
-        QCOMPARE(english(ended.at(0).at(0)), QStringLiteral("the cluster was stopped on request"));
+    void triggerBelongsToOneClientUntilItDisconnects() {
+        const std::atomic<bool>& isArmed = static_cast<IdleBackend&>(m_handle->backend()).isArmed;
+        DaemonClient owner(m_options);
+        owner.backend.setTrigger({"Applied", {}, {}});
+        QTRY_VERIFY(isArmed);
+        DaemonClient other(m_options);
+        QSignalSpy responses(&other.backend, &Backend::commandFinished);
+        other.backend.setTrigger({});
+        QTRY_COMPARE(responses.size(), 1);
+        QVERIFY(!responses.first().at(1).toBool() && isArmed);
+        owner.backend.stop();
+        QTRY_VERIFY(!isArmed);
     }
     void clientDetectsDaemonExit() {
         DaemonClient client(m_options);
@@ -296,9 +269,9 @@ private slots:
         QVERIFY(english(logged.at(0).at(0)).contains(QStringLiteral("cannot be shown")));
         feedRecords(1);
         QTRY_COMPARE(client.records.size(), std::size_t{5001});
-        QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
-        late.backend.stopCluster();
-        QTRY_COMPARE(stopRequests.size(), 1);
+        QSignalSpy responses(&late.backend, &Backend::commandFinished);
+        late.backend.execute(command::HealAll{}, trace::CommandSource::User);
+        QTRY_COMPARE(responses.size(), 1);
         QVERIFY(late.records.empty() && logged.size() == 1);
     }
     void sharesReadTracingBetweenGuis() {
@@ -319,22 +292,16 @@ private slots:
         feedRecords(1);
         QTRY_COMPARE(client.records.size(), std::size_t{1});
         feedRecords(30'000);
-        emit m_handle->backend().failed("why");
+        m_server->announceStop("why");
         QTRY_COMPARE(over.size(), 1);
         QCOMPARE(english(over.at(0).at(0)), QStringLiteral("why"));
         QCOMPARE(client.records.size(), std::size_t{30'001});
     }
-    void rejectsSecondDaemonForDirectory() {
-        feedRecords(1);
-        DaemonServer another(m_directory.path(), settingsOf(m_options), *m_handle, *m_dispatcher);
-        QVERIFY(another.listen().phrase == Phrase::ClusterAlreadyRunning);
-        QVERIFY(isDaemonRunning(m_directory.path()));
-    }
 
     void rejectsDifferentMembership() {
         feedRecords(1);
-        LocalBackendOptions other = m_options;
-        std::get<ManagedClusterOptions>(other.servers).voters = 5;
+        DaemonBackendOptions other = m_options;
+        other.servers.membership = Membership::ofSize(5, 0);
         DaemonClient client(other);
         QSignalSpy refused(&client.backend, &Backend::failed);
         QTRY_COMPARE(refused.size(), 1);
@@ -344,7 +311,7 @@ private slots:
     void disconnectsClientThatSendsGarbage() {
         DaemonClient client(m_options);
         QLocalSocket malformedClient;
-        malformedClient.connectToServer(daemonSocketPath(m_directory.path()));
+        malformedClient.connectToServer(m_address.path());
         QVERIFY(malformedClient.waitForConnected());
         QSignalSpy gone(&malformedClient, &QLocalSocket::disconnected);
         malformedClient.write("GET / HTTP/1.1\r\n\r\n");

@@ -1,5 +1,5 @@
-// Tests findServerSet(): where it finds external zoo.cfg files, what it reads from them, and which combinations cannot
-// form an ensemble.
+// Tests where external zoo.cfg files are found, what is read from them, and which combinations cannot form an
+// ensemble.
 #include <QDir>
 #include <QFile>
 #include <QTemporaryDir>
@@ -20,6 +20,10 @@ constexpr const char* Three =
     "server.2=127.0.0.1:2889:3889\n"
     "server.7=127.0.0.1:2890:3890:observer\n";
 
+Result<ServerSet> findServerSet(const QString& directory) {
+    return readServerSet(directory, findConfigFiles(directory));
+}
+
 }  // namespace
 
 class TstServerSet : public QObject {
@@ -36,8 +40,7 @@ private slots:
         file(u"setup.cfg"_s, "[metadata]\nname = something else\n");
         const auto found = findServerSet(m_home->path());
         QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
-        QVERIFY(found->has_value());
-        const ServerSet& set = **found;
+        const ServerSet& set = *found;
         QCOMPARE(set.directory, m_home->path());
         QCOMPARE(set.servers.size(), std::size_t{3});
         QCOMPARE(set.membership.voters.size(), 2);
@@ -47,7 +50,6 @@ private slots:
         const ServerEntry& seven = set.servers.at(NodeId{7});
         QCOMPARE(seven.configPath, m_home->filePath(u"seven/conf/mine.cfg"_s));
         QCOMPARE(seven.dataDir, m_home->filePath(u"data7"_s));
-        QCOMPARE(seven.logPath, m_home->filePath(u"data7/quorumscope.log"_s));
         QCOMPARE(int(seven.ports.clientPort), 2183);
         QCOMPARE(int(seven.ports.quorumPort), 2890);
         QCOMPARE(int(seven.ports.electionPort), 3890);
@@ -56,9 +58,9 @@ private slots:
     void findsStandaloneServer() {
         file(u"zoo.cfg"_s, "dataDir=" + m_home->path().toUtf8() + "/data\nclientPort=2181\n");
         const auto found = findServerSet(m_home->path());
-        QVERIFY(found.ok() && found->has_value());
-        QCOMPARE((*found)->servers.size(), std::size_t{1});
-        QCOMPARE((*found)->membership.voters.size(), 1);
+        QVERIFY(found.ok());
+        QCOMPARE(found->servers.size(), std::size_t{1});
+        QCOMPARE(found->membership.voters.size(), 1);
     }
 
     void readsClientPortFromServerLine() {
@@ -66,8 +68,8 @@ private slots:
         server(u"1/zoo.cfg"_s, 1, servers, "");
         server(u"2/zoo.cfg"_s, 2, servers, "");
         const auto found = findServerSet(m_home->path());
-        QVERIFY2(found.ok() && found->has_value(), found.ok() ? "" : found.error().message().c_str());
-        QCOMPARE(int((*found)->servers.at(NodeId{2}).ports.clientPort), 2182);
+        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(int(found->servers.at(NodeId{2}).ports.clientPort), 2182);
     }
 
     void readsWeightsAndGroups() {
@@ -75,16 +77,28 @@ private slots:
         for (int id : {1, 2, 7})
             server(u"%1/zoo.cfg"_s.arg(id), id, servers, "clientPort=" + QByteArray::number(2180 + id) + '\n');
         const auto found = findServerSet(m_home->path());
-        QVERIFY2(found.ok() && found->has_value(), found.ok() ? "" : found.error().message().c_str());
-        QCOMPARE((*found)->membership.groups.size(), std::size_t{2});
-        QCOMPARE((*found)->membership.weightOf(NodeId{2}), std::uint64_t{0});
+        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(found->membership.groups.size(), std::size_t{2});
+        QCOMPARE(found->membership.weightOf(NodeId{2}), std::uint64_t{0});
     }
 
     void returnsNothingWithoutConfigFiles() {
         file(u"a/b/c/d/zoo.cfg"_s, "too deep\n");
+        QVERIFY(findConfigFiles(m_home->path()).isEmpty());
+        QVERIFY(!findServerSet(m_home->filePath(u"nowhere"_s)).ok());
+    }
+
+    void recognizesConfigByContent() {
+        const QByteArray config = "# the directory of the snapshots\ndataDir=data\nclientPort=2181\nmaxClientCnxns=0\n";
+        file(u"config/zookeeper.properties"_s, config);
+        file(u"config/zookeeper.properties.bak"_s, config);
+        file(u"config/server.properties"_s, "broker.id=0\nzookeeper.connect=localhost:2181\n");
+        file(u"instructions"_s, "Create a file like this one:\n" + config);
         const auto found = findServerSet(m_home->path());
-        QVERIFY(found.ok() && !found->has_value());
-        QVERIFY(findServerSet(m_home->filePath(u"nowhere"_s)).ok());
+        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(found->configPaths(), QStringList{m_home->filePath(u"config/zookeeper.properties"_s)});
+        QCOMPARE(found->servers.at(NodeId{1}).dataDir, m_home->filePath(u"data"_s));
+        QCOMPARE(found->listenAddress, QHostAddress(QHostAddress::AnyIPv4));
     }
 
     void rejectsInconsistentConfigs_data() {
@@ -108,8 +122,9 @@ private slots:
                u"the same machine"_s;
         QTest::newRow("no port") << QByteArray(Three) << 2 << u"2/zoo.cfg: clientPort is not set"_s;
         QTest::newRow("remote listen address")
-            << good + "clientPortAddress=10.1.2.3\n"
-            << 2 << u"2/zoo.cfg: the server listens only on 10.1.2.3 and is not reachable at 127.0.0.1"_s;
+            << good + "clientPortAddress=203.0.113.9\n"
+            << 2
+            << u"2/zoo.cfg: the server listens only on 203.0.113.9, which is not an IPv4 address of this machine"_s;
         QTest::newRow("invalid value") << good + "syncLimit=soon\n" << 2 << u"2/zoo.cfg:9: "_s;
     }
     void rejectsInconsistentConfigs() {

@@ -40,13 +40,13 @@ private slots:
 
     void previewsMatchFields() {
         QCOMPARE(line(), QString::fromStdString(scenario::formatEnsembleLine({})));
-        QCOMPARE(shell(), u"quorumscope --replicas 3 --observers 0 --seed 1 --client-port 2181"_s);
+        QCOMPARE(shell(), u"quorumscope --servers 3 --observers 0 --seed 1 --port 2181"_s);
         type(u"newVoters"_s, u"5"_s);
         type(u"newObservers"_s, u"2"_s);
         type(u"newSeed"_s, u"42"_s);
         type(u"newPort"_s, u"3000"_s);
         QTest::keyClick(field<QCheckBox>(u"newPaused"_s), Qt::Key_Space);
-        QCOMPARE(shell(), u"quorumscope --replicas 5 --observers 2 --seed 42 --client-port 3000 --paused"_s);
+        QCOMPARE(shell(), u"quorumscope --servers 5 --observers 2 --seed 42 --port 3000 --paused"_s);
         QVERIFY(line().startsWith(u"ensemble zab replicas=5 observers=2 seed=42 "_s));
         type(u"newTick"_s, u"200ms"_s);
         QVERIFY(line().contains(u" tick=200ms "_s));

@@ -1,0 +1,296 @@
+#include "app/backend/cluster/cluster.h"
+
+#include <sys/stat.h>
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QStandardPaths>
+#include <cerrno>
+
+#include "app/backend/cluster/server_files.h"
+#include "app/backend/net/port_block.h"
+#include "app/common/save_file.h"
+#include "engine/base/io/output_file.h"
+#include "engine/base/io/read_file.h"
+#include "engine/base/io/trusted_path.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QLatin1String MarkerName("/cluster.json");
+constexpr QLatin1String OwnerName("/owner");
+
+Error clusterError(const QString& message) {
+    return {{}, message.toStdString()};
+}
+
+/// Creates the directory and its missing parents with mode 0700. Returns 0 on success, or the errno value.
+int makePrivateDirectory(const QString& directory) {
+    if (QFileInfo(directory).isDir()) return 0;
+    if (const int reason = makePrivateDirectory(QFileInfo(directory).absolutePath())) return reason;
+    const int reason = ::mkdir(nativePath(directory).c_str(), S_IRWXU) == 0 ? 0 : errno;
+    return QFileInfo(directory).isDir() ? 0 : reason;
+}
+
+Result<QJsonObject> readMarker(const QString& directory) {
+    const auto text = io::readFile((directory + MarkerName).toStdString(), io::MaxConfigBytes);
+    if (!text) return text.error();
+    const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
+    if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
+    return fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
+}
+
+QStringList configPathsOf(const QJsonObject& marker) {
+    return marker.value(u"configs").toVariant().toStringList();
+}
+
+/// Maps a port to the name of the cluster that uses it.
+using PortClaims = std::map<quint16, QString>;
+
+/// Returns the ports of all clusters, including the stopped ones.
+PortClaims claimedPorts() {
+    PortClaims out;
+    for (const QString& name : Cluster::names()) {
+        const auto set = Cluster(Cluster::rootDirectory() + u'/' + name).servers();
+        if (!set) continue;
+        for (const auto& [id, server] : set->servers)
+            for (const quint16 port : server.usedPorts())
+                out.emplace(port, name);
+    }
+    return out;
+}
+
+quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, const std::set<quint16>& closing = {}) {
+    constexpr int Step = 10;
+    for (int first = from; first + count - 1 <= MaxPort; first += Step) {
+        const auto next = claimed.lower_bound(static_cast<quint16>(first));
+        if (next != claimed.end() && next->first < first + count) continue;
+        if (probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
+            return static_cast<quint16>(first);
+    }
+    return 0;
+}
+
+Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan) {
+    constexpr int PeerPortOffset = 100;  // leaves room for the client ports of further clusters
+    constexpr int FallbackPeerPort = 2888;
+    const int count = plan.voters + plan.observers;
+    const quint16 client = plan.clientPort != 0 ? plan.clientPort : Cluster::suggestPort(count);
+    if (const Text error = portRangeError(client, count); !error.empty()) return Error{{}, error};
+    PortClaims claimed = claimedPorts();
+    if (const PortBlockResult block = probePortBlock(client, count); plan.checksPorts && block.busyPort != 0) {
+        const auto owner = claimed.find(block.busyPort);
+        if (owner == claimed.end()) return Error{{}, portInUseText(block, count)};
+        return clusterError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
+                                .arg(block.busyPort)
+                                .arg(owner->second));
+    }
+    for (int i = 0; i < count; ++i)
+        claimed.emplace(static_cast<quint16>(client + i), QString());
+    quint16 peers = findUnclaimedBlock(2 * count, client + PeerPortOffset, claimed);
+    if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed);
+    if (client == 0 || peers == 0)
+        return Error{{}, makeText<Phrase::NoPortsForServers>(2 * count, FallbackPeerPort, MaxPort)};
+    std::vector<ServerPorts> out;
+    out.reserve(static_cast<std::size_t>(count));
+    for (int i = 0; i < count; ++i) {
+        out.push_back({static_cast<quint16>(client + i), static_cast<quint16>(peers + 2 * i),
+                       static_cast<quint16>(peers + 2 * i + 1)});
+    }
+    return out;
+}
+
+}  // namespace
+
+QString Cluster::rootDirectory() {
+    QString home = qEnvironmentVariable("QUORUMSCOPE_HOME");
+    if (home.isEmpty())
+        home = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u"/quorumscope"_s;
+    return QDir::cleanPath(QDir(home).absoluteFilePath(u"clusters"_s));
+}
+
+QStringList Cluster::names() {
+    const QDir root(rootDirectory());
+    QStringList out = root.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks, QDir::Name);
+    out.removeIf([&](const QString& name) { return !nameError(name).isEmpty() || !root.exists(name + MarkerName); });
+    return out;
+}
+
+QString Cluster::nameError(const QString& name) {
+    static const QRegularExpression valid(uR"(^[A-Za-z0-9][A-Za-z0-9._-]{0,62}\z)"_s);
+    if (name.contains(valid)) return {};
+    return tr("'%1' is not a valid cluster name; use up to 63 letters, digits, dots, hyphens and underscores, starting "
+              "with a letter or digit")
+        .arg(name);
+}
+
+quint16 Cluster::suggestPort(int count, quint16 from, const std::set<quint16>& closing) {
+    return findUnclaimedBlock(count, from, claimedPorts(), closing);
+}
+
+Result<Cluster> Cluster::open(const QString& name) {
+    if (const QString problem = nameError(name); !problem.isEmpty()) return clusterError(problem);
+    const Cluster out(rootDirectory() + u'/' + name);
+    if (const auto unsafe = io::checkTrustedPath(nativePath(out.directory()))) return *unsafe;
+    const QStringList known = names();
+    if (known.contains(name)) return out;
+    if (known.isEmpty())
+        return clusterError(tr("no cluster is named '%1'; create it with 'quorumscope cluster create %1'").arg(name));
+    return clusterError(tr("no cluster is named '%1'; the clusters are: %2").arg(name, known.join(u", ")));
+}
+
+Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, const QString& root) {
+    if (const QString problem = nameError(name); !problem.isEmpty()) return clusterError(problem);
+    if (const auto unsafe = io::checkTrustedPath(nativePath(root))) return *unsafe;
+    if (const int reason = makePrivateDirectory(root)) return fileError(root, qt_error_string(reason));
+    // Check again, because another user may have created part of the path since the first check.
+    if (const auto unsafe = io::checkTrustedPath(nativePath(root))) return *unsafe;
+    const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
+    if (!lock) return lock.error();
+    const Cluster out(root + u'/' + name);
+    if (::mkdir(nativePath(out.directory()).c_str(), S_IRWXU) != 0) {
+        if (errno != EEXIST) return fileError(out.directory(), qt_error_string(errno));
+        if (QFileInfo::exists(out.directory() + MarkerName))
+            return clusterError(tr("a cluster named '%1' already exists").arg(name));
+        return fileError(out.directory(), tr("this path exists but is not a cluster; move it or use another name"));
+    }
+    const auto error = out.writeFiles(plan);
+    if (!error) return out;
+    std::error_code ignored;
+    std::filesystem::remove_all(nativePath(out.directory()), ignored);
+    return *error;
+}
+
+/// Writes the marker first, so that remove() can clean up after an interrupted call.
+std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
+    if (!plan.existingConfigs.isEmpty()) {
+        const QFileInfo given(QDir::cleanPath(QFileInfo(plan.existingConfigs).absoluteFilePath()));
+        if (!given.exists()) return fileError(plan.existingConfigs, qt_error_string(ENOENT));
+        const auto set = given.isDir() ? readServerSet(given.filePath(), findConfigFiles(given.filePath()))
+                                       : readServerSet(given.path(), {given.filePath()});
+        if (!set) return set.error();
+        const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
+        for (const auto& [id, server] : set->servers)
+            if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
+                return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
+        if (auto error = writeMarker(set->directory, set->configPaths())) return error;
+        for (const auto& [id, server] : set->servers)
+            if (!QDir().mkpath(QFileInfo(serverLogPath(id)).path()))
+                return fileError(m_directory, qt_error_string(errno));
+        return std::nullopt;
+    }
+    const auto ports = choosePorts(plan);
+    if (!ports) return ports.error();
+    const Membership members = Membership::ofSize(plan.voters, plan.observers);
+    QStringList paths;
+    for (const NodeId server : members.allMembers().nodes())
+        paths << serverConfigPath(m_directory, server);
+    if (auto error = writeMarker(m_directory, paths)) return error;
+    if (auto error = writeServerFiles(
+            m_directory, {members, {}, *ports, plan.protocol, plan.settings, plan.listenAddress.toString()}))
+        return error;
+    const auto written = servers();
+    return written ? std::nullopt : std::optional(Error{{}, written.error().text});
+}
+
+std::optional<Error> Cluster::writeMarker(const QString& workingDirectory, const QStringList& configPaths) const {
+    const QJsonObject marker{{u"directory"_s, m_directory},
+                             {u"workingDirectory"_s, workingDirectory},
+                             {u"configs"_s, QJsonArray::fromStringList(configPaths)}};
+    return io::saveFile(nativePath(m_directory + MarkerName), QJsonDocument(marker).toJson().toStdString());
+}
+
+QString Cluster::serverLogPath(NodeId server) const {
+    return m_directory + u'/' + QString::number(server.value) + u"/log"_s;
+}
+
+Result<ServerSet> Cluster::servers() const {
+    const auto marker = readMarker(m_directory);
+    if (!marker) return marker.error();
+    // A copy would use the data of the original.
+    if (const QString original = marker->value(u"directory").toString(); QFileInfo(original) != QFileInfo(m_directory))
+        return fileError(
+            m_directory + MarkerName,
+            tr("the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg")
+                .arg(original));
+    auto read = readServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker));
+    if (!read) return read.error();
+    ServerSet out = std::move(read).value();
+    out.ownsData = true;
+    for (auto& [id, server] : out.servers) {
+        server.logPath = serverLogPath(id);
+        out.ownsData = out.ownsData && server.dataDir.startsWith(m_directory + u'/');
+    }
+    return out;
+}
+
+Cluster::State Cluster::state() const {
+    if (FileLock::holderOf(daemonLockPath())) return State::Running;
+    if (!QFileInfo::exists(m_directory + u'/' + SocketName)) return State::Stopped;
+    return FileLock::holderOf(daemonLockPath()) ? State::Running : State::Crashed;  // A daemon may have just started.
+}
+
+qint64 Cluster::owner() const {
+    const auto text = io::readFile((m_directory + OwnerName).toStdString(), io::MaxConfigBytes);
+    return text ? QByteArray::fromStdString(*text).toLongLong() : 0;
+}
+
+std::optional<Error> Cluster::setOwner(qint64 pid) const {
+    const QString path = m_directory + OwnerName;
+    if (pid != 0) return io::saveFile(nativePath(path), std::to_string(pid));
+    if (QFile file(path); file.exists() && !file.remove()) return fileError(path, file.errorString());
+    return std::nullopt;
+}
+
+std::optional<Error> Cluster::checkEntries() const {
+    std::error_code error;
+    const std::filesystem::path canonical = std::filesystem::canonical(nativePath(m_directory), error);
+    return error ? fileError(m_directory, QString::fromStdString(error.message()))
+                 : io::checkDirectoryTreeOwnership(canonical);
+}
+
+std::optional<Error> Cluster::remove() const {
+    std::optional<Error> failure;
+    // Symbolic links are never followed, so nothing outside the cluster's directory is deleted.
+    const auto removeMatching = [&](const QString& directory, const QStringList& patterns) {
+        for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::System)) {
+            std::error_code error;
+            std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
+            if (error && !failure)
+                failure = fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
+        }
+    };
+    const auto marker = readMarker(m_directory);
+    const QDir here(m_directory);
+    for (const QString& name : here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
+        const QString path = here.filePath(name);
+        if (path == recordingsDirectory()) {
+            removeMatching(path, {u"*.qsrec"_s});
+        } else if (marker && configPathsOf(*marker).contains(marker->value(u"directory").toString() + u'/' + name +
+                                                             u"/zoo.cfg"_s)) {
+            if (!QFileInfo(path + u"/data"_s).isSymLink())
+                removeMatching(path + u"/data"_s, {u"myid"_s, u"version-2"_s});
+            here.rmdir(name + u"/data"_s);
+            removeMatching(path, {u"zoo.cfg"_s, u"log"_s, u"log.1"_s});
+        } else if (name.toUShort() != 0 && !QFileInfo::exists(path + u"/zoo.cfg"_s)) {
+            removeMatching(path, {u"log"_s, u"log.1"_s});  // a server with the user's own configuration
+        } else {
+            continue;
+        }
+        here.rmdir(name);
+    }
+    if (failure) return failure;
+    removeMatching(m_directory, {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
+                                 OwnerName.mid(1), MarkerName.mid(1)});
+    QDir().rmdir(m_directory);
+    return failure;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,89 @@
+// A named local cluster, which is a directory of mode 0700 with these entries:
+//   cluster.json    the paths of the cluster, the servers' working directory and their configuration files
+//   N/zoo.cfg       the configuration of server N, unless the cluster uses existing files
+//   N/data          the data of server N, unless the cluster uses existing files
+//   N/log           the standard error of server N
+//   cluster.log     what the daemon and the cluster commands have done
+//   daemon.lock     locked by the daemon while the cluster runs
+//   command.lock    locked by the command that is changing the cluster
+//   socket          the daemon's socket
+//   owner           the ID of the process whose exit stops the cluster, if there is one
+//   recordings      recordings saved from the Clusters tab
+// The configuration files are written once and then belong to the user. They alone define the servers.
+#pragma once
+
+#include <QCoreApplication>
+#include <QHostAddress>
+#include <QStringList>
+#include <optional>
+#include <set>
+
+#include "app/backend/cluster/file_lock.h"
+#include "app/backend/local/server_set.h"
+
+namespace qs::app {
+
+struct ClusterPlan {
+    int voters = 3;
+    int observers = 0;
+    Protocol protocol = Protocol::Zab;
+    /// The client port of server 1, or 0 for Cluster::suggestPort(). The other servers use consecutive ports.
+    quint16 clientPort = 0;
+    bool checksPorts = true;  ///< Fail if a client port is in use.
+    QHostAddress listenAddress{QHostAddress::LocalHost};
+    QStringList settings = {};  ///< KEY=VALUE lines for every zoo.cfg
+    /// A configuration file, or a directory with existing ones. If it is set, all other fields are ignored.
+    QString existingConfigs = {};
+};
+
+class Cluster {
+    Q_DECLARE_TR_FUNCTIONS(Cluster)
+public:
+    /// Crashed means that the daemon is not running and did not shut down in an orderly way.
+    enum class State { Stopped, Running, Crashed };
+
+    /// Returns the directory that contains the clusters: $QUORUMSCOPE_HOME/clusters.
+    static QString rootDirectory();
+    static QStringList names();
+    /// Returns why `name` is not a valid cluster name, or an empty string if it is valid.
+    static QString nameError(const QString& name);
+    /// Returns the first of `count` consecutive client ports that are free and belong to no cluster, or 0 if there are
+    /// none. The search starts at `from` and uses steps of 10. Ports in `closing` count as free.
+    static quint16 suggestPort(int count, quint16 from = 2181, const std::set<quint16>& closing = {});
+    static Result<Cluster> open(const QString& name);
+    /// Creates a stopped cluster in `root`. Leaves nothing behind on failure.
+    static Result<Cluster> create(const QString& name, const ClusterPlan& plan, const QString& root = rootDirectory());
+
+    /// Refers to the cluster in `directory` without checking that it exists.
+    explicit Cluster(QString directory) : m_directory(std::move(directory)) {}
+
+    QString name() const { return m_directory.section(u'/', -1); }
+    const QString& directory() const { return m_directory; }
+    QString logPath() const { return m_directory + QStringLiteral("/cluster.log"); }
+    QString serverLogPath(NodeId server) const;
+    QString recordingsDirectory() const { return m_directory + QStringLiteral("/recordings"); }
+    QString daemonLockPath() const { return m_directory + QStringLiteral("/daemon.lock"); }
+    QString commandLockPath() const { return m_directory + QStringLiteral("/command.lock"); }
+    static constexpr QLatin1String SocketName{"socket"};
+
+    /// Reads the configuration files.
+    Result<ServerSet> servers() const;
+    /// Must not be called by the daemon. See FileLock.
+    State state() const;
+    /// Returns the ID of the process whose exit stops the cluster, or 0 if the cluster runs in the background.
+    qint64 owner() const;
+    std::optional<Error> setOwner(qint64 pid) const;
+    /// Checks that no entry is a symbolic link or belongs to another user.
+    std::optional<Error> checkEntries() const;
+    /// Deletes the entries that Quorumscope created, and the directory if it is then empty. Requires: the cluster is
+    /// not running.
+    std::optional<Error> remove() const;
+
+private:
+    std::optional<Error> writeFiles(const ClusterPlan& plan) const;
+    std::optional<Error> writeMarker(const QString& workingDirectory, const QStringList& configPaths) const;
+
+    QString m_directory;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,193 @@
+#include "app/backend/cluster/cluster_config.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QRegularExpression>
+#include <algorithm>
+#include <list>
+#include <set>
+
+#include "app/backend/net/port_block.h"
+#include "app/common/save_file.h"
+#include "engine/base/io/output_file.h"
+#include "engine/base/io/read_file.h"
+#include "engine/zookeeper/config/properties.h"
+#include "engine/zookeeper/config/zoo_config.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ClusterConfig {
+    Q_DECLARE_TR_FUNCTIONS(ClusterConfig)
+};
+
+constexpr std::string_view FixedKeys[] = {"dataDir",  "dataLogDir",        "clientPort", "clientPortAddress",
+                                          "peerType", "dynamicConfigFile", "consensus",  "standaloneEnabled"};
+constexpr QLatin1String AdminPortKey("admin.serverPort");
+constexpr QLatin1String MetricsPortKey("metricsProvider.httpPort");
+
+QString bareKey(const std::string& key) {
+    return QString::fromStdString(std::string(config::stripZooKeeperPrefix(key)));
+}
+
+/// Replaces the lines that set `key` with `line`, or appends `line` if there are none. An empty `line` removes the key.
+QString withLine(const QString& text, const QString& key, QString line) {
+    std::set<int> starts;
+    for (const config::Property& each : config::readProperties(text.toStdString())) {
+        if (bareKey(each.key) != key) continue;
+        starts.insert(each.line);
+        starts.insert(each.overriddenLines.begin(), each.overriddenLines.end());
+    }
+    QString out;
+    int number = 0;
+    bool isContinued = false;
+    const auto appendNewLine = [&] { out += line.isEmpty() ? QString() : std::exchange(line, {}) + u'\n'; };
+    for (const QString& old : text.chopped(text.endsWith(u'\n') ? 1 : 0).split(u'\n')) {
+        if (!starts.contains(++number) && !isContinued) {
+            out += old + u'\n';
+            continue;
+        }
+        isContinued = config::continuesOnNextLine(old.trimmed().toStdString());
+        appendNewLine();
+    }
+    appendNewLine();
+    return out;
+}
+
+/// Returns an error if the server would reject the text or warn about something that `before` did not contain.
+std::optional<Error> checkEdit(const QString& before, const QString& after, const config::ConfigFileReader& read) {
+    const auto old = config::parseZooConfig(before.toStdString(), {}, read);
+    const auto edited = config::parseZooConfig(after.toStdString(), {}, read);
+    if (!edited) return Error{{}, edited.error().text};
+    for (const config::ConfigWarning& warning : edited->warnings)
+        if (!old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0)
+            return Error{{},
+                         ClusterConfig::tr("not saved, because the server would warn: %1")
+                             .arg(QString::fromStdString(warning.text))
+                             .toStdString()};
+    if (edited->reconfigEnabled && old && !old->reconfigEnabled)
+        return Error{{}, ClusterConfig::tr("reconfigEnabled is not supported in a local cluster").toStdString()};
+    return std::nullopt;
+}
+
+Result<QString> applyChange(const QString& text, const ConfigChange& change, int serverIndex,
+                            const config::ConfigFileReader& read) {
+    static const QRegularExpression assignment(uR"(^([\w.-]+)=([^\n\r]*)\z)"_s);
+    const auto fixedKeyError = [](const QString& key) {
+        return Error{{},
+                     ClusterConfig::tr("%1 cannot be set this way, because it defines the cluster's layout")
+                         .arg(key)
+                         .toStdString()};
+    };
+    QStringList settings = change.settings;
+    // Set the ports explicitly, because all servers would otherwise use the same default port.
+    const QString all = text + u'\n' + settings.join(u'\n');
+    if (settings.contains(u"admin.enableServer=true") && !all.contains(u'\n' + AdminPortKey))
+        settings << u"%1=%2"_s.arg(AdminPortKey).arg(config::DefaultAdminPort);
+    if (settings.join(u'\n').contains(u"PrometheusMetricsProvider") && !all.contains(u'\n' + MetricsPortKey))
+        settings << u"%1=%2"_s.arg(MetricsPortKey).arg(config::DefaultMetricsPort);
+    QString out = text;
+    for (const QString& key : change.removedKeys) {
+        if (!isEditableKey(key)) return fixedKeyError(key);
+        out = withLine(out, bareKey(key.toStdString()), {});
+    }
+    for (const QString& setting : std::as_const(settings)) {
+        const auto match = assignment.match(setting);
+        if (!match.hasMatch() || config::continuesOnNextLine(setting.toStdString()))
+            return Error{{}, ClusterConfig::tr("expected KEY=VALUE, found '%1'").arg(setting).toStdString()};
+        const QString key = bareKey(match.captured(1).toStdString());
+        if (!isEditableKey(key)) return fixedKeyError(key);
+        const int port = key == AdminPortKey || key == MetricsPortKey ? match.captured(2).toUShort() : 0;
+        out = withLine(out, key, port == 0 ? setting : key + u'=' + QString::number(port + serverIndex));
+    }
+    if (auto error = checkEdit(text, out, read)) return *error;
+    return out;
+}
+
+/// Returns an error if the edited configuration adds a port that is in use, so that the server could not restart.
+std::optional<Error> checkNewPorts(const ServerEntry& server, const QString& text,
+                                   const config::ConfigFileReader& read) {
+    const auto edited = config::parseZooConfig(text.toStdString(), {}, read);
+    if (!edited) return edited.error();
+    for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
+        if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;
+        if (const PortBlockResult block = probePortBlock(address->port, 1); block.busyPort != 0)
+            return Error{{}, portInUseText(block, 1)};
+    }
+    return std::nullopt;
+}
+
+Result<std::string> readServerConfig(const QString& path) {
+    return io::readFile(path.toStdString(), io::MaxConfigBytes);
+}
+
+}  // namespace
+
+Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex) {
+    return applyChange(text, change, serverIndex, {});
+}
+
+Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
+    const auto read = [&set](const std::string& path) {
+        return readServerConfig(QDir(set.directory).filePath(QString::fromStdString(path)));
+    };
+    std::list<io::OutputFile> files;
+    int index = 0;
+    for (const auto& [id, server] : set.servers) {
+        const auto before = readServerConfig(server.configPath);
+        if (!before) return before.error();
+        // Latin-1 preserves the bytes of a file in any encoding.
+        const QString text = QString::fromLatin1(QByteArrayView(*before));
+        ConfigChange bytes = change;
+        for (QString& setting : bytes.settings)
+            setting = QString::fromLatin1(setting.toUtf8());
+        const auto after = applyChange(text, bytes, index++, read);
+        if (!after) return after.error();
+        if (*after == text) continue;
+        if (auto error = checkNewPorts(server, *after, read)) return *error;
+        auto file = io::OutputFile::create(nativePath(server.configPath));
+        if (!file) return file.error();
+        if (auto error = files.emplace_back(std::move(file).value()).write(after->toLatin1().toStdString()))
+            return *error;
+    }
+    for (io::OutputFile& file : files)
+        if (auto error = file.commit()) return *error;
+    return !files.empty();
+}
+
+Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set) {
+    std::map<QString, QList<ConfigEntry>> byKey;
+    for (const auto& [id, server] : set.servers) {
+        const auto text = readServerConfig(server.configPath);
+        if (!text) return text.error();
+        for (const config::Property& each : config::readProperties(*text))
+            byKey[bareKey(each.key)].append({bareKey(each.key), QString::fromStdString(each.value), id});
+    }
+    QList<ConfigEntry> out;
+    for (const auto& [key, entries] : byKey) {
+        const bool isCommon =
+            std::ranges::count(entries, entries.first().value, &ConfigEntry::value) == std::ssize(set.servers);
+        out += isCommon ? QList<ConfigEntry>{{key, entries.first().value}} : entries;
+    }
+    return out;
+}
+
+bool isEditableKey(const QString& key) {
+    const std::string bare = bareKey(key.toStdString()).toStdString();
+    return !config::ServerList::isServerListKey(bare) && std::ranges::count(FixedKeys, bare) == 0;
+}
+
+bool isSecretSetting(const QString& setting) {
+    static const QRegularExpression secretKey(uR"(^\s*[\w.]*(?:secret|password|digest)\s*(?:[=:\s]|$))"_s,
+                                              QRegularExpression::CaseInsensitiveOption);
+    return setting.contains(secretKey);
+}
+
+QStringList productionTimeouts() {
+    return {u"tickTime=2000"_s, u"initLimit=10"_s, u"syncLimit=5"_s, u"finalizeWait=500"_s};
+}
+
+}  // namespace qs::app

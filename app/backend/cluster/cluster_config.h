@@ -1,0 +1,42 @@
+// Reads and edits the zoo.cfg files of a cluster. The files belong to the user, so an edit changes only its own lines.
+#pragma once
+
+#include <QList>
+#include <QStringList>
+#include <optional>
+
+#include "app/backend/local/server_set.h"
+
+namespace qs::app {
+
+struct ConfigChange {
+    QStringList settings;  ///< KEY=VALUE lines to add or replace
+    QStringList removedKeys = {};
+};
+
+/// Returns the text of a zoo.cfg file after the change. `serverIndex` is added to the HTTP ports, so that each server
+/// gets its own. Fails if a setting is invalid or would be ignored, or if it concerns the members, client ports, data
+/// directories or protocol.
+Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex);
+/// Applies the change to the files of all servers. No file is replaced unless all of them have been written. Returns
+/// whether any file has changed.
+Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change);
+
+struct ConfigEntry {
+    QString key;
+    QString value;
+    NodeId server = {};  ///< The server that has this value, or null if all servers have it.
+    bool operator==(const ConfigEntry&) const = default;
+};
+/// Returns the settings of all servers, ordered by key.
+Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set);
+/// Returns false if editedConfig() refuses to change the key.
+bool isEditableKey(const QString& key);
+/// Returns true if the text starts with a key whose value must not appear in a command line or a log.
+bool isSecretSetting(const QString& setting);
+
+/// Returns the production timeout settings as zoo.cfg lines. They match Apache's zoo_sample.cfg (sessions of 4 to 40 s)
+/// and the failover time of Apache ZooKeeper after a leader crash (zookeeper-protocol.md, section 4).
+QStringList productionTimeouts();
+
+}  // namespace qs::app

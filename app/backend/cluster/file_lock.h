@@ -1,0 +1,33 @@
+// An exclusive POSIX record lock on a file. The kernel releases it when the process exits, and other processes can ask
+// who holds it without disturbing it. The holder must not open the file a second time, because closing any descriptor
+// of the file releases the lock.
+#pragma once
+
+#include <QFile>
+#include <memory>
+#include <optional>
+
+#include "engine/base/result.h"
+
+namespace qs::app {
+
+class FileLock {
+public:
+    /// Returns null if another process holds the lock. With `waits`, blocks until the lock is free instead.
+    static Result<std::unique_ptr<FileLock>> acquire(const QString& path, bool waits = false);
+
+    struct Holder {
+        qint64 pid = 0;  ///< 0 if the process is in another PID namespace
+        QByteArray note;
+    };
+    /// Returns the other process that holds the lock, or nullopt if there is none.
+    static std::optional<Holder> holderOf(const QString& path);
+
+    /// Sets the text that holderOf() returns. Write errors are ignored.
+    void setNote(const QByteArray& note);
+
+private:
+    QFile m_file;
+};
+
+}  // namespace qs::app

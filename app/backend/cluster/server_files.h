@@ -1,0 +1,29 @@
+// Generates the files of a new cluster. Server N has N/zoo.cfg and N/data/myid. The files also work with Apache
+// ZooKeeper.
+#pragma once
+
+#include <QString>
+#include <optional>
+#include <vector>
+
+#include "app/backend/local/server_set.h"
+
+namespace qs::app {
+
+/// The configuration to write. Member IDs start at 1 and are consecutive.
+struct ServerFilesConfig {
+    Membership membership;
+    TimeLimits limits = {};
+    std::vector<ServerPorts> ports = {};  ///< ordered by member ID
+    Protocol protocol = Protocol::Zab;
+    QStringList settings = {};                            ///< KEY=VALUE lines, which override the defaults
+    QString clientAddress = QStringLiteral("127.0.0.1");  ///< listen address for clients
+};
+
+QString serverConfigPath(const QString& directory, NodeId server);
+/// Returns the contents of zoo.cfg for `server`, or the error of an invalid setting.
+Result<QString> zooConfigText(NodeId server, const QString& dataDir, const ServerFilesConfig& plan);
+/// Writes the files of all servers, and creates `directory` if necessary. Errors include the path.
+std::optional<Error> writeServerFiles(const QString& directory, const ServerFilesConfig& plan);
+
+}  // namespace qs::app

@@ -1,0 +1,221 @@
+#include "app/cli/cluster_commands.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QEventLoop>
+#include <algorithm>
+
+#include "app/backend/api/backend_handle.h"
+#include "app/backend/cluster/cluster_config.h"
+#include "app/backend/daemon/daemon_backend.h"
+#include "app/backend/net/listen_address.h"
+#include "app/backend/recording/recording_files.h"
+#include "app/cli/cluster_lifecycle.h"
+#include "app/cli/cluster_queries.h"
+#include "app/cli/diagnostic.h"
+#include "app/cli/statement_reader.h"
+#include "app/model/store/text.h"
+#include "engine/base/io/read_file.h"
+#include "engine/trace/recording/recorder.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+int report(const Error& error, int exitCode) {
+    return failWith(translated(error).toStdString(), exitCode);
+}
+
+/// Replaces "-" with the lines of standard input, without comments.
+QStringList withStandardInput(QStringList settings) {
+    QFile in;
+    if (settings.removeAll(u"-") == 0 || !in.open(stdin, QIODevice::ReadOnly)) return settings;
+    for (const QString& line : QString::fromUtf8(in.read(io::MaxConfigBytes)).split(u'\n'))
+        if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) settings << line.trimmed();
+    return settings;
+}
+
+/// One command for one existing cluster.
+class ClusterCommand {
+    Q_DECLARE_TR_FUNCTIONS(ClusterCommand)
+public:
+    ClusterCommand(Cluster cluster, const CommandLineOptions& options)
+        : m_cluster(std::move(cluster)), m_options(options), m_server{static_cast<quint16>(options.server)} {}
+
+    int run() {
+        using enum ClusterAction;
+        if (const int status = checkServer(); status != 0) return status;
+        const ClusterAction action = m_options.clusterAction;
+        const auto isAssignment = [](const QString& setting) { return setting.contains(u'='); };
+        const bool changesConfig =
+            std::ranges::any_of(m_options.settings, isAssignment) || !m_options.removedKeys.isEmpty();
+        if (action == Status) return printClusterStatus(m_cluster, m_options.printsJson);
+        if (action == Address) return printClusterAddress(m_cluster, m_options.printsJson);
+        if (action == Logs) return printClusterLogs(m_cluster, m_options);
+        if (action == Config && !changesConfig)
+            return printClusterConfig(m_cluster, m_options.settings, m_options.printsJson);
+        if (action == Exec) return execute();
+        if (action == Record) return record();
+        if (action == Create && !m_options.startsCluster)
+            return succeed(tr("Created cluster '%1'.").arg(m_cluster.name()));
+        const auto lock = FileLock::acquire(m_cluster.commandLockPath());
+        if (!lock) return report(lock.error(), ExitRefused);
+        if (!*lock) return refuse(tr("cluster '%1' is busy with another command; try again").arg(m_cluster.name()));
+        ClusterLifecycle lifecycle(m_cluster, **lock);
+        if (action == Config) return configure();
+        if (action == Remove) return remove(lifecycle);
+        return action == Stop ? stop(lifecycle) : start(lifecycle);
+    }
+
+private:
+    static int succeed(const QString& message) { return printLine(message), 0; }
+    static int refuse(const QString& message) { return failWith(message.toStdString(), ExitRefused); }
+
+    int checkServer() const {
+        if (m_options.server == 0) return 0;
+        const auto set = m_cluster.servers();
+        if (!set || set->servers.contains(m_server)) return 0;
+        return failWith(tr("cluster '%1' has no server %2").arg(m_cluster.name()).arg(m_options.server).toStdString());
+    }
+
+    /// Handles `create --start`, `start` and `restart`, and prints the connect string.
+    int start(ClusterLifecycle& lifecycle) const {
+        const bool restarts = m_options.clusterAction == ClusterAction::Restart;
+        const auto error = m_options.isRolling ? lifecycle.restartRolling()
+                           : m_options.server != 0
+                               ? (restarts ? lifecycle.restartServer(m_server) : lifecycle.startServer(m_server))
+                           : restarts ? lifecycle.restart()
+                                      : lifecycle.start(m_options.ownerPid);
+        if (error) {
+            logToCluster(m_cluster, LogEntry::Level::Warn, translated(*error));
+            return report(*error, ExitRefused);
+        }
+        if (const auto set = m_cluster.servers(); set && !exposureWarning(set->listenAddress).isEmpty()) {
+            printDiagnostic(exposureWarning(set->listenAddress));
+            printDiagnostic(tr("To accept only local connections, set the client address to 127.0.0.1 "
+                               "(clientPortAddress) in %1.")
+                                .arg(set->configPaths().join(u", ")));
+        }
+        return printClusterAddress(m_cluster, false);
+    }
+
+    int stop(ClusterLifecycle& lifecycle) const {
+        if (const auto error = m_options.server != 0 ? lifecycle.stopServer(m_server) : lifecycle.stop())
+            return report(*error, ExitRefused);
+        return succeed(m_options.server != 0 ? tr("Stopped server %1.").arg(m_options.server)
+                                             : tr("Stopped cluster '%1'.").arg(m_cluster.name()));
+    }
+
+    int remove(ClusterLifecycle& lifecycle) const {
+        const auto set = m_cluster.servers();
+        auto error = m_cluster.state() == Cluster::State::Running ? lifecycle.stop() : std::nullopt;
+        if (!error) error = m_cluster.remove();
+        if (error) return report(*error, ExitRefused);
+        QStringList kept;
+        if (QFileInfo::exists(m_cluster.directory())) kept << m_cluster.directory();
+        for (const auto& [id, server] : set ? set->servers : ServerEntries())
+            kept << server.configPath << server.dataDir;
+        kept.removeIf([](const QString& path) { return !QFileInfo::exists(path); });
+        if (kept.isEmpty()) return succeed(tr("Removed cluster '%1'.").arg(m_cluster.name()));
+        return succeed(
+            tr("Removed cluster '%1'. Your own files were kept: %2").arg(m_cluster.name(), kept.join(u", ")));
+    }
+
+    int configure() const {
+        if (m_options.printsJson) return failWith("--json cannot be used with a change");
+        const auto set = m_cluster.servers();
+        const auto changed = set ? changeConfig(*set, {m_options.settings, m_options.removedKeys}) : set.error();
+        if (!changed) return report(changed.error(), ExitBadInput);
+        if (!*changed) return succeed(tr("The configuration is unchanged."));
+        if (!set->ownsData) printLine(tr("Changed %1.").arg(set->configPaths().join(u", ")));
+        QStringList keys = m_options.removedKeys;
+        for (const QString& setting : m_options.settings)
+            keys << setting.section(u'=', 0, 0);
+        logToCluster(m_cluster, LogEntry::Level::Info, u"changed the configuration: "_s + keys.join(u", "));
+        const ClusterStatus status = readClusterStatus(m_cluster, DaemonConnection::DefaultTimeoutMs);
+        if (status.state != Cluster::State::Running) return succeed(tr("Saved. The change applies at the next start."));
+        const bool canRoll = !status.report.needsClusterRestart && set->membership.voters.size() >= 3;
+        return succeed(tr("Saved. To apply the change, run 'quorumscope cluster restart %1'.")
+                           .arg(m_cluster.name() + (canRoll ? u" --rolling"_s : QString())));
+    }
+
+    int execute() const {
+        if (m_options.command == u"help") return succeed(commandHelp());
+        const bool isStatus = m_options.command == u"status";
+        const auto command = command::parse(m_options.command.toStdString());
+        if (!command && !isStatus) return report(command.error(), ExitBadInput);
+        const auto daemon = DaemonConnection::open(m_cluster);
+        const auto result = daemon
+                                ? (*daemon)->execute(daemon_protocol::Request{isStatus ? QString() : m_options.command})
+                                : daemon.error();
+        if (!result) return report(result.error(), ExitRefused);
+        if (!command || !std::holds_alternative<command::ClientRequest>(*command)) return succeed(translated(*result));
+        const auto response = (*daemon)->receive<daemon_protocol::ClientResponse>();
+        if (!response) return refuse(tr("the request was submitted, but has no response yet"));
+        const bool isOk = response->error == tree::ErrorCode::Ok && !response->connectionLoss && !response->withdrawn;
+        return isOk ? succeed(translated(response->summary)) : refuse(translated(response->summary));
+    }
+
+    /// Receives the daemon's trace up to the present, and saves it.
+    int record() const {
+        const auto set = m_cluster.servers();
+        if (!set) return report(set.error(), ExitBadInput);
+        if (const auto daemon = DaemonConnection::open(m_cluster); !daemon) return report(daemon.error(), ExitRefused);
+        const DaemonBackendOptions options{m_cluster, *set};
+        trace::Recording recording(
+            {settingsOf(options)}, [this] { return createTemporaryRecordingFile(m_cluster.directory()); },
+            std::numeric_limits<std::int64_t>::max());
+        trace::Recorder recorder(recording);
+        const VirtualTime end = monotonicNow();
+        DaemonBackend backend(options);
+        QEventLoop loop;
+        const auto fail = [&](const Text& reason) { loop.exit(report({{}, reason}, ExitRefused)); };
+        QObject::connect(&backend, &Backend::failed, &loop, fail);
+        QObject::connect(&backend, &Backend::traceUnavailable, &loop, fail);
+        QObject::connect(&backend, &Backend::batchReady, &loop, [&](const trace::BatchPtr& batch) {
+            backend.acknowledge();
+            recorder.append(*batch);
+            if (recording.problem() || backend.clockOrigin().value_or(end) + batch->endTime >= end) loop.exit(0);
+        });
+        QTimer::singleShot(0, &backend, &DaemonBackend::start);
+        const int status = loop.exec();
+        backend.stop();
+        if (status != 0) return status;
+        if (recording.problem()) return report(*recording.problem(), ExitBadInput);
+        const auto contents = recording.contents();
+        const auto error =
+            contents ? saveRecording(*contents, m_options.recordingPath, [](int) { return true; }) : contents.error();
+        return error ? report(*error, ExitBadInput) : succeed(tr("Saved %1.").arg(m_options.recordingPath));
+    }
+
+    const Cluster m_cluster;
+    const CommandLineOptions& m_options;
+    const NodeId m_server;  ///< Valid only if the options name a server.
+};
+
+}  // namespace
+
+ClusterPlan clusterPlanOf(const CommandLineOptions& options) {
+    const QStringList timeouts = options.usesProductionTimeouts ? productionTimeouts() : QStringList();
+    return {options.voterCount,
+            options.observerCount,
+            options.protocol,
+            options.clientPort.value_or(0),
+            !options.skipsPortCheck,
+            options.listenAddress,
+            timeouts + options.settings,
+            options.existingConfigs};
+}
+
+int runClusterCommand(CommandLineOptions options) {
+    if (options.clusterAction == ClusterAction::List) return printClusterList(options.printsJson);
+    options.settings = withStandardInput(options.settings);
+    const auto cluster = options.clusterAction == ClusterAction::Create
+                             ? Cluster::create(options.clusterName, clusterPlanOf(options))
+                             : Cluster::open(options.clusterName);
+    return cluster ? ClusterCommand(*cluster, options).run() : report(cluster.error(), ExitBadInput);
+}
+
+}  // namespace qs::app

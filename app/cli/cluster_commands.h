@@ -1,0 +1,13 @@
+// Implements the subcommands of `quorumscope cluster`, except `open` and `daemon`.
+#pragma once
+
+#include "app/backend/cluster/cluster.h"
+#include "app/cli/options.h"
+
+namespace qs::app {
+
+ClusterPlan clusterPlanOf(const CommandLineOptions& options);
+/// Returns the exit code. Requires a QCoreApplication whose event loop is not running.
+int runClusterCommand(CommandLineOptions options);
+
+}  // namespace qs::app

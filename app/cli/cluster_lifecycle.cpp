@@ -1,0 +1,224 @@
+#include "app/cli/cluster_lifecycle.h"
+
+#include <signal.h>
+
+#include <QProcess>
+#include <QThread>
+#include <algorithm>
+
+#include "app/backend/daemon/daemon_backend.h"
+#include "app/cli/diagnostic.h"
+#include "app/cli/quit_signals.h"
+#include "app/model/store/text.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PollIntervalMs = 5;
+constexpr int ServingTimeoutMs = 60'000;
+constexpr int DaemonExitTimeoutMs = 20'000;
+
+Error refusal(const QString& message) {
+    return {{}, message.toStdString()};
+}
+
+NodeSet serversWhere(const ServersReport& report, const std::function<bool(const ServerStatus&)>& predicate) {
+    NodeSet out;
+    for (const ServerStatus& server : report.servers)
+        if (predicate(server)) out.insert(server.id);
+    return out;
+}
+
+bool isUp(const ServerStatus& server) {
+    return server.pid != 0;
+}
+
+}  // namespace
+
+ClusterLifecycle::ClusterLifecycle(const Cluster& cluster, FileLock& lock)
+    : m_cluster(cluster), m_lock(lock), m_log(cluster) {
+    m_log.read(1);
+}
+
+Result<ServersReport> ClusterLifecycle::report() {
+    if (!m_daemon) {
+        auto opened = DaemonConnection::open(m_cluster);
+        if (!opened) return opened.error();
+        m_daemon = std::move(opened).value();
+    }
+    return m_daemon->report();
+}
+
+// --- The whole cluster
+
+std::optional<Error> ClusterLifecycle::start(qint64 ownerPid) {
+    const auto running = report();
+    if (running) {
+        const NodeSet down = serversWhere(*running, std::not_fn(isUp));
+        if (auto error = down.empty() ? std::nullopt : checkConfig()) return error;
+        if (!down.empty()) return launchServers(down);
+        return waitUntilServing(serversWhere(*running, isUp));
+    }
+    // The daemon may have been shutting down.
+    for (const QDeadlineTimer deadline(DaemonExitTimeoutMs / 4); m_cluster.state() == Cluster::State::Running;
+         QThread::msleep(PollIntervalMs))
+        if (deadline.hasExpired()) return running.error();
+    if (auto error = m_cluster.setOwner(ownerPid)) return error;
+    return launchDaemon();
+}
+
+std::optional<Error> ClusterLifecycle::launchDaemon() {
+    m_daemon.reset();
+    if (auto error = m_cluster.checkEntries()) return error;
+    const auto set = m_cluster.servers();
+    if (!set) return set.error();
+    if (const Text busy = findBusyPort(*set); !busy.empty()) return Error{{}, busy};
+    m_membership = set->membership;
+    QProcess launcher;
+    launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
+    if (!launcher.waitForFinished(ServingTimeoutMs)) return refusal(launcher.errorString());
+    if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0)
+        return waitUntilServing(m_membership.allMembers());
+    const QString reason =
+        QString::fromUtf8(launcher.readAllStandardError()).split(u"quorumscope: "_s).last().trimmed();
+    return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : refusal(reason));
+}
+
+/// Uses a signal instead of a message, so that it also stops the daemon of another version.
+std::optional<Error> ClusterLifecycle::stop() {
+    const auto daemon = FileLock::holderOf(m_cluster.daemonLockPath());
+    if (!daemon) return DaemonConnection::checkRunning(m_cluster);
+    const auto pid = static_cast<pid_t>(daemon->pid);
+    if (pid == 0 || (::kill(pid, SIGTERM) != 0 && errno != ESRCH))
+        return Error{{}, makeText<Phrase::DaemonUnreachable>()};
+    ::kill(pid, SIGCONT);
+    for (const QDeadlineTimer deadline(DaemonExitTimeoutMs); m_cluster.state() == Cluster::State::Running;
+         QThread::msleep(PollIntervalMs))
+        if (deadline.hasExpired()) return refusal(tr("the daemon (PID %1) did not exit").arg(pid));
+    return std::nullopt;
+}
+
+std::optional<Error> ClusterLifecycle::restart() {
+    if (const auto set = m_cluster.servers(); !set) return set.error();
+    if (auto error = stop()) return error;
+    return launchDaemon();
+}
+
+std::optional<Error> ClusterLifecycle::restartRolling() {
+    const QuitSignals interruption;
+    if (auto error = checkConfig()) return error;
+    auto now = report();
+    if (!now) return now.error();
+    const NodeSet all = serversWhere(*now, isUp);
+    const auto checkQuorum = [&](NodeId without) -> std::optional<Error> {
+        NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
+        serving.erase(without);
+        if (m_membership.isQuorum(serving)) return std::nullopt;
+        return refusal(
+            tr("too few other servers are serving to keep a quorum while server %1 restarts").arg(without.value));
+    };
+    for (const NodeId server : m_membership.allMembers().nodes())
+        if (auto error = checkQuorum(server)) return error;
+    logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart started"_s);
+    for (NodeSet remaining = all; !remaining.empty();) {
+        // The leader can change at any time, so the order is not fixed in advance.
+        const NodeSet others = remaining.intersect(
+            serversWhere(*now, [](const ServerStatus& server) { return server.role != trace::Role::Leading; }));
+        const NodeId server = (others.empty() ? remaining : others).nodes().front();
+        const RestartProgress progress{all.size() - remaining.size(), all.size(), server.value};
+        if (QuitSignals::lastSignalNumber() != 0) {
+            logToCluster(m_cluster, LogEntry::Level::Warn, u"rolling restart canceled"_s);
+            return refusal(tr("canceled after %1 of %2 servers").arg(progress.done).arg(progress.total));
+        }
+        if (auto error = checkQuorum(server)) return error;
+        m_lock.setNote(progress.toNote());
+        printDiagnostic(
+            tr("Restarting server %1 (%2 of %3)").arg(server.value).arg(progress.done + 1).arg(progress.total));
+        const NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
+        if (auto error = restartServer(server)) return error;
+        if (auto error = waitUntilServing(serving)) return error;
+        remaining.erase(server);
+        now = report();
+        if (!now) return now.error();
+    }
+    logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart finished"_s);
+    return std::nullopt;
+}
+
+// --- Servers
+
+std::optional<Error> ClusterLifecycle::checkConfig() {
+    const auto now = report();
+    if (!now) return now.error();
+    const auto set = m_cluster.servers();
+    if (!set) return set.error();
+    m_membership = set->membership;
+    if (!now->needsClusterRestart) return std::nullopt;
+    return refusal(tr("the ports, members or timeouts have changed, and all servers must adopt them at once; run "
+                      "'quorumscope cluster restart %1'")
+                       .arg(m_cluster.name()));
+}
+
+std::optional<Error> ClusterLifecycle::startServer(NodeId server) {
+    if (auto error = checkConfig()) return error;
+    return launchServers(NodeSet::of(server));
+}
+
+std::optional<Error> ClusterLifecycle::stopServer(NodeId server) {
+    if (const auto now = report(); !now) return now.error();
+    const auto stopped = m_daemon->execute(daemon_protocol::StopServer{server});
+    return stopped ? std::nullopt : std::optional(stopped.error());
+}
+
+std::optional<Error> ClusterLifecycle::restartServer(NodeId server) {
+    if (auto error = checkConfig()) return error;
+    const auto now = report();
+    if (!now) return now.error();
+    if (auto error = serversWhere(*now, isUp).contains(server) ? stopServer(server) : std::nullopt) return error;
+    return launchServers(NodeSet::of(server));
+}
+
+std::optional<Error> ClusterLifecycle::launchServers(NodeSet servers) {
+    auto now = report();
+    if (!now) return now.error();
+    for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes()) {
+        const auto started = m_daemon->execute(daemon_protocol::Request{u"restart %1"_s.arg(server.value)});
+        if (!started) return started.error();
+    }
+    if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) return waitUntilServing(servers);
+    printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
+    return std::nullopt;
+}
+
+std::optional<Error> ClusterLifecycle::waitUntilServing(NodeSet servers) {
+    for (const QDeadlineTimer deadline(ServingTimeoutMs);; QThread::msleep(PollIntervalMs)) {
+        const auto now = report();
+        if (!now) return withLoggedErrors(now.error());
+        bool isDone = true;
+        for (const ServerStatus& server : now->servers) {
+            if (!servers.contains(server.id) || server.isHealthy()) continue;
+            isDone = false;
+            const QString problem = !isUp(server)           ? tr("server %1 has exited")
+                                    : server.isFrozen       ? tr("server %1 is frozen")
+                                    : deadline.hasExpired() ? tr("server %1 is not serving after 60 s")
+                                                            : QString();
+            if (!problem.isEmpty()) return withLoggedErrors(refusal(problem.arg(server.id.value)));
+        }
+        if (isDone) return std::nullopt;
+    }
+}
+
+Error ClusterLifecycle::withLoggedErrors(const Error& error) {
+    QString out = translated(error);
+    std::set<NodeId> reported;
+    for (const LogEntry& entry : m_log.read())
+        if (entry.level == LogEntry::Level::Error && entry.server && reported.insert(entry.server).second)
+            out += u"; "_s + tr("server %1 logged: %2").arg(entry.server.value).arg(entry.message);
+    return refusal(out);
+}
+
+}  // namespace qs::app

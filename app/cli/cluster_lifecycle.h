@@ -1,0 +1,45 @@
+// Starts, stops and restarts a named cluster and its servers. All calls block until the change is complete.
+#pragma once
+
+#include "app/backend/cluster/cluster_log.h"
+#include "app/backend/daemon/daemon_connection.h"
+
+namespace qs::app {
+
+/// Every function returns why it was refused or has failed, or nullopt on success.
+class ClusterLifecycle {
+    Q_DECLARE_TR_FUNCTIONS(ClusterLifecycle)
+public:
+    /// `lock` is the cluster's command lock, which keeps other commands from changing the cluster at the same time.
+    ClusterLifecycle(const Cluster& cluster, FileLock& lock);
+
+    /// Starts the daemon, or the servers of a running cluster that are down. If `ownerPid` is not 0, a cluster that
+    /// this call starts stops with that process.
+    std::optional<Error> start(qint64 ownerPid);
+    std::optional<Error> stop();
+    std::optional<Error> restart();
+    /// Restarts the running servers one at a time, the leader last. SIGINT or SIGTERM ends it after the current server.
+    std::optional<Error> restartRolling();
+    /// Waits until the server is serving, unless too few servers are running for a quorum.
+    std::optional<Error> startServer(NodeId server);
+    std::optional<Error> stopServer(NodeId server);
+    std::optional<Error> restartServer(NodeId server);
+
+private:
+    Result<ServersReport> report();
+    std::optional<Error> launchDaemon();
+    /// Returns an error if the configuration files do not allow a server to rejoin the others.
+    std::optional<Error> checkConfig();
+    std::optional<Error> launchServers(NodeSet servers);
+    std::optional<Error> waitUntilServing(NodeSet servers);
+    /// Adds the errors that the servers have logged since this object was created.
+    Error withLoggedErrors(const Error& error);
+
+    const Cluster m_cluster;
+    FileLock& m_lock;
+    ClusterLogReader m_log;
+    std::unique_ptr<DaemonConnection> m_daemon;  ///< null until it is needed
+    Membership m_membership;                     ///< set by launchDaemon() and checkConfig()
+};
+
+}  // namespace qs::app

@@ -1,0 +1,226 @@
+#include "app/cli/cluster_queries.h"
+
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QThread>
+#include <cstdio>
+
+#include "app/backend/cluster/cluster_config.h"
+#include "app/backend/cluster/cluster_log.h"
+#include "app/backend/daemon/daemon_connection.h"
+#include "app/cli/diagnostic.h"
+#include "engine/base/printable.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void printJson(const QJsonDocument& document, QJsonDocument::JsonFormat format = QJsonDocument::Indented) {
+    std::puts(document.toJson(format).trimmed().constData());
+}
+
+void printTable(const QList<QStringList>& rows) {
+    QList<qsizetype> widths(rows.first().size());
+    for (const QStringList& row : rows)
+        for (qsizetype i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], row[i].size());
+    for (const QStringList& row : rows) {
+        QString line;
+        for (qsizetype i = 0; i < row.size(); ++i)
+            line += row[i].leftJustified(widths[i] + 2);
+        printLine(line.trimmed());
+    }
+}
+
+QString latin1(std::string_view text) {
+    return QString::fromLatin1(text.data(), static_cast<qsizetype>(text.size()));
+}
+
+QString stateName(Cluster::State state) {
+    return state == Cluster::State::Running   ? u"running"_s
+           : state == Cluster::State::Stopped ? u"stopped"_s
+                                              : u"crashed"_s;
+}
+
+QString stateText(const ClusterStatus& status) {
+    return status.lacksQuorum() ? u"no quorum"_s : stateName(status.state);
+}
+
+QString stateName(const ServerStatus& server) {
+    return server.pid == 0    ? u"stopped"_s
+           : server.isFrozen  ? u"frozen"_s
+           : server.isServing ? u"serving"_s
+                              : u"waiting"_s;
+}
+
+QString roleName(const ServerStatus& server) {
+    return latin1(trace::toString(server.role)).toLower();
+}
+
+QString zxidText(const ServerStatus& server, Protocol protocol) {
+    return traitsOf(protocol).hasSlots ? QString::number(server.lastZxid)
+                                       : QString::fromStdString(toString(Zxid{server.lastZxid}));
+}
+
+QString uptimeText(qint64 ms) {
+    const qint64 minutes = ms / 60'000;
+    if (minutes == 0) return u"%1s"_s.arg(ms / 1000);
+    return minutes < 60 ? u"%1m"_s.arg(minutes) : u"%1h%2m"_s.arg(minutes / 60).arg(minutes % 60);
+}
+
+QJsonObject summaryJson(const ClusterStatus& status) {
+    QJsonObject out{{u"name"_s, status.name}, {u"state"_s, stateName(status.state)}};
+    if (status.error) out.insert(u"error"_s, QString::fromStdString(status.error->message()));
+    if (status.report.servers.isEmpty()) return out;
+    out.insert(u"protocol"_s, latin1(toString(status.report.protocol)));
+    out.insert(u"serverCount"_s, status.report.servers.size());
+    out.insert(u"address"_s, status.report.address());
+    if (status.state == Cluster::State::Running && !status.error) out.insert(u"hasQuorum"_s, !status.lacksQuorum());
+    return out;
+}
+
+QJsonObject serverJson(const ServerStatus& server) {
+    QJsonObject out{{u"id"_s, server.id.value}, {u"state"_s, stateName(server)}, {u"clientPort"_s, server.clientPort}};
+    if (server.pid == 0) return out;
+    out.insert(u"role"_s, roleName(server));
+    out.insert(u"pid"_s, server.pid);
+    out.insert(u"lastZxid"_s, QString(u"0x"_s + QString::number(server.lastZxid, 16)));
+    out.insert(u"connections"_s, server.connectionCount);
+    out.insert(u"memoryBytes"_s, server.residentBytes);
+    out.insert(u"uptimeMs"_s, server.uptimeMs);
+    out.insert(u"needsRestart"_s, server.needsRestart);
+    return out;
+}
+
+void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
+    const ServersReport& report = status.report;
+    QList<QStringList> summary{{u"Cluster:"_s, status.name},
+                               {u"State:"_s, stateText(status)},
+                               {u"Protocol:"_s, latin1(toString(report.protocol))},
+                               {u"Address:"_s, report.address()},
+                               {u"Directory:"_s, cluster.directory()}};
+    const auto add = [&summary](const QString& label, const QStringList& values) {
+        if (!values.isEmpty()) summary << QStringList{label, values.join(u' ')};
+    };
+    if (const auto set = cluster.servers()) {
+        add(u"Config:"_s, set->ownsData ? QStringList{cluster.directory() + u"/*/zoo.cfg"_s} : set->configPaths());
+        add(u"Admin:"_s, set->urls(&ServerEntry::adminUrl));
+        add(u"Metrics:"_s, set->urls(&ServerEntry::metricsUrl));
+    }
+    printTable(summary);
+    QList<QStringList> rows{u"ID STATE ROLE PORT PID ZXID CONNECTIONS MEMORY UPTIME"_s.split(u' ')};
+    for (const ServerStatus& server : report.servers) {
+        rows << QStringList{QString::number(server.id.value), stateName(server),
+                            server.pid == 0 ? u"-"_s : roleName(server), QString::number(server.clientPort)};
+        if (server.pid == 0) continue;
+        rows.last() << QString::number(server.pid) << zxidText(server, report.protocol)
+                    << QString::number(server.connectionCount) << u"%1MiB"_s.arg(server.residentBytes >> 20)
+                    << uptimeText(server.uptimeMs);
+    }
+    printLine({});
+    printTable(rows);
+    if (!report.needsClusterRestart && std::ranges::none_of(report.servers, &ServerStatus::needsRestart)) return;
+    printLine({});
+    printLine(u"The configuration has changed. To apply it, run 'quorumscope cluster restart %1%2'."_s.arg(
+        status.name, report.needsClusterRestart || report.servers.size() < 3 ? QString() : u" --rolling"_s));
+}
+
+}  // namespace
+
+void printLine(const QString& line) {
+    std::puts(toPrintable(line.toStdString()).c_str());
+}
+
+int printClusterList(bool asJson) {
+    QJsonArray json;
+    QList<QStringList> rows{u"NAME STATE PROTOCOL SERVERS ADDRESS"_s.split(u' ')};
+    for (const ClusterStatus& status : readAllClusters()) {
+        json << summaryJson(status);
+        rows << QStringList{status.name, stateText(status)};
+        if (status.error) {
+            rows.last() << u"-"_s << u"-"_s << QString::fromStdString(status.error->message());
+        } else {
+            rows.last() << latin1(toString(status.report.protocol)) << QString::number(status.report.servers.size())
+                        << status.report.address();
+        }
+    }
+    asJson ? printJson(QJsonDocument(json)) : printTable(rows);
+    return 0;
+}
+
+int printClusterStatus(const Cluster& cluster, bool asJson) {
+    const ClusterStatus status = readClusterStatus(cluster, DaemonConnection::DefaultTimeoutMs);
+    if (status.error) return failWith(status.error->message(), ExitRefused);
+    if (asJson) {
+        QJsonObject json = summaryJson(status);
+        QJsonArray servers;
+        for (const ServerStatus& server : status.report.servers)
+            servers << serverJson(server);
+        json.insert(u"servers"_s, servers);
+        json.insert(u"directory"_s, cluster.directory());
+        json.insert(u"needsClusterRestart"_s, status.report.needsClusterRestart);
+        json.insert(u"violations"_s, static_cast<qint64>(status.report.violationCount));
+        printJson(QJsonDocument(json));
+    } else {
+        printStatusText(cluster, status);
+    }
+    if (status.state == Cluster::State::Crashed)
+        return failWith(DaemonConnection::checkRunning(cluster).value_or(Error{}).message(), ExitRefused);
+    if (status.report.violationCount == 0) return 0;
+    return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
+                    ExitViolation);
+}
+
+int printClusterAddress(const Cluster& cluster, bool asJson) {
+    const auto daemon = DaemonConnection::open(cluster);
+    const auto report = daemon ? (*daemon)->report() : daemon.error();
+    if (!report) return failWith(report.error().message(), ExitRefused);
+    asJson ? printJson(QJsonDocument(QJsonObject{{u"address"_s, report->address()}})) : printLine(report->address());
+    return 0;
+}
+
+int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJson) {
+    const auto set = cluster.servers();
+    const auto all = set ? readConfigEntries(*set) : set.error();
+    if (!all) return failWith(all.error().message());
+    for (const QString& key : keys)
+        if (std::ranges::count(*all, key, &ConfigEntry::key) == 0)
+            return failWith(key.toStdString() + " is not set", ExitRefused);
+    QJsonArray json;
+    for (const ConfigEntry& entry : *all) {
+        if (!keys.isEmpty() && !keys.contains(entry.key)) continue;
+        QJsonObject object{{u"key"_s, entry.key}, {u"value"_s, entry.value}};
+        if (entry.server) object.insert(u"server"_s, entry.server.value);
+        json << object;
+        if (!asJson)
+            printLine(entry.key + u'=' + entry.value +
+                      (entry.server ? u"  # server %1"_s.arg(entry.server.value) : QString()));
+    }
+    if (asJson) printJson(QJsonDocument(json));
+    return 0;
+}
+
+int printClusterLogs(const Cluster& cluster, const CommandLineOptions& options) {
+    constexpr int FollowIntervalMs = 100;
+    for (ClusterLogReader reader(cluster);; QThread::msleep(FollowIntervalMs)) {
+        for (const LogEntry& entry : reader.read()) {
+            if (options.server != 0 && entry.server != NodeId{static_cast<quint16>(options.server)}) continue;
+            const QString source = entry.server ? u"server %1"_s.arg(entry.server.value) : u"cluster"_s;
+            if (!options.printsJson) {
+                printLine(u"%1 %2 %3 %4"_s.arg(entry.time, source.leftJustified(9), entry.levelName().leftJustified(5),
+                                               entry.message));
+                continue;
+            }
+            QJsonObject json{{u"time"_s, entry.time}, {u"level"_s, entry.levelName()}, {u"message"_s, entry.message}};
+            if (entry.server) json.insert(u"server"_s, entry.server.value);
+            printJson(QJsonDocument(json), QJsonDocument::Compact);
+        }
+        if (!options.follows || std::fflush(stdout) != 0 || !QFileInfo::exists(cluster.directory())) return 0;
+    }
+}
+
+}  // namespace qs::app

@@ -1,0 +1,19 @@
+// Prints the state, settings and logs of named clusters, as text or as JSON. Each function returns an exit code.
+#pragma once
+
+#include "app/backend/cluster/cluster.h"
+#include "app/cli/options.h"
+
+namespace qs::app {
+
+/// Writes a line to standard output, with control characters escaped.
+void printLine(const QString& line);
+
+int printClusterList(bool asJson);
+int printClusterStatus(const Cluster& cluster, bool asJson);
+int printClusterAddress(const Cluster& cluster, bool asJson);
+/// Prints the settings with these keys, or all settings if there are no keys.
+int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJson);
+int printClusterLogs(const Cluster& cluster, const CommandLineOptions& options);
+
+}  // namespace qs::app

@@ -1,0 +1,148 @@
+#include "app/cli/daemon_main.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <QDir>
+#include <QTimer>
+#include <cerrno>
+
+#include "app/backend/cluster/cluster_log.h"
+#include "app/backend/daemon/daemon_server.h"
+#include "app/backend/local/local_backend.h"
+#include "app/cli/diagnostic.h"
+#include "app/cli/quit_signals.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Leaves the caller's session, and closes the descriptors that would keep its pipes open.
+void detachFromCaller(int keptDescriptor) {
+    ::setsid();
+    QDir::setCurrent(u"/"_s);
+    for (const QString& name : QDir(u"/proc/self/fd"_s).entryList(QDir::AllEntries | QDir::System))
+        if (const int fd = name.toInt(); fd > STDERR_FILENO && fd != keptDescriptor) ::close(fd);
+}
+
+void redirect(int descriptor, const QString& path, int flags) {
+    const int file = ::open(QFile::encodeName(path).constData(), flags | O_NOFOLLOW, 0600);
+    if (file < 0) return;
+    ::dup2(file, descriptor);
+    ::close(file);
+}
+
+class Daemon : public QObject {
+public:
+    /// Writes the exit code for the calling process to `readyPipe`.
+    Daemon(const Cluster& cluster, const LocalBackendOptions& options, int readyPipe)
+        : m_cluster(cluster),
+          m_backend(std::make_unique<LocalBackend>(options)),
+          m_dispatcher(m_backend),
+          m_server(cluster, settingsOf(options), m_backend, m_dispatcher),
+          m_readyPipe(readyPipe) {
+        const Backend* backend = &m_backend.backend();
+        connect(backend, &Backend::endpointsChanged, this, &Daemon::listen);
+        connect(backend, &Backend::startFailed, this, &Daemon::fail);
+        connect(backend, &Backend::failed, this, &Daemon::fail);
+        connect(backend, &Backend::batchReady, this, &Daemon::onBatch);
+        connect(backend, &Backend::messageLogged, this, [this](const Text& line) {
+            if (line.phrase != Phrase::ClientResponse) log(LogEntry::Level::Warn, line.english);
+        });
+        connect(backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
+            // Client requests are left out, because they contain znode data.
+            if (ok && !command.isEmpty() && !command.startsWith(u"client "))
+                log(LogEntry::Level::Info, command.toStdString() + ": " + text.english);
+        });
+        connect(&m_quit, &QuitSignals::quitRequested, this, [] { QCoreApplication::exit(0); });
+        connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkOwner);
+    }
+
+    int run() {
+        constexpr int OwnerCheckIntervalMs = 250;
+        log(LogEntry::Level::Info, "starting the cluster; daemon PID " + std::to_string(::getpid()));
+        m_ownerTimer.start(OwnerCheckIntervalMs);
+        m_backend.start();
+        const int status = QCoreApplication::exec();
+        m_isStopping = true;
+        m_server.close();
+        m_backend.stop();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
+        m_server.announceStop(m_failure.empty() ? makeText<Phrase::ClusterStopped>() : m_failure);
+        log(LogEntry::Level::Info, "the cluster has stopped");
+        return status;
+    }
+
+private:
+    void log(LogEntry::Level level, const std::string& message) const {
+        logToCluster(m_cluster, level, QString::fromStdString(message));
+    }
+    void listen() {
+        if (m_readyPipe < 0 || m_isStopping || !m_failure.empty()) return;
+        if (const Text error = m_server.listen(); !error.empty()) return fail(error);
+        redirect(STDERR_FILENO, m_cluster.logPath(), O_WRONLY | O_CREAT | O_APPEND);
+        [[maybe_unused]] const auto written = ::write(m_readyPipe, "\0", 1);
+        ::close(std::exchange(m_readyPipe, -1));
+    }
+    void fail(const Text& reason) {
+        m_failure = reason;
+        log(LogEntry::Level::Error, reason.english);
+        if (m_readyPipe >= 0) printError(reason.english);
+        QCoreApplication::exit(ExitRefused);
+    }
+    void onBatch(const trace::BatchPtr& batch) {
+        m_backend.backend().acknowledge();
+        for (const trace::Violation& each : batch->violations)
+            log(LogEntry::Level::Error, "invariant " + each.checkerId + " violated: " + each.text.english);
+        m_server.feed(*batch);
+    }
+    void checkOwner() const {
+        const qint64 owner = m_cluster.owner();
+        // A process that has exited has no executable, even before its parent has reaped it.
+        std::error_code error;
+        if (owner != 0) (void)std::filesystem::read_symlink("/proc/" + std::to_string(owner) + "/exe", error);
+        if (error != std::errc::no_such_file_or_directory && QFileInfo::exists(m_cluster.directory())) return;
+        log(LogEntry::Level::Info, "the process that owns the cluster has exited");
+        QCoreApplication::exit(0);
+    }
+
+    const Cluster m_cluster;
+    QuitSignals m_quit;
+    BackendHandle m_backend;
+    CommandDispatcher m_dispatcher;
+    DaemonServer m_server;
+    QTimer m_ownerTimer;
+    int m_readyPipe;  ///< -1 once the daemon is listening
+    Text m_failure;
+    bool m_isStopping = false;
+};
+
+}  // namespace
+
+int runDaemon(const Cluster& cluster, int argc, char** argv) {
+    int ready[2] = {-1, -1};
+    const pid_t child = ::pipe(ready) == 0 ? ::fork() : -1;
+    if (child < 0) return failWith("cannot start the daemon: " + qt_error_string(errno).toStdString(), ExitRefused);
+    if (child > 0) {
+        ::close(ready[1]);
+        char status = ExitRefused;  // The pipe closes without data if the daemon exits.
+        [[maybe_unused]] const auto count = ::read(ready[0], &status, 1);
+        return status;
+    }
+    detachFromCaller(ready[1]);
+    ::fcntl(ready[1], F_SETFD, FD_CLOEXEC);
+    redirect(STDIN_FILENO, u"/dev/null"_s, O_RDONLY);
+    redirect(STDOUT_FILENO, u"/dev/null"_s, O_WRONLY);
+    const QCoreApplication application(argc, argv);
+    const auto lock = FileLock::acquire(cluster.daemonLockPath());
+    if (!lock) return failWith(lock.error().message());
+    if (!*lock) return failWith(makeText<Phrase::ClusterAlreadyRunning>(cluster.directory().toStdString()).english);
+    const auto servers = cluster.servers();
+    if (!servers) return failWith(servers.error().message());
+    return Daemon(cluster, {*servers}, ready[1]).run();
+}
+
+}  // namespace qs::app

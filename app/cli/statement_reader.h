@@ -1,0 +1,78 @@
+// Reads scenario statements from standard input and executes them in order. Each statement gets one response line,
+// which starts with "ok" or "error". An `on` step and its indented block are one statement, which ends at the next
+// unindented or empty line.
+#pragma once
+
+#include <QObject>
+#include <QQueue>
+#include <set>
+
+#include "app/backend/api/command_dispatcher.h"
+#include "app/cli/async_line_reader.h"
+
+namespace qs::app {
+
+/// Returns the one-line summary of the commands.
+QString commandHelp();
+
+class StatementReader : public QObject {
+    Q_OBJECT
+public:
+    /// `ensemble` describes the running ensemble. `dispatcher` must outlive this object.
+    StatementReader(sim::SimulatorConfig ensemble, CommandDispatcher& dispatcher);
+
+    /// Input is queued until this is called.
+    void start();
+    void stop();
+    // The receiver of stepsRequested() must call one of these two functions.
+    void onStepsEnded(const scenario::ScenarioReport& report);
+    void refuseSteps(const QString& reason);
+    void onViolation(const std::string& checkId) { m_violated.insert(checkId); }
+    /// Returns the exit code for the worst outcome so far.
+    int exitCode() const;
+
+signals:
+    void responseReady(const QString& line);
+    /// Requests that the steps be played. Commands on their own go to the dispatcher instead.
+    void stepsRequested(const qs::scenario::Scenario& steps);
+    void requestSent(const std::string& client);
+    void readFailed(int error);
+    /// The input has ended, or has requested `quit`.
+    void ended();
+
+private:
+    /// A statement that is being played.
+    struct Playing {
+        qsizetype lineCount = 0;  ///< Its number of lines in m_lines.
+        std::size_t endStep = 0;  ///< The index after its last step.
+    };
+
+    void enqueue(const QByteArray& line);
+    void proceed();
+    /// Returns the number of lines of the statement that starts at `first`, or 0 if more may follow.
+    qsizetype statementLength(qsizetype first) const;
+    /// Returns the line counts of the statements up to the last queued `on` block, or nothing if no whole block is
+    /// queued.
+    QList<qsizetype> statementsWithTriggers() const;
+    /// Handles a line that is not a scenario step. Returns false for any other line.
+    bool handleDirectly(const QByteArray& line);
+    std::optional<Error> play(const QList<qsizetype>& lineCounts);
+    void respond(int exitCode, const QString& text);
+
+    const sim::SimulatorConfig m_ensemble;
+    CommandDispatcher& m_dispatcher;
+    AsyncLineReader m_input;
+    QQueue<QByteArray> m_lines;
+    /// The earlier statements that define names or parameters. They are parsed again, but not executed again.
+    QByteArrayList m_definitions;
+    QList<Playing> m_playing;
+    scenario::Scenario m_steps;  ///< The steps of m_playing.
+    std::set<std::string> m_violated;
+    std::set<std::string> m_expectedViolations;
+    int m_exitCode = 0;
+    bool m_isRunning = false;
+    bool m_isBusy = false;
+    bool m_hasInputEnded = false;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,51 @@
+// Value types for the state of a local cluster's server processes.
+#pragma once
+
+#include <QList>
+#include <QStringList>
+
+#include "engine/base/protocol.h"
+#include "engine/trace/record/record.h"
+
+namespace qs::app {
+
+/// The trace records a graceful stop as a command with this prefix, followed by the server ID.
+inline constexpr std::string_view StopCommandPrefix = "stop ";
+
+struct ServerStatus {
+    NodeId id;
+    quint16 clientPort = 0;
+    qint64 pid = 0;  ///< 0 if the server is not running, in which case all later fields have their defaults
+    trace::Role role = trace::Role::Down;
+    bool isServing = false;
+    bool isFrozen = false;
+    bool needsRestart = false;  ///< The configuration file has changed since the server started.
+    quint64 lastZxid = 0;
+    int connectionCount = 0;
+    qint64 residentBytes = 0;
+    qint64 uptimeMs = 0;
+
+    bool isHealthy() const { return isServing && !isFrozen; }
+    bool operator==(const ServerStatus&) const = default;
+};
+
+struct ServersReport {
+    Protocol protocol = Protocol::Zab;
+    QString host;                 ///< The address to which clients connect.
+    QList<ServerStatus> servers;  ///< Ordered by ID.
+    /// The configuration has changed in a way that all servers must adopt at once, so a rolling restart cannot apply
+    /// it.
+    bool needsClusterRestart = false;
+    quint64 violationCount = 0;  ///< The number of invariant violations since the cluster started.
+
+    /// Returns the connect string, which includes the servers that are down.
+    QString address() const {
+        QStringList out;
+        for (const ServerStatus& server : servers)
+            out << host + u':' + QString::number(server.clientPort);
+        return out.join(u',');
+    }
+    bool operator==(const ServersReport&) const = default;
+};
+
+}  // namespace qs::app

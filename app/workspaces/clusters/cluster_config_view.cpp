@@ -1,0 +1,60 @@
+#include "app/workspaces/clusters/cluster_config_view.h"
+
+#include <QTreeWidget>
+
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+ClusterConfigView::ClusterConfigView(QWidget* parent)
+    : QWidget(parent),
+      m_table(named(new QTreeWidget, u"clusterConfig"_s)),
+      m_setting(named(new QLineEdit, u"clusterSetting"_s)),
+      m_set(named(new QPushButton(tr("Set")), u"setSetting"_s)),
+      m_unset(named(new QPushButton(tr("Remove setting")), u"unsetSetting"_s)) {
+    m_table->setHeaderLabels({tr("Key"), tr("Servers"), tr("Value")});
+    m_table->setAccessibleName(tr("Settings"));
+    m_table->setRootIsDecorated(false);
+    m_table->setColumnWidth(0, scaled(280));
+    m_setting->setPlaceholderText(tr("KEY=VALUE, such as maxSessionTimeout=60000"));
+    m_setting->setAccessibleName(tr("Setting"));
+    vbox(this, {0, 8, 0, 0}, {hbox({{m_setting, 1}, m_set, m_unset}), {m_table, 1}});
+    connect(m_table, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem* item) {
+        m_setting->setText(item->text(0) + u'=' + (isSecretSetting(item->text(0)) ? QString() : item->text(2)));
+        m_setting->setFocus();
+    });
+    connect(m_setting, &QLineEdit::textChanged, this, &ClusterConfigView::updateButtons);
+    connect(m_setting, &QLineEdit::returnPressed, m_set, &QPushButton::click);
+    connect(m_set, &QPushButton::clicked, this, [this] { emit changeRequested({m_setting->text().trimmed()}); });
+    connect(m_unset, &QPushButton::clicked, this, [this] { emit changeRequested({u"--unset"_s, typedKey()}); });
+    updateButtons();
+}
+
+void ClusterConfigView::setSettings(const QList<ConfigEntry>& settings) {
+    if (std::exchange(m_settings, settings) == settings) return;
+    m_table->clear();
+    for (const ConfigEntry& entry : settings) {
+        auto* item =
+            new QTreeWidgetItem(m_table, {entry.key, entry.server ? QString::number(entry.server.value) : tr("All"),
+                                          isSecretSetting(entry.key) ? u"••••••••"_s : entry.value});
+        item->setToolTip(0, isEditableKey(entry.key) ? tr("Double-click to edit")
+                                                     : tr("To change this setting, edit the zoo.cfg files."));
+    }
+    updateButtons();
+}
+
+QString ClusterConfigView::typedKey() const {
+    return m_setting->text().section(u'=', 0, 0).trimmed();
+}
+
+void ClusterConfigView::updateButtons() {
+    m_set->setEnabled(m_setting->text().contains(u'=') && !typedKey().startsWith(u'-'));
+    m_unset->setEnabled(std::ranges::count(m_settings, typedKey(), &ConfigEntry::key) > 0);
+}
+
+}  // namespace qs::app
+
+#include "moc_cluster_config_view.cpp"

@@ -1,0 +1,36 @@
+// The settings of a cluster's zoo.cfg files, and a field that changes one setting on all servers.
+#pragma once
+
+#include <QWidget>
+
+#include "app/backend/cluster/cluster_config.h"
+
+class QLineEdit;
+class QPushButton;
+class QTreeWidget;
+
+namespace qs::app {
+
+class ClusterConfigView : public QWidget {
+    Q_OBJECT
+public:
+    explicit ClusterConfigView(QWidget* parent = nullptr);
+
+    void setSettings(const QList<ConfigEntry>& settings);
+
+signals:
+    /// The arguments follow `quorumscope cluster config NAME`.
+    void changeRequested(const QStringList& arguments);
+
+private:
+    QString typedKey() const;
+    void updateButtons();
+
+    QList<ConfigEntry> m_settings;
+    QTreeWidget* m_table;
+    QLineEdit* m_setting;
+    QPushButton* m_set;
+    QPushButton* m_unset;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,160 @@
+#include "app/workspaces/clusters/cluster_list.h"
+
+#include <QStyledItemDelegate>
+
+#include "app/backend/remote/saved_connection.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Draws a title with a state on its right, and lines of details below.
+class ClusterEntryDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
+        const qsizetype lines = 1 + index.data(ClusterList::DetailsRole).toStringList().size();
+        return {0, static_cast<int>(lines) * scaled(LineHeight) + 2 * scaled(Padding)};
+    }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const Theme theme = themeOf(option.palette);
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        if (option.state & QStyle::State_Selected) {
+            painter->setPen(QPen(theme.accent, option.state & QStyle::State_HasFocus ? 2 : 1));
+            painter->setBrush(theme.selectionBackground);
+            painter->drawRoundedRect(QRectF(option.rect).adjusted(1.5, 1.5, -1.5, -1.5), 6, 6);
+        }
+        QRectF line = option.rect.adjusted(scaled(Padding), scaled(Padding), -scaled(Padding), 0);
+        line.setHeight(scaled(LineHeight));
+        const QString state = index.data(ClusterList::StateRole).toString();
+        const auto color = index.data(ClusterList::StateColorRole).value<QColor>();
+        painter->setFont(uiFont(FontSize::Small));
+        painter->setPen(color.isValid() ? color : theme.mutedText);
+        painter->drawText(line, Qt::AlignRight | Qt::AlignVCenter, state);
+        const int stateWidth = painter->fontMetrics().horizontalAdvance(state) + scaled(Padding);
+        const bool isHeading = !(index.flags() & Qt::ItemIsSelectable);
+        painter->setFont(uiFont(isHeading ? FontSize::Small : FontSize::Body, true));
+        painter->setPen(isHeading ? theme.mutedText : theme.text);
+        drawTextLine(*painter, line.adjusted(0, 0, -stateWidth, 0), index.data().toString(), Qt::ElideRight);
+        painter->setFont(uiFont(FontSize::Small));
+        painter->setPen(theme.mutedText);
+        for (const QString& detail : index.data(ClusterList::DetailsRole).toStringList()) {
+            line.translate(0, line.height());
+            drawTextLine(*painter, line, detail, Qt::ElideRight);
+        }
+        painter->restore();
+    }
+
+private:
+    static constexpr int LineHeight = 20;
+    static constexpr int Padding = 9;
+};
+
+}  // namespace
+
+QString clusterStateText(const ClusterStatus& status) {
+    if (status.lacksQuorum()) return ClusterList::tr("No quorum");
+    if (status.state == Cluster::State::Running) return ClusterList::tr("Running");
+    return status.state == Cluster::State::Stopped ? ClusterList::tr("Stopped") : ClusterList::tr("Crashed");
+}
+
+QString protocolTitle(Protocol protocol) {
+    return traitsOf(protocol).hasSlots ? u"Multi-Paxos"_s : u"ZAB"_s;
+}
+
+ClusterList::ClusterList(QWidget* parent) : QListWidget(parent) {
+    setObjectName(u"clusterList"_s);
+    setAccessibleName(tr("Local clusters and connections"));
+    setFrameShape(QFrame::NoFrame);
+    viewport()->setAutoFillBackground(false);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setItemDelegate(new ClusterEntryDelegate(this));
+    connect(this, &QListWidget::currentRowChanged, this, &ClusterList::announceSelection);
+}
+
+QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& clusters) const {
+    const Theme theme = themeOf(palette());
+    QList<Entry> out{{{Qt::DisplayRole, tr("Local clusters")}}};
+    for (const ClusterStatus& cluster : clusters) {
+        const QList<ServerStatus>& servers = cluster.report.servers;
+        QStringList details{tr("Invalid configuration")};
+        if (!servers.isEmpty()) {
+            details = {tr("%1, %n server(s)", nullptr, static_cast<int>(servers.size()))
+                           .arg(protocolTitle(cluster.report.protocol)),
+                       servers.size() == 1
+                           ? tr("Port %1").arg(servers.first().clientPort)
+                           : tr("Ports %1 to %2").arg(servers.first().clientPort).arg(servers.last().clientPort)};
+        }
+        const bool isDown = cluster.state == Cluster::State::Crashed || cluster.lacksQuorum();
+        const QColor color = isDown                                     ? theme.statusError
+                             : cluster.state == Cluster::State::Running ? theme.statusOk
+                                                                        : QColor();
+        const QString state = clusterStateText(cluster);
+        out.append({{Qt::DisplayRole, cluster.name},
+                    {ClusterRole, cluster.name},
+                    {DetailsRole, details},
+                    {StateRole, state},
+                    {StateColorRole, color},
+                    {Qt::AccessibleDescriptionRole, (QStringList{state} + details).join(u", ")}});
+    }
+    const QList<SavedConnection> connections = savedConnections();
+    if (!connections.isEmpty()) out.append({{Qt::DisplayRole, tr("Connections")}});
+    for (const SavedConnection& each : connections) {
+        const QColor color = each.backgroundColor();
+        out.append({{Qt::DisplayRole, each.title()},
+                    {AddressRole, each.address},
+                    {DetailsRole, each.name.isEmpty() ? QStringList() : QStringList{each.address}},
+                    {StateRole, color.isValid() ? u"●"_s : QString()},
+                    {StateColorRole, color}});
+    }
+    return out;
+}
+
+void ClusterList::setClusters(const QList<ClusterStatus>& clusters) {
+    const QList<Entry> entries = entriesFor(clusters);
+    if (std::exchange(m_entries, entries) == entries) return;
+    int row = -1;
+    {
+        const QSignalBlocker blocker(this);
+        clear();
+        for (const Entry& entry : entries) {
+            auto* added = new QListWidgetItem(this);
+            model()->setItemData(indexFromItem(added), entry);
+            const std::pair key{entry.value(ClusterRole).toString(), entry.value(AddressRole).toString()};
+            if (key.first.isEmpty() && key.second.isEmpty()) {
+                added->setFlags(Qt::NoItemFlags);
+            } else if (row < 0 || key == m_selected) {
+                row = count() - 1;
+            }
+        }
+        setCurrentRow(row);
+    }
+    selectCluster(m_wanted);
+    announceSelection();
+}
+
+void ClusterList::selectCluster(const QString& name) {
+    m_wanted = name;
+    for (int row = 0; row < count() && !m_wanted.isEmpty(); ++row) {
+        if (item(row)->data(ClusterRole) != m_wanted) continue;
+        m_wanted.clear();
+        setCurrentRow(row);
+    }
+}
+
+void ClusterList::announceSelection() {
+    const Entry entry = m_entries.value(currentRow());
+    const std::pair key{entry.value(ClusterRole).toString(), entry.value(AddressRole).toString()};
+    if (std::exchange(m_selected, key) != key) emit entrySelected(key.first, key.second);
+}
+
+}  // namespace qs::app
+
+#include "moc_cluster_list.cpp"

@@ -1,0 +1,41 @@
+// The list of local clusters and saved connections on the left of the Clusters tab.
+#pragma once
+
+#include <QListWidget>
+
+#include "app/backend/daemon/daemon_connection.h"
+
+namespace qs::app {
+
+/// Returns "Running", "Stopped" or "Crashed" in the UI language.
+QString clusterStateText(const ClusterStatus& status);
+QString protocolTitle(Protocol protocol);
+
+class ClusterList : public QListWidget {
+    Q_OBJECT
+public:
+    /// An item has a cluster's name or a connection's address. A heading has neither.
+    enum Role { ClusterRole = Qt::UserRole, AddressRole, DetailsRole, StateRole, StateColorRole };
+
+    explicit ClusterList(QWidget* parent = nullptr);
+
+    /// Lists the clusters and the saved connections, and keeps the selection if its item still exists.
+    void setClusters(const QList<ClusterStatus>& clusters);
+    /// Selects the cluster now, or as soon as it is listed.
+    void selectCluster(const QString& name);
+
+signals:
+    /// At most one of the arguments is not empty.
+    void entrySelected(const QString& cluster, const QString& address);
+
+private:
+    using Entry = QMap<int, QVariant>;
+    QList<Entry> entriesFor(const QList<ClusterStatus>& clusters) const;
+    void announceSelection();
+
+    QList<Entry> m_entries;
+    std::pair<QString, QString> m_selected;
+    QString m_wanted;
+};
+
+}  // namespace qs::app

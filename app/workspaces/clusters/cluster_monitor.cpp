@@ -1,0 +1,104 @@
+#include "app/workspaces/clusters/cluster_monitor.h"
+
+#include <QDir>
+#include <QEvent>
+#include <QPromise>
+#include <QThreadPool>
+#include <QWidget>
+
+#include "app/common/handoff.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Returns the thread pool for polls. It is never destroyed, because its destructor could hang on an unresponsive disk.
+QThreadPool& pool() {
+    constexpr int Threads = 8;  // generous, because a thread that hangs on a dead disk is never freed
+    static auto* const instance = [] {
+        auto* made = new QThreadPool;
+        made->setMaxThreadCount(Threads);
+        // Wait for running polls at shutdown, because a thread that outlives the application would use destroyed Qt
+        // objects.
+        qAddPostRoutine([] {
+            constexpr int WaitMs = 500;
+            pool().clear();
+            pool().waitForDone(WaitMs);
+        });
+        return made;
+    }();
+    return *instance;
+}
+
+}  // namespace
+
+ClusterMonitor::ClusterMonitor(QWidget& view) : QObject(&view), m_view(view) {
+    m_timer.setSingleShot(true);
+    view.installEventFilter(this);
+    connect(&m_timer, &QTimer::timeout, this, &ClusterMonitor::poll);
+    connect(&m_watcher, &QFutureWatcherBase::finished, this, &ClusterMonitor::onPolled);
+}
+
+bool ClusterMonitor::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Show) m_timer.start(0);
+    return false;
+}
+
+void ClusterMonitor::select(const QString& name) {
+    m_next = std::make_shared<Poll>();
+    if (!name.isEmpty()) m_next->log.emplace(m_next->selected.emplace(Cluster::rootDirectory() + u'/' + name));
+    poll();
+}
+
+void ClusterMonitor::poll() {
+    if (m_running || !m_view.isVisible()) return;
+    m_running = m_next;
+    const auto promise = std::make_shared<QPromise<void>>();
+    m_watcher.setFuture(promise->future());
+    std::function<void()> task = [promise, running = m_running] {
+        handoff::acquireFence();
+        promise->start();
+        running->run();
+        handoff::releaseFence();
+        promise->finish();
+    };
+    handoff::releaseFence();
+    pool().start(std::move(task));
+}
+
+void ClusterMonitor::Poll::run() {
+    constexpr int DaemonTimeoutMs = 4'000;  // A daemon does not respond while it waits for a server to stop.
+    constexpr qint64 MaxLogBytes = 128 << 10;
+    clusters = readAllClusters();
+    details = {};
+    if (!selected) return;
+    details.status = readClusterStatus(*selected, DaemonTimeoutMs);
+    details.directory = selected->directory();
+    details.ownerPid = selected->owner();
+    if (const auto command = FileLock::holderOf(selected->commandLockPath())) {
+        details.commandPid = command->pid;
+        details.progress = RestartProgress::fromNote(command->note);
+    }
+    const auto set = selected->servers();
+    if (const auto entries = set ? readConfigEntries(*set) : set.error()) details.settings = *entries;
+    if (set) details.servers = *set;
+    if (!set && !details.status.error) details.status.error = set.error();
+    details.recordings =
+        QDir(selected->recordingsDirectory()).entryList({QStringLiteral("*.qsrec")}, QDir::Files, QDir::Time);
+    details.newLogEntries = log->read(MaxLogBytes);
+}
+
+void ClusterMonitor::onPolled() {
+    constexpr int DetailsIntervalMs = 250;
+    constexpr int ListIntervalMs = 1'000;
+    handoff::acquireFence();
+    const std::shared_ptr<Poll> done = m_running;
+    emit clustersRead(done->clusters);
+    if (done == m_next && done->selected) emit detailsRead(done->details);
+    m_running.reset();
+    m_timer.start(done != m_next ? 0 : done->selected ? DetailsIntervalMs : ListIntervalMs);
+}
+
+}  // namespace qs::app
+
+#include "moc_cluster_monitor.cpp"

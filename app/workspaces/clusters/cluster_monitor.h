@@ -1,0 +1,63 @@
+// Polls the local clusters on a worker thread while a widget is visible, because the disk or a daemon may be slow.
+#pragma once
+
+#include <QFutureWatcher>
+#include <QTimer>
+#include <memory>
+
+#include "app/backend/cluster/cluster_config.h"
+#include "app/backend/cluster/cluster_log.h"
+#include "app/backend/daemon/daemon_connection.h"
+
+namespace qs::app {
+
+struct ClusterDetails {
+    ClusterStatus status;  ///< The name is empty if no cluster is selected.
+    QString directory;
+    ServerSet servers;  ///< Empty if the configuration files cannot be read.
+    qint64 ownerPid = 0;
+    std::optional<qint64> commandPid;  ///< The process that is changing the cluster, if any.
+    RestartProgress progress;
+    QList<ConfigEntry> settings;
+    QStringList recordings;  ///< File names, newest first.
+    QList<LogEntry> newLogEntries;
+};
+
+class ClusterMonitor : public QObject {
+    Q_OBJECT
+public:
+    /// `view` becomes the parent.
+    explicit ClusterMonitor(QWidget& view);
+
+    /// Selects the cluster whose details are read. Its log is reported from the start again.
+    void select(const QString& name);
+    void poll();
+
+signals:
+    void clustersRead(const QList<qs::app::ClusterStatus>& clusters);
+    void detailsRead(const qs::app::ClusterDetails& details);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    /// Only the worker thread may access this while a poll is in progress.
+    struct Poll {
+        std::optional<Cluster> selected;
+        std::optional<ClusterLogReader> log;
+        QList<ClusterStatus> clusters;
+        ClusterDetails details;
+
+        void run();
+    };
+
+    void onPolled();
+
+    QWidget& m_view;
+    QTimer m_timer;
+    QFutureWatcher<void> m_watcher;
+    std::shared_ptr<Poll> m_next = std::make_shared<Poll>();
+    std::shared_ptr<Poll> m_running;  ///< Null between polls.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,258 @@
+#include "app/workspaces/clusters/cluster_page.h"
+
+#include <signal.h>
+
+#include <QCheckBox>
+#include <QDateTime>
+#include <QDesktopServices>
+#include <QListWidget>
+#include <QMessageBox>
+#include <QProgressBar>
+#include <QTabWidget>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/code_snippet_box.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/workspaces/clusters/cluster_config_view.h"
+#include "app/workspaces/clusters/cluster_list.h"
+#include "app/workspaces/clusters/cluster_log_view.h"
+#include "app/workspaces/clusters/cluster_process.h"
+#include "app/workspaces/clusters/cluster_server_table.h"
+#include "app/workspaces/remote/server_charts.h"
+#include "app/workspaces/remote/server_table.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+ClusterPage::ClusterPage(QWidget* parent)
+    : QWidget(parent),
+      m_title(named(new Label, u"clusterTitle"_s)),
+      m_summary(named(new ElidedLabel, u"clusterSummary"_s)),
+      m_startStop(named(new PageButton({}), u"startStopCluster"_s)),
+      m_rolling(named(new PageButton(tr("Rolling restart")), u"rollingRestart"_s)),
+      m_remove(named(new PageButton(tr("Remove...")), u"removeCluster"_s)),
+      m_open(named(new PageButton(tr("Open in Explore")), u"openCluster"_s)),
+      m_address(named(new CodeSnippetBox, u"clusterAddress"_s)),
+      m_background(named(new QCheckBox(tr("Keep running when this window closes")), u"clusterBackground"_s)),
+      m_bannerText(named(wrappingLabel(nullptr), u"clusterBanner"_s)),
+      m_progress(new QProgressBar),
+      m_bannerButton(named(new PageButton({}), u"clusterBannerButton"_s)),
+      m_servers(new ClusterServerTable),
+      m_logs(new ClusterLogView),
+      m_config(new ClusterConfigView),
+      m_metrics(new QWidget),
+      m_prometheus(named(new ElidedLabel, u"clusterPrometheus"_s)),
+      m_recordings(named(new QListWidget, u"clusterRecordings"_s)),
+      m_record(named(new PageButton(tr("Save recording")), u"recordCluster"_s)) {
+    m_address->setAccessibleName(tr("Connect string"));
+    for (PageButton* button : {m_startStop, m_rolling, m_remove, m_open, m_bannerButton, m_record})
+        button->setCompact(true);
+    QLayout* header = createHeader();
+    QLayout* address = hbox({new Label(m_address->accessibleName()),
+                             {m_address, 1},
+                             m_address->makeCopyButton(tr("Copy the connect string")),
+                             m_background});
+    vbox(this, {20, 12, 20, 8}, {header, address, createBanner(), m_servers, {createTabs(), 1}})->setSpacing(10);
+    connect(m_servers, &ClusterServerTable::commandRequested, this, &ClusterPage::commandRequested);
+    connect(m_background, &QCheckBox::clicked, this, &ClusterPage::setRunsInBackground);
+    reset({});
+}
+
+QLayout* ClusterPage::createHeader() {
+    m_title->setFont(uiFont(FontSize::Heading, true));
+    m_title->setMaximumWidth(scaled(220));
+    m_summary->setForegroundRole(QPalette::PlaceholderText);
+    m_rolling->setToolTip(tr("Restart one server at a time, the leader last, without losing the quorum"));
+    m_open->setPrimary(true);
+    connect(m_startStop, &QPushButton::clicked, this, [this] {
+        m_details.status.state == Cluster::State::Running ? request(u"stop"_s) : emit startRequested(m_details.status);
+    });
+    connect(m_rolling, &QPushButton::clicked, this, [this] { request(u"restart"_s, {u"--rolling"_s}); });
+    connect(m_remove, &QPushButton::clicked, this, &ClusterPage::confirmRemove);
+    connect(m_open, &QPushButton::clicked, this, [this] { emit openRequested(m_details.status.name); });
+    QLayout* out = hbox({m_title, {m_summary, 1}, m_startStop, m_rolling, m_remove, m_open});
+    out->setSpacing(10);
+    return out;
+}
+
+QWidget* ClusterPage::createBanner() {
+    auto* frame = new QFrame;
+    frame->setFrameShape(QFrame::StyledPanel);
+    m_progress->setTextVisible(false);
+    hbox(frame, {12, 6, 8, 6}, {{m_bannerText, 2}, {m_progress, 1}, m_bannerButton});
+    connect(m_bannerButton, &QPushButton::clicked, this, [this] {
+        if (m_details.progress.total == 0)
+            return request(u"restart"_s, canRestartRolling() ? QStringList{u"--rolling"_s} : QStringList());
+        if (m_details.commandPid > 0) ::kill(static_cast<pid_t>(*m_details.commandPid), SIGTERM);
+    });
+    return m_banner = frame;
+}
+
+QTabWidget* ClusterPage::createTabs() {
+    auto* tabs = named(new QTabWidget, u"clusterTabs"_s);
+    tabs->setDocumentMode(true);
+    tabs->addTab(m_logs, tr("Logs"));
+    tabs->addTab(m_config, tr("Configuration"));
+    tabs->addTab(m_metrics, tr("Metrics"));
+    tabs->addTab(createRecordings(), tr("Recordings"));
+    m_prometheus->setForegroundRole(QPalette::PlaceholderText);
+    vbox(m_metrics, {0, 8, 0, 0}, {m_prometheus});
+    connect(tabs, &QTabWidget::currentChanged, this, &ClusterPage::updateMetrics);
+    connect(m_logs, &ClusterLogView::folderRequested, this,
+            [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_details.directory)); });
+    connect(m_config, &ClusterConfigView::changeRequested, this,
+            [this](const QStringList& arguments) { request(u"config"_s, arguments); });
+    return tabs;
+}
+
+QWidget* ClusterPage::createRecordings() {
+    auto* out = new QWidget;
+    auto* hint = new ElidedLabel;
+    hint->setText(tr("A recording has everything since the cluster started. Double-click one to open it."));
+    hint->setForegroundRole(QPalette::PlaceholderText);
+    m_recordings->setAccessibleName(tr("Recordings"));
+    vbox(out, {0, 8, 0, 0}, {hbox({m_record, {hint, 1}}), {m_recordings, 1}});
+    connect(m_record, &QPushButton::clicked, this, [this] {
+        const QString folder = Cluster(m_details.directory).recordingsDirectory();
+        QDir().mkdir(folder);
+        request(u"record"_s, {folder + QDateTime::currentDateTime().toString(u"/yyyy-MM-dd-HHmmss") + u".qsrec"_s});
+    });
+    connect(m_recordings, &QListWidget::itemActivated, this, [this](const QListWidgetItem* item) {
+        emit recordingRequested(Cluster(m_details.directory).recordingsDirectory() + u'/' + item->text());
+    });
+    return out;
+}
+
+void ClusterPage::request(const QString& action, const QStringList& arguments) {
+    emit commandRequested(QStringList{action, m_details.status.name} + arguments);
+}
+
+bool ClusterPage::canRestartRolling() const {
+    const ServersReport& report = m_details.status.report;
+    const auto isServingVoter = [](const ServerStatus& s) { return s.isHealthy() && s.role != trace::Role::Observing; };
+    return std::ranges::count_if(report.servers, isServingVoter) >= 3 && !report.needsClusterRestart;
+}
+
+void ClusterPage::setRunsInBackground(bool on) {
+    setKeepsClustersRunning(on);
+    if (m_details.status.state != Cluster::State::Running) return;
+    if (const auto error = Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()))
+        QMessageBox::warning(this, tr("Not saved"), translated(*error));
+}
+
+void ClusterPage::confirmRemove() {
+    const QString name = m_details.status.name;
+    const QString text =
+        m_details.servers.ownsData || m_details.servers.servers.empty()
+            ? tr("The cluster %1 will stop. Its logs, its recordings and the data in its directory will be deleted.")
+            : tr("The cluster %1 will stop. Its logs and recordings will be deleted. Your own configuration files and "
+                 "data directories will be kept.");
+    auto* box = new QMessageBox(QMessageBox::Warning, tr("Remove cluster"), text.arg(name), QMessageBox::Cancel, this);
+    box->setObjectName(u"confirmRemoveCluster"_s);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    connect(box->addButton(tr("&Remove"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, [this, name] {
+        emit commandRequested({u"remove"_s, name});
+    });
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
+}
+
+void ClusterPage::reset(const QString& name) {
+    m_logs->clear();
+    ClusterDetails empty;
+    empty.status.name = name;
+    empty.commandPid = 0;  // disables the actions
+    setDetails(empty);
+}
+
+void ClusterPage::setDetails(const ClusterDetails& details) {
+    if (std::exchange(m_details, details).recordings != details.recordings) {
+        m_recordings->clear();
+        m_recordings->addItems(details.recordings);
+    }
+    const ServersReport& report = details.status.report;
+    const bool isRunning = details.status.state == Cluster::State::Running;
+    const bool isBusy = details.commandPid.has_value();
+    m_title->setText(details.status.name);
+    QStringList summary{clusterStateText(details.status), protocolTitle(report.protocol)};
+    if (isRunning && !details.status.error)
+        summary << tr("%1 of %2 serving")
+                       .arg(std::ranges::count_if(report.servers, &ServerStatus::isHealthy))
+                       .arg(report.servers.size());
+    m_summary->setText(report.servers.isEmpty() ? QString() : summary.join(u" · "));
+    m_startStop->setPlainText(isRunning ? tr("Stop") : tr("Start"));
+    m_startStop->setEnabled(!isBusy);
+    m_rolling->setEnabled(!isBusy && canRestartRolling());
+    m_remove->setEnabled(!isBusy);
+    m_open->setEnabled(isRunning);
+    m_record->setEnabled(isRunning);
+    if (m_address->toPlainText() != report.address()) m_address->setPlainText(report.address());
+    m_background->setChecked(isRunning ? details.ownerPid != QCoreApplication::applicationPid()
+                                       : keepsClustersRunning());
+    m_servers->setStatus(details.status, isBusy);
+    m_logs->setServers(report.servers);
+    m_logs->append(details.newLogEntries);
+    m_config->setSettings(details.settings);
+    updateBanner();
+    updateMetrics();
+}
+
+void ClusterPage::updateBanner() {
+    const ServersReport& report = m_details.status.report;
+    const RestartProgress& progress = m_details.progress;
+    QString text;
+    QString button;
+    if (progress.total > 0) {
+        text = tr("Rolling restart: waiting for server %1 (%2 of %3)")
+                   .arg(progress.server)
+                   .arg(progress.done + 1)
+                   .arg(progress.total);
+        button = tr("Cancel");
+    } else if (m_details.status.error) {
+        text = translated(*m_details.status.error);
+    } else if (report.violationCount > 0) {
+        text = tr("An invariant was violated. The log has the details.");
+    } else if (report.needsClusterRestart || std::ranges::any_of(report.servers, &ServerStatus::needsRestart)) {
+        text = tr("The configuration has changed. The servers must restart to apply it.");
+        button = canRestartRolling() ? tr("Rolling restart") : tr("Restart cluster");
+    }
+    m_bannerText->setText(text);
+    m_bannerButton->setPlainText(button);
+    m_bannerButton->setVisible(!button.isEmpty());
+    m_progress->setRange(0, std::max(progress.total, 1));
+    m_progress->setValue(progress.done);
+    m_progress->setVisible(progress.total > 0);
+    m_banner->setVisible(!text.isEmpty());
+}
+
+/// Polls the servers from the time the Metrics tab is first opened, because each poll is a connection in the trace.
+void ClusterPage::updateMetrics() {
+    const QStringList urls = m_details.servers.urls(&ServerEntry::metricsUrl);
+    m_prometheus->setText(
+        urls.isEmpty() ? tr("To enable Prometheus metrics, set metricsProvider.httpPort=7000 under Configuration.")
+                       : tr("Prometheus: %1").arg(urls.join(u"  ")));
+    const ServersReport& report = m_details.status.report;
+    const QString address =
+        m_metrics->isVisible() || report.address() == m_metricsAddress ? report.address() : QString();
+    if (std::exchange(m_metricsAddress, address) == address) return;
+    delete m_metrics->findChild<ServerCharts*>();
+    if (address.isEmpty()) return;
+    std::vector<client::ServerAddress> servers;
+    QStringList names;
+    for (const ServerStatus& server : report.servers) {
+        servers.push_back({report.host.toStdString(), server.clientPort});
+        names << tr("Server %1").arg(server.id.value) + u':';
+    }
+    auto* charts = new ServerCharts(names);
+    m_metrics->layout()->addWidget(charts);
+    connect(new ServerTableModel(servers, std::nullopt, charts), &ServerTableModel::reportReceived, charts,
+            [charts](int server, const std::optional<ServerReport>& sample) { charts->addSample(server, sample); });
+}
+
+}  // namespace qs::app
+
+#include "moc_cluster_page.cpp"

@@ -1,0 +1,75 @@
+// The right side of the Clusters tab for one local cluster: its actions, servers, logs, configuration, metrics and
+// recordings.
+#pragma once
+
+#include <QWidget>
+
+#include "app/workspaces/clusters/cluster_monitor.h"
+
+class QCheckBox;
+class QListWidget;
+class QProgressBar;
+class QTabWidget;
+
+namespace qs::app {
+
+class ClusterConfigView;
+class ClusterLogView;
+class ClusterServerTable;
+class CodeSnippetBox;
+class Label;
+class PageButton;
+
+class ClusterPage : public QWidget {
+    Q_OBJECT
+public:
+    explicit ClusterPage(QWidget* parent = nullptr);
+
+    /// Empties the page until the details of this cluster arrive.
+    void reset(const QString& name);
+    void setDetails(const ClusterDetails& details);
+
+signals:
+    /// Requests a `quorumscope cluster` command.
+    void commandRequested(const QStringList& arguments);
+    void startRequested(const qs::app::ClusterStatus& cluster);
+    void openRequested(const QString& name);
+    void recordingRequested(const QString& file);
+
+private:
+    QLayout* createHeader();
+    QWidget* createBanner();
+    QTabWidget* createTabs();
+    QWidget* createRecordings();
+    void request(const QString& action, const QStringList& arguments = {});
+    bool canRestartRolling() const;
+    void setRunsInBackground(bool on);
+    void confirmRemove();
+    void updateBanner();
+    void updateMetrics();
+
+    ClusterDetails m_details;
+    Label* m_title;
+    Label* m_summary;
+    PageButton* m_startStop;
+    PageButton* m_rolling;
+    PageButton* m_remove;
+    PageButton* m_open;
+    CodeSnippetBox* m_address;
+    QCheckBox* m_background;
+    /// Shows the progress of a rolling restart, an error, or that the configuration needs a restart.
+    QWidget* m_banner = nullptr;
+    Label* m_bannerText;
+    QProgressBar* m_progress;
+    PageButton* m_bannerButton;
+    ClusterServerTable* m_servers;
+    ClusterLogView* m_logs;
+    ClusterConfigView* m_config;
+    QWidget* m_metrics;
+    ElidedLabel* m_prometheus;
+    QString m_metricsAddress;  ///< The servers that the charts poll, or empty if there are no charts.
+    QListWidget* m_recordings;
+    PageButton* m_record;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,84 @@
+#include "app/workspaces/clusters/cluster_process.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QSettings>
+
+#include "app/backend/cluster/cluster_config.h"
+#include "app/backend/daemon/daemon_backend.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Replaces secret settings with "-", and returns them as the command's input. Other users can read a command line.
+QByteArray takeSecrets(QStringList& arguments) {
+    QByteArray out;
+    for (QString& argument : arguments)
+        if (argument.contains(u'=') && isSecretSetting(argument))
+            out += std::exchange(argument, u"-"_s).toUtf8() + '\n';
+    return out;
+}
+
+}  // namespace
+
+void runClusterProcess(const QStringList& arguments, QObject* context,
+                       const std::function<void(bool ok, const QString& message)>& done) {
+    auto* process = new QProcess(qApp);
+    QObject::connect(process, &QProcess::finished, context, [process, done](int code, QProcess::ExitStatus status) {
+        const bool ok = status == QProcess::NormalExit && code == 0;
+        const QString output =
+            QString::fromUtf8(ok ? process->readAllStandardOutput() : process->readAllStandardError());
+        done(ok, !ok && output.isEmpty() ? process->errorString() : output.split(u"quorumscope: "_s).last().trimmed());
+    });
+    QObject::connect(process, &QProcess::errorOccurred, context, [process, done](QProcess::ProcessError error) {
+        if (error != QProcess::FailedToStart) return;
+        process->deleteLater();
+        done(false, process->program() + u": "_s + process->errorString());
+    });
+    QObject::connect(process, &QProcess::finished, process, &QObject::deleteLater);
+    // SIGTERM lets a rolling restart finish its current server.
+    QObject::connect(qApp, &QCoreApplication::aboutToQuit, process, [process] {
+        process->terminate();
+        process->waitForFinished();
+    });
+    QStringList all = QStringList{u"cluster"_s, arguments.first()} + languageArguments() + arguments.mid(1);
+    const QByteArray secrets = takeSecrets(all);
+    process->start(quorumscopeProgramPath(), all);
+    if (!secrets.isEmpty()) process->write(secrets);
+    process->closeWriteChannel();
+}
+
+QString clusterCommandLine(const QStringList& arguments) {
+    static const QRegularExpression plain(uR"(^[\w./:=,@+-]+$)"_s);
+    QStringList words = arguments;
+    takeSecrets(words);
+    if (const qsizetype owner = words.indexOf(u"--owner"); owner >= 0) words.remove(owner, 2);
+    for (QString& word : words)
+        if (!word.contains(plain)) word = u'\'' + QString(word).replace(u'\'', u"'\\''"_s) + u'\'';
+    return u"quorumscope cluster "_s + words.join(u' ');
+}
+
+bool keepsClustersRunning() {
+    return QSettings().value(u"local/keepRunning"_s).toBool();
+}
+
+void setKeepsClustersRunning(bool on) {
+    QSettings().setValue(u"local/keepRunning"_s, on);
+}
+
+QStringList clusterStartArguments(const QString& name) {
+    QStringList out{u"start"_s, name};
+    if (!keepsClustersRunning()) out << u"--owner"_s << QString::number(QCoreApplication::applicationPid());
+    return out;
+}
+
+QStringList languageArguments() {
+    return {u"--language"_s, QLocale().language() == QLocale::Chinese ? u"zh_CN"_s : u"en"_s};
+}
+
+}  // namespace qs::app

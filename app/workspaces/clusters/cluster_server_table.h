@@ -1,0 +1,33 @@
+// The table of a local cluster's servers, with the buttons that stop, kill and restart each one.
+#pragma once
+
+#include <QTableWidget>
+
+#include "app/backend/daemon/daemon_connection.h"
+
+namespace qs::app {
+
+class ClusterServerTable : public QTableWidget {
+    Q_OBJECT
+public:
+    enum Column { Id, State, Role, Port, Pid, LastZxid, Connections, Memory, Uptime, Actions };
+
+    explicit ClusterServerTable(QWidget* parent = nullptr);
+
+    /// While `isBusy` is set, another command is changing the cluster, and only faults can be injected.
+    void setStatus(const ClusterStatus& status, bool isBusy);
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
+signals:
+    /// Requests a `quorumscope cluster` command.
+    void commandRequested(const QStringList& arguments);
+
+private:
+    QStringList cellTexts(const ServerStatus& server) const;
+    QWidget* createButtons(int row);
+
+    ClusterStatus m_status;
+};
+
+}  // namespace qs::app

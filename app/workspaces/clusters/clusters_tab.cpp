@@ -1,0 +1,145 @@
+#include "app/workspaces/clusters/clusters_tab.h"
+
+#include <QStackedWidget>
+
+#include "app/backend/remote/saved_connection.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/code_snippet_box.h"
+#include "app/ui/widgets/unavailable_page.h"
+#include "app/workspaces/clusters/cluster_list.h"
+#include "app/workspaces/clusters/cluster_page.h"
+#include "app/workspaces/clusters/cluster_process.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
+#include "engine/base/platform/platform.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+ClustersTab::ClustersTab(ClustersHooks hooks, QWidget* parent)
+    : QWidget(parent),
+      m_hooks(std::move(hooks)),
+      m_monitor(new ClusterMonitor(*this)),
+      m_list(new ClusterList),
+      m_page(new ClusterPage),
+      m_pages(new QStackedWidget),
+      m_connectionTitle(new Label),
+      m_result(named(wrappingLabel(nullptr), u"clusterResult"_s)),
+      m_command(named(new CodeSnippetBox, u"clusterCommand"_s)) {
+    setObjectName(u"clustersTab"_s);
+    m_pages->addWidget(createEmptyPage());
+    m_pages->addWidget(m_page);
+    m_pages->addWidget(createConnectionPage());
+    m_command->setAccessibleName(tr("Equivalent command"));
+    m_command->setPlainText(clusterCommandLine({u"list"_s}));
+    m_result->setContentsMargins(20, 0, 20, 0);
+    m_result->hide();
+    QWidget* sidebar = createSidebar();
+    auto* right = new QWidget;
+    right->setBackgroundRole(QPalette::Base);
+    right->setAutoFillBackground(true);
+    QLayout* command = hbox(
+        {new Label(m_command->accessibleName()), {m_command, 1}, m_command->makeCopyButton(tr("Copy the command"))});
+    command->setContentsMargins(20, 0, 20, 10);
+    vbox(right, NoMargins, {{m_pages, 1}, m_result, command});
+    hbox(this, NoMargins, {sidebar, {right, 1}})->setSpacing(0);
+    setFocusProxy(m_list);
+    connect(m_monitor, &ClusterMonitor::clustersRead, m_list, &ClusterList::setClusters);
+    connect(m_monitor, &ClusterMonitor::detailsRead, m_page, &ClusterPage::setDetails);
+    connect(m_list, &ClusterList::entrySelected, this, &ClustersTab::onSelected);
+    connect(m_page, &ClusterPage::commandRequested, this, &ClustersTab::run);
+    connect(m_page, &ClusterPage::startRequested, this, &ClustersTab::start);
+    connect(m_page, &ClusterPage::openRequested, this, m_hooks.exploreCluster);
+    connect(m_page, &ClusterPage::recordingRequested, this, m_hooks.openRecording);
+    m_list->selectCluster(m_hooks.currentCluster);
+}
+
+QWidget* ClustersTab::createSidebar() {
+    auto* create = named(new QPushButton(tr("New cluster...")), u"newCluster"_s);
+    create->setEnabled(platform::HasLocalClusters);
+    connect(create, &QPushButton::clicked, this, m_hooks.promptForNewCluster);
+    auto* remote = named(new QPushButton(tr("Connect...")), u"newConnection"_s);
+    connect(remote, &QPushButton::clicked, this, [this] { showConnectDialog(window()); });
+    auto* out = new QWidget;
+    out->setFixedWidth(scaled(256));
+    vbox(out, {8, 4, 8, 10}, {{m_list, 1}, hbox({create, remote})});
+    return out;
+}
+
+QWidget* ClustersTab::createEmptyPage() {
+    if (!platform::HasLocalClusters) {
+        auto* out = new Label(tr("This build has no local clusters, which require Linux."));
+        out->setAlignment(Qt::AlignCenter);
+        return out;
+    }
+    return makeUnavailablePage({tr("No clusters yet"),
+                                tr("A local cluster is a set of server processes on this computer. It keeps its data, "
+                                   "and any ZooKeeper client can connect to it."),
+                                tr("New cluster..."), u"firstCluster"_s},
+                               m_hooks.promptForNewCluster);
+}
+
+QWidget* ClustersTab::createConnectionPage() {
+    m_connectionTitle->setFont(uiFont(FontSize::Heading, true));
+    auto* open = named(new QPushButton(tr("Connect")), u"openConnection"_s);
+    open->setDefault(true);
+    connect(open, &QPushButton::clicked, this, [this] { openRemoteEnsembleWindow(m_address); });
+    auto* forget = named(new QPushButton(tr("Forget")), u"forgetConnection"_s);
+    connect(forget, &QPushButton::clicked, this, [this] {
+        forgetConnection(m_address);
+        m_monitor->poll();
+    });
+    auto* out = new QWidget;
+    vbox(out, {20, 12, 20, 8},
+         {hbox({{m_connectionTitle, 1}, forget, open}),
+          wrappingLabel(tr("This ensemble opens in its own window, which is read-only until you allow changes."), out),
+          Spacer{1}});
+    return out;
+}
+
+void ClustersTab::onSelected(const QString& cluster, const QString& address) {
+    m_address = address;
+    m_page->reset(cluster);
+    m_monitor->select(cluster);
+    m_pages->setCurrentIndex(!cluster.isEmpty() ? 1 : address.isEmpty() ? 0 : 2);
+    m_connectionTitle->setText(address.isEmpty() ? QString() : connectionFor(address).title());
+    m_command->setPlainText(!address.isEmpty()  ? u"quorumscope connect "_s + address
+                            : cluster.isEmpty() ? clusterCommandLine({u"list"_s})
+                                                : clusterCommandLine({u"status"_s, cluster}));
+    m_result->hide();
+}
+
+void ClustersTab::start(const ClusterStatus& cluster) {
+    // If the simulator holds the cluster's ports, the cluster must replace it.
+    const std::set<quint16> held = m_hooks.simulatorPorts();
+    if (std::ranges::any_of(cluster.report.servers,
+                            [&](const auto& server) { return held.contains(server.clientPort); }))
+        return m_hooks.showCluster(cluster.name);
+    run(clusterStartArguments(cluster.name));
+}
+
+void ClustersTab::run(const QStringList& arguments) {
+    m_command->setPlainText(clusterCommandLine(arguments));
+    m_result->hide();
+    // The page itself shows the effect of most commands.
+    const bool showsOutput = arguments.first() == u"remove" || arguments.first() == u"record";
+    runClusterProcess(arguments, this, [this, showsOutput](bool ok, const QString& message) {
+        if (!ok || showsOutput) showResult(ok, message);
+        m_monitor->poll();
+    });
+}
+
+void ClustersTab::showResult(bool ok, const QString& message) {
+    QPalette colors = palette();
+    if (!ok) colors.setColor(QPalette::Text, themeOf(colors).statusError);
+    m_result->setForegroundRole(QPalette::Text);
+    m_result->setPalette(colors);
+    m_result->setText(ok ? message : tr("Failed: %1").arg(message));
+    m_result->show();
+}
+
+}  // namespace qs::app
+
+#include "moc_clusters_tab.cpp"

@@ -1,0 +1,57 @@
+// The Clusters tab. It lists the local clusters and saved connections, and manages the selected cluster. It shows
+// changes that are made from a shell as well as its own.
+#pragma once
+
+#include <QWidget>
+#include <functional>
+#include <set>
+
+#include "app/workspaces/clusters/cluster_monitor.h"
+
+class QStackedWidget;
+
+namespace qs::app {
+
+class ClusterList;
+class ClusterPage;
+class CodeSnippetBox;
+class Label;
+
+/// What the tab needs from the main window.
+struct ClustersHooks {
+    QString currentCluster;  ///< The cluster that the window shows, or empty.
+    std::function<void()> promptForNewCluster;
+    /// Makes the window show the cluster, and starts the cluster if it is stopped.
+    std::function<void(const QString& name)> showCluster;
+    std::function<void(const QString& name)> exploreCluster;
+    std::function<void(const QString& file)> openRecording;
+    /// Returns the ports that the window's simulator holds.
+    std::function<std::set<quint16>()> simulatorPorts;
+};
+
+class ClustersTab : public QWidget {
+    Q_OBJECT
+public:
+    explicit ClustersTab(ClustersHooks hooks, QWidget* parent = nullptr);
+
+private:
+    QWidget* createSidebar();
+    QWidget* createConnectionPage();
+    QWidget* createEmptyPage();
+    void onSelected(const QString& cluster, const QString& address);
+    void start(const ClusterStatus& cluster);
+    void run(const QStringList& arguments);
+    void showResult(bool ok, const QString& message);
+
+    const ClustersHooks m_hooks;
+    ClusterMonitor* m_monitor;
+    ClusterList* m_list;
+    ClusterPage* m_page;
+    QStackedWidget* m_pages;
+    Label* m_connectionTitle;
+    Label* m_result;  ///< The output or the error of the last command.
+    CodeSnippetBox* m_command;
+    QString m_address;  ///< The selected connection, or empty.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,182 @@
+#include "app/workspaces/clusters/new_cluster_dialog.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QFileDialog>
+#include <QFormLayout>
+#include <QSpinBox>
+
+#include "app/backend/cluster/cluster.h"
+#include "app/backend/net/port_block.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/code_snippet_box.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/workspaces/clusters/cluster_process.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QSpinBox* createSpinBox(const QString& name, const sim::Bounds<int>& range, int value) {
+    auto* box = named(new QSpinBox, name);
+    box->setRange(range.min, range.max);
+    box->setValue(value);
+    return box;
+}
+
+QString unusedClusterName() {
+    const QStringList taken = Cluster::names();
+    QString out = u"dev"_s;
+    for (int number = 2; taken.contains(out); ++number)
+        out = u"dev-%1"_s.arg(number);
+    return out;
+}
+
+}  // namespace
+
+NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> closing, QWidget* parent)
+    : QDialog(parent),
+      m_closing(std::move(closing)),
+      m_name(named(new QLineEdit(unusedClusterName()), u"clusterName"_s)),
+      m_protocol(named(new QComboBox, u"clusterProtocol"_s)),
+      m_voters(createSpinBox(u"clusterVoters"_s, sim::bounds::VoterCountRange, ClusterPlan{}.voters)),
+      m_observers(createSpinBox(u"clusterObservers"_s, sim::bounds::ObserverCountRange, 0)),
+      m_port(createSpinBox(u"clusterPort"_s, {1, MaxPort},
+                           std::max(preferredPort, Cluster::suggestPort(m_voters->value(), preferredPort, m_closing)))),
+      m_settings(named(new QPlainTextEdit, u"clusterSettings"_s)),
+      m_production(named(new QCheckBox(tr("Production t&imeouts")), u"clusterProduction"_s)),
+      m_existing(named(new QLineEdit, u"clusterExisting"_s)),
+      m_background(named(new QCheckBox(tr("&Keep running when this window closes")), u"clusterKeep"_s)),
+      m_command(named(new CodeSnippetBox, u"newClusterCommand"_s)),
+      m_error(named(new WrappedLabel, u"newClusterError"_s)) {
+    constexpr int SettingLinesShown = 4;
+    setWindowTitle(tr("New local cluster"));
+    setMinimumWidth(scaled(560));
+    m_protocol->addItems({u"ZAB"_s, u"Multi-Paxos"_s});
+    m_port->setToolTip(tr("The client port of server 1. The other servers use consecutive ports."));
+    m_settings->setPlaceholderText(u"maxSessionTimeout=60000"_s);
+    m_settings->setFont(monospaceFont(font()));
+    m_settings->setTabChangesFocus(true);
+    m_settings->setFixedHeight(SettingLinesShown * m_settings->fontMetrics().lineSpacing());
+    m_production->setToolTip(tr(
+        "Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable "
+        "for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
+    m_existing->setPlaceholderText(tr("Optional folder with your own configuration files"));
+    m_background->setChecked(keepsClustersRunning());
+    m_command->setAccessibleName(tr("Equivalent command"));
+    QPalette colors = m_error->palette();
+    colors.setColor(QPalette::WindowText, themeOf(colors).statusError);
+    m_error->setPalette(colors);
+    createForm();
+    for (QLineEdit* field : {m_name, m_existing})
+        connect(field, &QLineEdit::textChanged, this, &NewClusterDialog::refresh);
+    for (QSpinBox* box : {m_voters, m_observers, m_port})
+        connect(box, &QSpinBox::valueChanged, this, &NewClusterDialog::refresh);
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewClusterDialog::refresh);
+    connect(m_settings, &QPlainTextEdit::textChanged, this, &NewClusterDialog::refresh);
+    connect(m_production, &QCheckBox::toggled, this, &NewClusterDialog::refresh);
+    m_name->selectAll();
+    refresh();
+}
+
+void NewClusterDialog::createForm() {
+    auto* browse = new QPushButton(tr("&Browse..."));
+    browse->setAutoDefault(false);
+    connect(browse, &QPushButton::clicked, this, &NewClusterDialog::browse);
+    auto* existing = hbox({{m_existing, 1}, browse});
+    auto* form = new QFormLayout;
+    form->addRow(tr("&Name"), m_name);
+    form->addRow(tr("P&rotocol"), m_protocol);
+    form->addRow(tr("&Voters"), m_voters);
+    form->addRow(tr("&Observers"), m_observers);
+    form->addRow(tr("First client &port"), m_port);
+    form->addRow(tr("Extra &zoo.cfg lines"), m_settings);
+    form->addRow({}, m_production);
+    form->addRow(tr("&Existing files"), existing);
+    form->addRow({}, m_background);
+    qobject_cast<QLabel*>(form->labelForField(existing))->setBuddy(m_existing);
+    m_existing->setAccessibleName(m_existing->placeholderText());
+    for (QWidget* field :
+         std::initializer_list<QWidget*>{m_name, m_protocol, m_voters, m_observers, m_port, m_settings})
+        field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
+    QDialogButtonBox* buttons = makeDialogButtons(this);
+    m_create = named(buttons->addButton(tr("Create and &start"), QDialogButtonBox::AcceptRole), u"createCluster"_s);
+    m_create->setDefault(true);
+    vbox(this, {form, m_command, m_error, buttons});
+}
+
+void NewClusterDialog::browse() {
+    // QFileDialog::getExistingDirectory() is unsafe here. It creates its dialog on the stack, and the parent may be
+    // deleted while that dialog is open.
+    auto* dialog = new QFileDialog(this, tr("Configuration folder"), m_existing->text());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::Directory);
+    dialog->setOption(QFileDialog::ShowDirsOnly);
+    connect(dialog, &QFileDialog::fileSelected, m_existing, &QLineEdit::setText);
+    dialog->open();
+}
+
+QString NewClusterDialog::clusterName() const {
+    return m_name->text().trimmed();
+}
+
+QStringList NewClusterDialog::arguments() const {
+    QStringList out{u"create"_s, clusterName()};
+    if (const QString folder = m_existing->text().trimmed(); !folder.isEmpty())
+        return out << u"--from-configs"_s << (folder.startsWith(u"~/") ? QDir::homePath() + folder.mid(1) : folder);
+    if (m_protocol->currentIndex() != 0) out << u"--protocol"_s << u"multipaxos"_s;
+    out << u"--servers"_s << QString::number(m_voters->value());
+    if (m_observers->value() != 0) out << u"--observers"_s << QString::number(m_observers->value());
+    out << u"--port"_s << QString::number(m_port->value());
+    if (m_production->isChecked()) out << u"--production-times"_s;
+    for (const QString& line : m_settings->toPlainText().split(u'\n'))
+        if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) out << u"--set"_s << line.trimmed();
+    return out;
+}
+
+QString NewClusterDialog::validationError() const {
+    if (QString problem = Cluster::nameError(clusterName()); !problem.isEmpty() || !m_port->isEnabled()) return problem;
+    const int count = m_voters->value() + m_observers->value();
+    const PortBlockResult clients = probePortBlock(static_cast<quint16>(m_port->value()), count, m_closing);
+    if (clients.busyPort == 0) return {};
+    if (clients.nextFreePort == 0)
+        return tr("Port %1 is in use, and there are not enough free ports above it.").arg(clients.busyPort);
+    return tr("Port %1 is in use. Ports %2 to %3 are free.")
+        .arg(clients.busyPort)
+        .arg(clients.nextFreePort)
+        .arg(clients.nextFreePort + count - 1);
+}
+
+void NewClusterDialog::refresh() {
+    for (QWidget* field :
+         std::initializer_list<QWidget*>{m_protocol, m_voters, m_observers, m_port, m_settings, m_production})
+        field->setEnabled(m_existing->text().trimmed().isEmpty());
+    const QString problem = validationError();
+    m_error->setWrappedText(problem);
+    m_create->setEnabled(problem.isEmpty() && !m_isCreating);
+    m_command->setPlainText(clusterCommandLine(arguments() << u"--start"_s));
+}
+
+void NewClusterDialog::accept() {
+    refresh();  // Another program may have taken a port since the last change.
+    if (!m_create->isEnabled()) return;
+    m_isCreating = true;
+    setEnabled(false);
+    const QStringList portCheck = m_port->isEnabledTo(this) ? QStringList{u"--skip-port-check"_s} : QStringList();
+    runClusterProcess(arguments() + portCheck, this, [this](bool ok, const QString& message) {
+        m_isCreating = false;
+        setEnabled(true);
+        if (!ok) return m_error->setWrappedText(message);
+        setKeepsClustersRunning(m_background->isChecked());
+        QDialog::accept();
+    });
+}
+
+}  // namespace qs::app
+
+#include "moc_new_cluster_dialog.cpp"

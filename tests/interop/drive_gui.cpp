@@ -1,0 +1,112 @@
+// Runs the quorumscope GUI with the given arguments, and executes one command per line of standard input:
+//   @tab NAME            opens a tab
+//   @click OBJECT        clicks the button with this object name, as soon as it is visible and enabled
+//   @type OBJECT TEXT    replaces the text of a field
+//   @close               closes the window, as the user would
+//   @show                prints the visible text as one line of JSON, keyed by object name
+// Any other line is the label of a button on the Debug tab, which is clicked. The program exits at the end of the
+// input.
+#include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QSocketNotifier>
+#include <QTest>
+
+#include "app/shell/live_window.h"
+#include "app/shell/main_window.h"
+#include "app/ui/frame/window_frame.h"
+#include "tests/support/temporary_settings.h"
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int TimeoutMs = 60'000;
+
+MainWindow& mainWindow() {
+    for (QWidget* each : QApplication::topLevelWidgets())
+        if (auto* window = each->findChild<MainWindow*>()) return *window;
+    qFatal("no window is open");
+}
+
+QAbstractButton* findEnabledButton(const QString& label) {
+    for (auto* each : mainWindow().findChild<QWidget*>(u"debugPage"_s)->findChildren<QAbstractButton*>())
+        if (each->isEnabled() && each->text() == label) return each;
+    return nullptr;
+}
+
+void press(const QString& label) {
+    mainWindow().frame().open(u"debug"_s);
+    if (!QTest::qWaitFor([&] { return findEnabledButton(label) != nullptr; }, TimeoutMs))
+        qFatal("no enabled button is labeled: %s", qPrintable(label));
+    QTest::mouseClick(findEnabledButton(label), Qt::LeftButton);
+}
+
+void click(const QString& name) {
+    QAbstractButton* button = nullptr;
+    const auto isReady = [&] {
+        button = mainWindow().findChild<QAbstractButton*>(name);
+        return button && button->isVisible() && button->isEnabled();
+    };
+    if (!QTest::qWaitFor(isReady, TimeoutMs)) qFatal("no enabled button is named: %s", qPrintable(name));
+    button->click();
+}
+
+QJsonArray rowsOf(const QAbstractItemModel& model) {
+    QJsonArray out;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        QStringList cells;
+        for (int column = 0; column < model.columnCount(); ++column)
+            cells << model.index(row, column).data().toString();
+        out << (cells << model.index(row, 0).data(Qt::AccessibleDescriptionRole).toString()).join(u'|');
+    }
+    return out;
+}
+
+void show() {
+    QJsonObject out{{u"title"_s, mainWindow().windowTitle()}};
+    for (const QWidget* each : mainWindow().findChildren<QWidget*>()) {
+        if (!each->isVisible() || each->objectName().isEmpty()) continue;
+        const auto* view = qobject_cast<const QAbstractItemView*>(each);
+        const QVariant text = each->property(qobject_cast<const QPlainTextEdit*>(each) ? "plainText" : "text");
+        if (view && view->model()) out.insert(each->objectName(), rowsOf(*view->model()));
+        if (text.isValid()) out.insert(each->objectName(), text.toString());
+    }
+    std::puts(QJsonDocument(out).toJson(QJsonDocument::Compact).constData());
+    std::fflush(stdout);
+}
+
+void execute(const QString& line) {
+    const QString argument = line.section(u' ', 1, 1);
+    if (line.startsWith(u"@tab")) return mainWindow().frame().open(argument);
+    if (line.startsWith(u"@click")) return click(argument);
+    if (line.startsWith(u"@type")) return mainWindow().findChild<QLineEdit*>(argument)->setText(line.section(u' ', 2));
+    if (line == u"@close") return void(mainWindow().window()->close());
+    line == u"@show" ? show() : press(line);
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    const QApplication application(argc, argv);
+    const test::TemporarySettings settings;
+    QFile input;
+    if (!input.open(0, QIODevice::ReadOnly | QIODevice::Unbuffered)) return 2;
+    QSocketNotifier typed(0, QSocketNotifier::Read);
+    QObject::connect(&typed, &QSocketNotifier::activated, &typed, [&] {
+        typed.setEnabled(false);
+        const QString label = QString::fromUtf8(input.readLine()).trimmed();
+        if (label.isEmpty()) return QCoreApplication::exit();
+        execute(label);
+        typed.setEnabled(true);
+    });
+    return runGuiApplication(std::get<CommandLineOptions>(parseArguments(QCoreApplication::arguments())));
+}

@@ -1,0 +1,351 @@
+"""Tests `quorumscope cluster` as a shell user would: every subcommand, its JSON output and its exit codes. In the main
+test, a GUI has the same cluster open and must show each change."""
+
+import json
+import os
+import pathlib
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import textwrap
+import threading
+import unittest
+
+from kazoo.exceptions import ConnectionLoss, OperationTimeoutError
+
+from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, free_block, main, require, servers_of
+from kazoo_clients import client, stop
+
+GUI = os.path.join(os.path.dirname(PROGRAM), "drive_gui")
+
+
+class Window:
+    """Controls drive_gui.cpp."""
+
+    def __init__(self, test, *arguments):
+        self.process = subprocess.Popen([GUI, "--language", "en", *arguments], env=test.cluster.environment, text=True,
+                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        test.addCleanup(self.process.communicate)
+        test.addCleanup(self.process.kill)
+        self.shown = {}
+
+    def send(self, *lines):
+        print(*lines, sep="\n", file=self.process.stdin, flush=True)
+
+    def shows(self, name, text):
+        """Waits until the named widget's text, or one of its rows, contains `text`."""
+        def is_shown():
+            self.send("@show")
+            self.shown = json.loads(self.process.stdout.readline())
+            value = self.shown.get(name, [])
+            return any(text in row for row in ([value] if isinstance(value, str) else value))
+        try:
+            require(is_shown, "%s shows %s" % (name, text), 60, 0.1)
+        except AssertionError as error:
+            raise AssertionError("%s; the window shows %s" % (error, self.shown)) from None
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.home = self.enterContext(tempfile.TemporaryDirectory(prefix="clusters-"))
+        self.cluster = Cluster(self.home, "demo")
+        self.addCleanup(self.cluster, "stop")
+        self.port = free_block(5)
+
+    def create(self, *arguments):
+        return self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, "--start", "--owner", os.getpid(),
+                               *arguments)
+
+    def refused(self, status, reason, *arguments, cluster=None):
+        done = (cluster or self.cluster)(*arguments)
+        self.assertEqual((done.returncode, done.stdout), (status, ""), (arguments, done.stderr))
+        self.assertIn(reason, done.stderr)
+
+    def states(self):
+        return [server["state"] for server in self.cluster.servers()]
+
+    def play(self, text, *arguments):
+        scenario = pathlib.Path(self.home, "test.scenario")
+        scenario.write_text("ensemble %s replicas=3\n%s" % (PROTOCOL, text))
+        return subprocess.Popen([PROGRAM, "run", scenario, "--cluster", "demo", *arguments], text=True,
+                                env=self.cluster.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+
+class Subcommands(Case):
+    def test_gui_shows_each_change(self):
+        demo = self.cluster
+        self.assertEqual(json.loads(demo.ok("list", "--json")), [])
+        address = self.create()
+        self.assertEqual(address, ",".join("127.0.0.1:%d" % (self.port + n) for n in range(3)))
+        self.assertEqual(self.states(), ["serving"] * 3)
+        self.assertEqual((demo.ok("address"), json.loads(demo.ok("address", "--json"))), (address, {"address": address}))
+        self.assertEqual(json.loads(demo.ok("list", "--json")),
+                         [{"name": "demo", "state": "running", "protocol": PROTOCOL, "serverCount": 3, "address": address,
+                           "hasQuorum": True}])
+        self.assertRegex(demo.ok("list"), r"demo +running +%s +3" % PROTOCOL)
+        self.assertRegex(demo.ok("status"), r"\d +serving +leading")
+        window = Window(self, "cluster", "open", "demo")
+        window.send("@tab clusters")
+        window.shows("title", "demo - Quorumscope")
+        window.shows("clusterSummary", "3 of 3 serving")
+
+        demo.ok("stop", 2)
+        self.assertEqual(self.states()[1], "stopped")
+        window.shows("clusterServers", "2|Stopped")
+        self.refused(1, "server 2 is not running", "stop", 2)
+        self.refused(1, "keep a quorum", "restart", "--rolling")
+        demo.ok("stop", 3)
+        window.shows("clusterSummary", "No quorum")
+        self.assertRegex(demo.ok("list"), r"demo +no quorum")
+        demo.ok("start", 3)
+        demo.ok("start", 2)
+        window.shows("clusterServers", "2|Serving")
+        self.assertEqual(demo.ok("exec", "kill", 1), "killed 1")
+        window.shows("clusterLog", "kill 1")
+        self.refused(1, "already down", "exec", "kill 1")
+        self.refused(2, "expected", "exec", "kil 1")
+        demo.ok("restart", 1)
+        demo.ok("start")
+        demo.ok("exec", "client", "a", "at", "all")
+        demo.ok("exec", "client", "a:", "create", "/kept", "two words")
+        self.assertIn("two words", demo.ok("exec", "client a: get /kept"))
+        self.refused(1, "NoNode", "exec", "client a: get /missing")
+        window.shows("clusterLog", "opened session")
+
+        self.refused(2, "in use", "config", "metricsProvider.httpPort=%d" % (self.port + 1))
+        self.assertIn("--rolling", demo.ok("config", "maxSessionTimeout=44000"))
+        self.assertEqual(json.loads(demo.ok("config", "maxSessionTimeout", "--json")),
+                         [{"key": "maxSessionTimeout", "value": "44000"}])
+        window.shows("clusterBanner", "must restart")
+        demo.ok("restart", "--rolling")
+        self.assertEqual([server["needsRestart"] for server in demo.servers()], [False] * 3)
+        window.shows("clusterLog", "rolling restart finished")
+        self.assertNotIn("--rolling", demo.ok("config", "tickTime=300"))
+        self.refused(1, "cluster restart demo'", "restart", "--rolling")
+        demo.ok("restart")
+        window.shows("clusterServers", "|%d|" % demo.servers()[0]["pid"])
+
+        recording = os.path.join(self.home, "run.qsrec")
+        demo.ok("record", recording)
+        Window(self, recording).shows("backendButton", "Recording: 3 nodes")
+        lines = [json.loads(line) for line in demo.ok("logs", 3, "--json").splitlines()]
+        self.assertEqual({line["server"] for line in lines}, {3})
+        with subprocess.Popen([PROGRAM, "cluster", "logs", "demo", "--follow"], env=demo.environment, text=True,
+                              stdout=subprocess.PIPE) as follower:
+            demo.ok("exec", "freeze 3")
+            self.assertTrue(any("froze 3" in line for line in follower.stdout))
+            follower.kill()
+        window.shows("clusterServers", "3|Frozen")
+
+        demo.ok("stop")
+        self.assertEqual((servers_of(self.home), self.states()), ([], ["stopped"] * 3))
+        window.shows("clusterList", "demo|Stopped")
+        demo.start()
+        window.shows("clusterSummary", "3 of 3 serving")
+        zk = client(address)
+        self.assertEqual(zk.get("/kept")[0], b"two words")
+        stop(zk)
+        demo.ok("remove")
+        self.assertEqual((servers_of(self.home), os.path.exists(demo.directory)), ([], False))
+        window.shows("firstCluster", "New cluster")
+
+    def test_gui_manages_its_own_cluster(self):
+        window = Window(self, "--port", str(self.port))
+        window.send("@tab clusters", "@click newCluster", "@type clusterName demo", "@click createCluster")
+        window.shows("clusterSummary", "3 of 3 serving")
+        self.assertEqual(self.cluster.servers()[0]["clientPort"], self.port)
+        window.send("@click killServer1")
+        window.shows("clusterCommand", "quorumscope cluster exec demo kill 1")
+        window.shows("restartServer1", "Start")
+        window.send("@click restartServer1", "@click rollingRestart")
+        window.shows("clusterLog", "rolling restart finished")
+        window.send("@close")
+        window.shows("endServers", "The servers of demo will stop")
+        window.process.kill()
+        require(lambda: not servers_of(self.home), "the cluster stops with the GUI")
+
+    def test_background_cluster_outlives_gui(self):
+        self.cluster.ok("create", "--port", self.port)
+        window = Window(self)
+        window.send("@tab clusters", "@click startStopCluster")
+        window.shows("clusterSummary", "3 of 3 serving")
+        window.send("@click clusterBackground", "@close")
+        self.assertEqual(window.process.wait(DEADLINE), 0)
+        self.assertFalse(os.path.exists(self.cluster.directory + "/owner"))
+        self.cluster.ok("restart", "--rolling")
+
+
+class BadInput(Case):
+    RUNNING_ONLY = (["stop"], ["stop", 1], ["start", 1], ["restart"], ["restart", "--rolling"], ["address"],
+                    ["exec", "kill leader"], ["record", "/dev/null"])
+
+    def test_missing_or_stopped_cluster(self):
+        for arguments in (*self.RUNNING_ONLY, ["start"], ["status"], ["config"], ["logs"], ["remove"]):
+            self.refused(2, "no cluster is named 'demo'", *arguments)
+        self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 2)
+        self.assertEqual(os.listdir(self.home), ["test.scenario"])
+        self.cluster.ok("create", "--port", self.port)
+        for arguments in self.RUNNING_ONLY:
+            self.refused(1, "cluster 'demo' is stopped", *arguments)
+        self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 1)
+        self.refused(2, "already exists", "create")
+        self.refused(2, "has no server 4", "stop", 4)
+        self.refused(2, "not a valid cluster name", "create", cluster=Cluster(self.home, "../up"))
+        self.assertEqual(servers_of(self.home), [])
+
+    def test_port_in_use(self):
+        self.cluster.ok("create", "--port", self.port)
+        with socket.create_server(("127.0.0.1", self.port + 1)):
+            self.refused(1, "port %d of server 2 is in use" % (self.port + 1), "start")
+            self.refused(2, "is in use", "create", "--port", self.port, cluster=Cluster(self.home, "other"))
+
+    def test_crashed_daemon(self):
+        zk = client(self.create())
+        zk.create("/kept")
+        stop(zk)
+        os.kill(self.cluster.daemon(), signal.SIGKILL)
+        require(lambda: not servers_of(self.home), "the servers exit with the daemon")
+        self.refused(1, "exited unexpectedly", "exec", "kill leader")
+        done = self.cluster("status", "--json")
+        self.assertEqual((done.returncode, json.loads(done.stdout)["state"]), (1, "crashed"))
+        zk = client(self.cluster.start())
+        self.assertTrue(zk.exists("/kept"))
+        stop(zk)
+
+    def test_two_commands_at_once(self):
+        self.create()
+        daemon = self.cluster.daemon()
+        os.kill(daemon, signal.SIGSTOP)
+        with subprocess.Popen([PROGRAM, "cluster", "restart", "demo", "--rolling"], env=self.cluster.environment,
+                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as first:
+            try:
+                lock = os.stat(self.cluster.directory + "/command.lock").st_ino
+                require(lambda: ":%d " % lock in pathlib.Path("/proc/locks").read_text(), "the first command has begun")
+                self.refused(1, "busy with another command", "remove")
+            finally:
+                os.kill(daemon, signal.SIGCONT)
+            self.assertEqual(first.wait(DEADLINE), 0)
+
+    def test_hand_edits_survive(self):
+        self.create()
+        config = pathlib.Path(self.cluster.directory, "2", "zoo.cfg")
+        edited = config.read_text() + "# mine\nsnapCount=77\n"
+        config.write_text(edited + "syncLimit=soon\n")
+        self.refused(1, "2/zoo.cfg:", "restart")
+        self.assertEqual(self.states(), ["serving"] * 3)
+        config.write_text(edited)
+        self.assertEqual([server["needsRestart"] for server in self.cluster.servers()], [False, True, False])
+        self.cluster.ok("restart")
+        self.assertEqual((config.read_text(), self.cluster.ok("config", "snapCount")), (edited, "snapCount=77  # server 2"))
+
+
+class UnderLoad(Case):
+    def test_rolling_restart_loses_no_write_and_no_session(self):
+        zk = client(self.create("--set", "maxSessionTimeout=30000"))
+        session = zk.client_id
+        zk.create("/ephemeral", ephemeral=True)
+        acknowledged = []
+        done = threading.Event()
+
+        def write():
+            while not done.is_set():
+                try:
+                    acknowledged.append(zk.create("/n", sequence=True))
+                except (ConnectionLoss, OperationTimeoutError):
+                    pass
+        writer = threading.Thread(target=write, daemon=True)
+        writer.start()
+        for _ in range(3):
+            before = self.cluster.servers()
+            progress = self.cluster("restart", "--rolling")
+            self.assertEqual(progress.returncode, 0, progress.stderr)
+            leader = next(server["id"] for server in before if server["role"] == "leading")
+            self.assertIn("server %d (3 of 3)" % leader, progress.stderr)
+            self.assertFalse({s["pid"] for s in before} & {s["pid"] for s in self.cluster.servers()})
+            count = len(acknowledged)
+            require(lambda: len(acknowledged) > count + 20, "the client writes again")
+        done.set()
+        writer.join(DEADLINE)
+        zk.sync("/")
+        self.assertLessEqual({*acknowledged, "/ephemeral"}, {"/" + name for name in zk.get_children("/")})
+        self.assertEqual(zk.client_id, session)
+        stop(zk)
+
+    def test_kill_at_trigger_always_loses_the_connection(self):
+        """QS_TRIGGER_RUNS is the number of runs."""
+        address = self.create()
+        event = "acked" if PROTOCOL == "zab" else "durable"
+        for number in range(int(os.environ.get("QS_TRIGGER_RUNS", "6"))):
+            with self.play("on leader %s path=/order/%d within 60s\n  kill leader\nexpect leader within 60s\n"
+                           % (event, number)) as scenario:
+                self.assertEqual(scenario.stdout.readline().split(), ["serving", address])
+                # A Multi-Paxos follower keeps its clients, and forwards their requests to the next leader.
+                servers = [s for s in self.cluster.servers() if PROTOCOL == "zab" or s["role"] == "leading"]
+                zk = client("127.0.0.1:%d" % servers[number % len(servers)]["clientPort"])
+                zk.ensure_path("/order")
+                with self.assertRaises(ConnectionLoss, msg="run %d" % number):
+                    zk.create("/order/%d" % number)
+                output = scenario.stdout.read()
+                self.assertEqual(scenario.wait(DEADLINE), 0, output)
+            self.cluster.start()
+            stop(zk)
+
+    def test_trigger_can_drop_the_response_to_a_committed_write(self):
+        """Plays the scenario that `run --help` shows, with the client on each server in turn."""
+        text = subprocess.check_output([PROGRAM, "run", "--help"], text=True)
+        steps = textwrap.dedent(text.split("ensemble zab replicas=3\n")[1].split("\n\n")[0]) + "\n"
+        for number, address in enumerate(self.create().split(",")):
+            path = "/order%d" % number
+            with self.play(steps.replace("/order", path)) as scenario:
+                scenario.stdout.readline()
+                zk = client(address)
+                self.assertRaises(ConnectionLoss, zk.create, path)
+                self.assertEqual(scenario.wait(DEADLINE), 0, scenario.stdout.read())
+            self.cluster.start()
+            self.assertTrue(zk.retry(zk.exists, path))
+            stop(zk)
+
+    def statements(self, text, *arguments):
+        return subprocess.run([PROGRAM, "run", "-", *arguments], input=text, text=True, env=self.cluster.environment,
+                              capture_output=True, timeout=DEADLINE)
+
+    def test_triggers_on_standard_input_are_exact(self):
+        self.create()
+        done = self.statements("expect leader as L\nclient a at L\nclient a: create /w x\nexpect response a ok\n"
+                               "client a: create /a x\non leader proposed path=/a\n  kill follower\n"
+                               "on L applied path=/a\nkill L\nexpect response a ConnectionLoss\n", "--cluster", "demo")
+        self.assertEqual(done.returncode, 0, done.stdout)
+
+    def test_consecutive_triggers_see_each_event(self):
+        self.create()
+        with self.play("client a at leader\nclient a: create /w x\nexpect response a ok\nclient a: create /a x\n"
+                       "on leader proposed path=/a\non leader applied path=/a\n") as scenario:
+            self.assertEqual(scenario.wait(DEADLINE), 0, scenario.stdout.read())
+
+    def test_simulator_sees_the_event_among_pipelined_requests(self):
+        program = ("import os, kazoo.client\nzk = kazoo.client.KazooClient(os.environ['ZOOKEEPER_HOSTS'], randomize_hosts=False)\n"
+                   "zk.start()\nfor r in [zk.create_async('/k%d' % n) for n in range(30)]: r.get()")
+        done = self.statements("on 1 proposed path=/k5 within 30s\n", "--servers", "1", "--port", str(self.port), "--",
+                               sys.executable, "-c", program)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_exec_reports_its_own_response(self):
+        self.create()
+        self.cluster.ok("exec", "client c at 1")
+        self.cluster.ok("exec", "client c: create /w x")
+        self.cluster.ok("exec", "disk all slow 300")
+        self.statements("client c: create /fresh x\n", "--cluster", "demo")
+        self.refused(1, "NoNode", "exec", "client c: delete /missing")
+
+    def test_scenario_ignores_earlier_writes(self):
+        zk = client(self.create())
+        zk.create("/old")
+        stop(zk)
+        with self.play("expect committed path=/old within 300ms\n") as scenario:
+            self.assertEqual(scenario.wait(DEADLINE), 1)
+
+
+if __name__ == "__main__":
+    main()
