@@ -3303,7 +3303,7 @@
     </message>
     <message>
         <source>Removed cluster &apos;%1&apos;. Your own files were kept: %2</source>
-        <translation>已移除集群“%1”。已保留你自己的文件：%2</translation>
+        <translation>已删除集群“%1”。已保留你自己的文件：%2</translation>
     </message>
     <message>
         <source>Changed %1.</source>

@@ -34,7 +34,8 @@ protected:
         const int titleWidth = QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(tabText(index));
         return {titleWidth + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
     }
-    QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index); }
+    /// Halves the padding in a narrow window.
+    QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index) - QSize(scaled(TabMargin), 0); }
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         const Theme theme = themeOf(palette());

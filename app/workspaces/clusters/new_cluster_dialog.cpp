@@ -55,6 +55,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
       m_command(named(new CodeSnippetBox, u"newClusterCommand"_s)),
       m_error(named(new WrappedLabel, u"newClusterError"_s)) {
     constexpr int SettingLinesShown = 4;
+    constexpr int MaxTypedLength = 80;  // above the limit, so that a longer name gets an error message
     setWindowTitle(tr("New local cluster"));
     setMinimumWidth(scaled(560));
     m_protocol->addItems({u"ZAB"_s, u"Multi-Paxos"_s});
@@ -68,6 +69,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
         "for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
     m_existing->setPlaceholderText(tr("Optional folder with your own configuration files"));
     m_background->setChecked(keepsClustersRunning());
+    m_name->setMaxLength(MaxTypedLength);
     m_command->setAccessibleName(tr("Equivalent command"));
     QPalette colors = m_error->palette();
     colors.setColor(QPalette::WindowText, themeOf(colors).statusError);
