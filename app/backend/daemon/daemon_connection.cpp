@@ -48,7 +48,10 @@ Result<Text> DaemonConnection::execute(const daemon_protocol::Message& request) 
 
 Result<ServersReport> DaemonConnection::report() {
     m_socket.write(daemon_protocol::encode(daemon_protocol::ReportRequest{}));
-    return receive<ServersReport>();
+    auto out = receive<ServersReport>();
+    // A daemon has no servers between a failure of the cluster and its own exit.
+    if (out && out->servers.isEmpty()) return Error{{}, makeText<Phrase::DaemonExited>()};
+    return out;
 }
 
 Result<daemon_protocol::Message> DaemonConnection::next(const QDeadlineTimer& deadline) {
