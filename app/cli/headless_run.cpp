@@ -10,6 +10,7 @@
 #include <cstring>
 #include <utility>
 
+#include "app/backend/net/client_socket.h"
 #include "app/backend/net/listen_address.h"
 #include "app/cli/diagnostic.h"
 #include "engine/base/platform/platform.h"
@@ -25,6 +26,7 @@ namespace {
 constexpr int StartTimeoutMs = 30'000;
 constexpr int ReattachTimeoutMs = 5'000;  ///< how long to wait for a leader in a cluster that was already running
 constexpr int ProgramExitTimeoutMs = 5'000;
+constexpr int TraceTimeoutMs = 10'000;
 /// Waiting steps need the whole trace of a local cluster in memory, so reading statements keeps it only up to this
 /// size.
 constexpr std::uint64_t MaxRecordsForStatements = 5'000'000;
@@ -237,9 +239,9 @@ void HeadlessRun::onProgramEnded(const QString& failure) {
 void HeadlessRun::endAfterProgram(int status) {
     m_endingStatus = status;
     if (status == 0 && !m_program.isTerminated && m_process.state() != QProcess::NotRunning) return;
-    if (m_finished) return;
-    if (m_statements)
-        status = std::max(status, m_statements->exitCode());  // A violation can follow the last statement.
+    if (m_finished || isWaitingForTrace()) return;
+    // A violation can follow the last statement.
+    if (m_statements) status = std::max(status, m_statements->exitCode());
     if (m_result && !m_programFailure.isEmpty()) {
         auto& [played, report] = *m_result;
         std::vector<scenario::ScenarioStep>& steps = played.steps.detach();
@@ -252,6 +254,19 @@ void HeadlessRun::endAfterProgram(int status) {
     }
     if (m_result) print(QString::fromStdString(scenario::toText(m_result->scenario, m_result->report)).trimmed());
     finish(m_programFailure.isEmpty() ? status : std::max(status, ExitRefused));
+}
+
+/// The trace of a local cluster arrives late. Without its last records, the run could miss a violation.
+bool HeadlessRun::isWaitingForTrace() {
+    if (m_capabilities.hasTimeControl || m_hasWholeTrace) return false;
+    if (m_endTime) return true;
+    m_endTime = monotonicNow();
+    QTimer::singleShot(TraceTimeoutMs, this, &HeadlessRun::stopWaitingForTrace);
+    return true;
+}
+
+void HeadlessRun::stopWaitingForTrace() {
+    if (!std::exchange(m_hasWholeTrace, true)) endAfterProgram(m_endingStatus.value_or(0));
 }
 
 /// Fails the run if an invariant that held during the scenario is violated while the run waits for the program.
@@ -284,6 +299,8 @@ void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
         m_hasOutputError = true;
         finish(ExitBadInput);
     }
+    if (m_endTime && m_backend.backend().clockOrigin().value_or(*m_endTime) + batch->endTime >= *m_endTime)
+        stopWaitingForTrace();
 }
 
 /// Prints a line to standard output. A write error ends an interactive run. A scenario continues after a write error,

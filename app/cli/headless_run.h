@@ -52,6 +52,8 @@ private:
     void onProgramEnded(const QString& failure);
     /// Ends the run with `status` as soon as the program has exited.
     void endAfterProgram(int status);
+    bool isWaitingForTrace();
+    void stopWaitingForTrace();
     void checkLateViolations(const trace::Batch& batch);
     void onBatch(const trace::BatchPtr& batch);
     void print(const QString& line);
@@ -74,9 +76,11 @@ private:
     QuitSignals m_quit;
     QList<ReplicaEndpoint> m_endpoints;
     std::vector<trace::CheckerStatus> m_checks;
-    pid_t m_processGroup = 0;           ///< the process group of a program that the run stops, or 0
-    QString m_programFailure;           ///< why the program failed, or empty
-    std::optional<int> m_endingStatus;  ///< the exit code, once only the program is still running
+    pid_t m_processGroup = 0;              ///< the process group of a program that the run stops, or 0
+    QString m_programFailure;              ///< why the program failed, or empty
+    std::optional<int> m_endingStatus;     ///< the exit code, once only the program is still running
+    std::optional<VirtualTime> m_endTime;  ///< when the steps and the program had ended, on the monotonic clock
+    bool m_hasWholeTrace = false;
     bool m_hasBegun = false;
     bool m_finished = false;
     bool m_hasEnsembleFailed = false;
