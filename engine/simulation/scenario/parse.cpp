@@ -268,7 +268,7 @@ private:
         if (sent && out.messageKind && !out.path.empty() && !refersToTxn(*out.messageKind))
             in.fail(detail, fmt::format("{} messages cannot be matched by path", *out.messageKind));
         out.timeout = within(in);
-        if (!in.atEnd()) in.failAtNextToken("expected the end of the line (the action belongs on the next line)");
+        if (!in.atEnd()) in.failAtNextToken("expected the end of the line (actions go on the next line)");
         add(in, out);
         m_blocks.push_back(m_indent);
     }

@@ -340,7 +340,7 @@ private slots:
         row("quote inside a word", "expect response c ok data=\"a\"\n",
             "f.scenario:1:22: quote the whole setting, as in \"data=a b\"");
         row("action after an event", "on 1 applied kill 1\n",
-            "f.scenario:1:14: expected the end of the line (the action belongs on the next line), found \"kill\"");
+            "f.scenario:1:14: expected the end of the line (actions go on the next line), found \"kill\"");
         row("trailing token", "wait 1s now\n", "f.scenario:1:9: expected the end of the line, found \"now\"");
         row("no such check", "verify Z-99\n",
             "f.scenario:1:8: expected a check ID such as Z-01 (see `quorumscope-sim list checks`), found \"Z-99\"");
@@ -380,7 +380,7 @@ private slots:
         row("message without a path", "on 1 sent PING path=/a\n",
             "f.scenario:1:16: PING messages cannot be matched by path");
         row("no such message", "on 1 sent to 2 PROPOSE\n",
-            "f.scenario:1:16: expected the end of the line, found \"PROPOSE\"");
+            "f.scenario:1:16: expected the end of the line (actions go on the next line), found \"PROPOSE\"");
         row("duplicate branch", "branch a\n  wait 1s\nbranch a\n", "f.scenario:3:8: branch \"a\" is already defined");
         row("branch in a block", "on 1 died\n  branch a\n", "f.scenario:2:3: `branch` must not be indented");
         row("duplicate parameter", "param a=1\nparam a=2\n", "f.scenario:2:7: parameter \"a\" is already defined");
