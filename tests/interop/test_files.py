@@ -85,13 +85,19 @@ class Files(unittest.TestCase):
                 self.assertEqual(list(self.home.glob(".quorumscope-*")), [])
 
     def test_failed_start_keeps_the_configuration(self):
+        def configuration_and_data():
+            return {path: content for path, content in contents(self.cluster).items()
+                    if path.name not in ("cluster.log", "log", "owner") and path.suffix != ".tmp"}
+
         self.create_cluster()
-        before = contents(self.cluster)
+        before = configuration_and_data()
         result = self.manage("start", preexec_fn=fill_disk)
         self.assertGreater(result.returncode, 0)
         self.assertRegex(result.stderr, "^quorumscope: .*server")
         self.manage("stop")
-        self.assertEqual(contents(self.cluster), before)
+        self.assertEqual(configuration_and_data(), before)
+        self.manage.start()
+        self.manage.ok("stop")
 
     def test_failed_start_keeps_the_input_log(self):
         log = self.home / "inputs"

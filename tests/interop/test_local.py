@@ -365,7 +365,8 @@ class Local(unittest.TestCase):
         trace = os.path.join(self.folder, "trace")
         self.cluster.ok("create", "--from-configs", self.folder)
         with self.ensemble(arguments=["--trace", trace]) as local:
-            self.assertEqual(local.first_line, "serving " + ",".join("127.0.0.1:%d" % port for port in ports))
+            # These servers listen on all interfaces, so the host is this machine's address.
+            self.assertRegex(local.first_line, "^serving %s$" % ",".join(r"[\d.]+:%d" % port for port in ports))
             self.assertEqual(len(servers_of(self.folder)), 3)
             zk = client(local.servers)
             zk.create("/theirs", b"1")

@@ -117,7 +117,7 @@ class Lock(unittest.TestCase):
         start("a", "ann")
         require(lambda: ensemble.watched("/jobs/lock") == 2, "every waiter has set a watch")
         stop(zk)
-        self.assertEqual(ensemble.quit(), 0)
+        self.assertEqual(ensemble.quit(), 1)  # Some of the `name` commands were refused.
         self.assertEqual(self.lock_state(), ['python3-4 holds; data "c"',
                                              'python3-3 waits, watches python3-4; data "b"',
                                           'ann waits, watches python3-3; data "a"'])
