@@ -186,7 +186,7 @@ class BadInput(Case):
             self.refused(2, "no cluster is named 'demo'", *arguments)
         self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 2)
         self.assertEqual(os.listdir(self.home), ["test.scenario"])
-        self.cluster.ok("create", "--port", self.port)
+        self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL)
         for arguments in self.RUNNING_ONLY:
             self.refused(1, "cluster 'demo' is stopped", *arguments)
         self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 1)
