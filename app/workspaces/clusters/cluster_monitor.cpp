@@ -21,7 +21,7 @@ QThreadPool& pool() {
         // Wait for running polls at shutdown, because a thread that outlives the application would use destroyed Qt
         // objects.
         qAddPostRoutine([] {
-            constexpr int WaitMs = 500;
+            constexpr int WaitMs = 15'000;  // longer than a poll of an unresponsive daemon
             pool().clear();
             pool().waitForDone(WaitMs);
         });
