@@ -58,7 +58,7 @@ qs_module(trace/recording USES base zookeeper/tree zookeeper/codec trace/command
           PkgConfig::libdeflate)
 qs_module(trace/text USES base zookeeper/tree trace/record)
 
-qs_module(invariants USES base zookeeper/tree trace/record)
+qs_module(invariants USES base zookeeper/tree zookeeper/config trace/record)
 
 qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
 qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)

@@ -66,6 +66,7 @@ public:
         ClusterLifecycle lifecycle(m_cluster, **lock);
         if (action == Config) return configure();
         if (action == Remove) return remove(lifecycle);
+        if (action == AddServer || action == RemoveServer) return resize(lifecycle);
         return action == Stop ? stop(lifecycle) : start(lifecycle);
     }
 
@@ -106,6 +107,18 @@ private:
             return report(*error, ExitRefused);
         return succeed(m_options.server != 0 ? tr("Stopped server %1.").arg(m_options.server)
                                              : tr("Stopped cluster '%1'.").arg(m_cluster.name()));
+    }
+
+    int resize(ClusterLifecycle& lifecycle) const {
+        if (m_options.clusterAction == ClusterAction::AddServer) {
+            const auto added = lifecycle.addServer(m_options.addsObserver);
+            if (!added) return report(added.error(), ExitRefused);
+            printLine(tr("Added server %1.").arg(added->value));
+        } else {
+            if (const auto error = lifecycle.removeServer(m_server)) return report(*error, ExitRefused);
+            printLine(tr("Removed server %1.").arg(m_options.server));
+        }
+        return printClusterAddress(m_cluster, false);
     }
 
     int remove(ClusterLifecycle& lifecycle) const {

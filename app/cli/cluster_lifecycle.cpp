@@ -22,10 +22,6 @@ constexpr int PollIntervalMs = 5;
 constexpr int ServingTimeoutMs = 60'000;
 constexpr int DaemonExitTimeoutMs = 20'000;
 
-Error refusal(const QString& message) {
-    return {{}, message.toStdString()};
-}
-
 NodeSet serversWhere(const ServersReport& report, const std::function<bool(const ServerStatus&)>& predicate) {
     NodeSet out;
     for (const ServerStatus& server : report.servers)
@@ -51,6 +47,12 @@ Result<ServersReport> ClusterLifecycle::report() {
         m_daemon = std::move(opened).value();
     }
     return m_daemon->report();
+}
+
+std::optional<Error> ClusterLifecycle::execute(const command::Command& command) {
+    if (const auto now = report(); !now) return now.error();
+    const auto result = m_daemon->execute(daemon_protocol::Request{QString::fromStdString(command::format(command))});
+    return result ? std::nullopt : std::optional(result.error());
 }
 
 // --- The whole cluster
@@ -80,12 +82,12 @@ std::optional<Error> ClusterLifecycle::launchDaemon() {
     m_membership = set->membership;
     QProcess launcher;
     launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
-    if (!launcher.waitForFinished(ServingTimeoutMs)) return refusal(launcher.errorString());
+    if (!launcher.waitForFinished(ServingTimeoutMs)) return plainError(launcher.errorString());
     if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0)
         return waitUntilServing(m_membership.allMembers());
     const QString reason =
         QString::fromUtf8(launcher.readAllStandardError()).split(u"quorumscope: "_s).last().trimmed();
-    return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : refusal(reason));
+    return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
 }
 
 /// Uses a signal instead of a message, so that it also stops the daemon of another version.
@@ -98,7 +100,7 @@ std::optional<Error> ClusterLifecycle::stop() {
     ::kill(pid, SIGCONT);
     for (const QDeadlineTimer deadline(DaemonExitTimeoutMs); m_cluster.state() == Cluster::State::Running;
          QThread::msleep(PollIntervalMs))
-        if (deadline.hasExpired()) return refusal(tr("the daemon (PID %1) did not exit").arg(pid));
+        if (deadline.hasExpired()) return plainError(tr("the daemon (PID %1) did not exit").arg(pid));
     return std::nullopt;
 }
 
@@ -118,7 +120,7 @@ std::optional<Error> ClusterLifecycle::restartRolling() {
         NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
         serving.erase(without);
         if (m_membership.isQuorum(serving)) return std::nullopt;
-        return refusal(
+        return plainError(
             tr("too few other servers are serving to keep a quorum while server %1 restarts").arg(without.value));
     };
     for (const NodeId server : m_membership.allMembers().nodes())
@@ -132,7 +134,7 @@ std::optional<Error> ClusterLifecycle::restartRolling() {
         const RestartProgress progress{all.size() - remaining.size(), all.size(), server.value};
         if (QuitSignals::lastSignalNumber() != 0) {
             logToCluster(m_cluster, LogEntry::Level::Warn, u"rolling restart canceled"_s);
-            return refusal(tr("canceled after %1 of %2 servers").arg(progress.done).arg(progress.total));
+            return plainError(tr("canceled after %1 of %2 servers").arg(progress.done).arg(progress.total));
         }
         if (auto error = checkQuorum(server)) return error;
         m_lock.setNote(progress.toNote());
@@ -158,9 +160,9 @@ std::optional<Error> ClusterLifecycle::checkConfig() {
     if (!set) return set.error();
     m_membership = set->membership;
     if (!now->needsClusterRestart) return std::nullopt;
-    return refusal(tr("the ports, members or timeouts have changed, and all servers must adopt them at once; run "
-                      "'quorumscope cluster restart %1'")
-                       .arg(m_cluster.name()));
+    return plainError(tr("the ports, members or timeouts have changed, and all servers must adopt them at once; run "
+                         "'quorumscope cluster restart %1'")
+                          .arg(m_cluster.name()));
 }
 
 std::optional<Error> ClusterLifecycle::startServer(NodeId server) {
@@ -169,9 +171,7 @@ std::optional<Error> ClusterLifecycle::startServer(NodeId server) {
 }
 
 std::optional<Error> ClusterLifecycle::stopServer(NodeId server) {
-    if (const auto now = report(); !now) return now.error();
-    const auto stopped = m_daemon->execute(daemon_protocol::StopServer{server});
-    return stopped ? std::nullopt : std::optional(stopped.error());
+    return execute(command::Stop{command::selectNode(server)});
 }
 
 std::optional<Error> ClusterLifecycle::restartServer(NodeId server) {
@@ -182,31 +182,61 @@ std::optional<Error> ClusterLifecycle::restartServer(NodeId server) {
     return launchServers(NodeSet::of(server));
 }
 
+Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
+    if (auto error = checkConfig()) return *error;
+    if (auto error = execute(command::AddServer{isObserver})) return *error;
+    const auto now = report();
+    if (!now) return now.error();
+    const NodeId server = now->servers.last().id;
+    const auto hasJoined = [isObserver](const ServerStatus& status) {
+        return status.isMember && (!isObserver || status.role == trace::Role::Observing);
+    };
+    const auto error = waitUntilServing(NodeSet::of(server), hasJoined);
+    if (!error) return server;
+    (void)removeServer(server);
+    return *error;
+}
+
+/// Also waits for the election that follows the removal of a leader.
+std::optional<Error> ClusterLifecycle::removeServer(NodeId server) {
+    if (auto error = execute(command::RemoveServer{command::selectNode(server)})) return error;
+    for (const QDeadlineTimer deadline(ServingTimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
+        const auto now = report();
+        if (!now) return withLoggedErrors(now.error());
+        const auto isLeader = [](const ServerStatus& s) { return s.isHealthy() && s.role == trace::Role::Leading; };
+        if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0 &&
+            std::ranges::any_of(now->servers, isLeader))
+            return std::nullopt;
+    }
+    return plainError(
+        tr("the removal of server %1 is incomplete after 60 s; it will continue when the cluster has a quorum")
+            .arg(server.value));
+}
+
 std::optional<Error> ClusterLifecycle::launchServers(NodeSet servers) {
     auto now = report();
     if (!now) return now.error();
-    for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes()) {
-        const auto started = m_daemon->execute(daemon_protocol::Request{u"restart %1"_s.arg(server.value)});
-        if (!started) return started.error();
-    }
+    for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes())
+        if (auto error = execute(command::Restart{command::selectNode(server)})) return error;
     if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) return waitUntilServing(servers);
     printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
     return std::nullopt;
 }
 
-std::optional<Error> ClusterLifecycle::waitUntilServing(NodeSet servers) {
+std::optional<Error> ClusterLifecycle::waitUntilServing(NodeSet servers,
+                                                        const std::function<bool(const ServerStatus&)>& isReady) {
     for (const QDeadlineTimer deadline(ServingTimeoutMs);; QThread::msleep(PollIntervalMs)) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
         bool isDone = true;
         for (const ServerStatus& server : now->servers) {
-            if (!servers.contains(server.id) || server.isHealthy()) continue;
+            if (!servers.contains(server.id) || (server.isHealthy() && (!isReady || isReady(server)))) continue;
             isDone = false;
             const QString problem = !isUp(server)           ? tr("server %1 has exited")
                                     : server.isFrozen       ? tr("server %1 is frozen")
                                     : deadline.hasExpired() ? tr("server %1 is not serving after 60 s")
                                                             : QString();
-            if (!problem.isEmpty()) return withLoggedErrors(refusal(problem.arg(server.id.value)));
+            if (!problem.isEmpty()) return withLoggedErrors(plainError(problem.arg(server.id.value)));
         }
         if (isDone) return std::nullopt;
     }
@@ -218,7 +248,7 @@ Error ClusterLifecycle::withLoggedErrors(const Error& error) {
     for (const LogEntry& entry : m_log.read())
         if (entry.level == LogEntry::Level::Error && entry.server && reported.insert(entry.server).second)
             out += u"; "_s + tr("server %1 logged: %2").arg(entry.server.value).arg(entry.message);
-    return refusal(out);
+    return plainError(out);
 }
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Starts, stops and restarts a named cluster and its servers. All calls block until the change is complete.
+// Starts, stops, restarts and resizes a named cluster. All calls block until the change is complete.
 #pragma once
 
 #include "app/backend/cluster/cluster_log.h"
@@ -24,14 +24,20 @@ public:
     std::optional<Error> startServer(NodeId server);
     std::optional<Error> stopServer(NodeId server);
     std::optional<Error> restartServer(NodeId server);
+    /// Returns the new server once it is a member and is serving. Removes the server again if it fails to join.
+    Result<NodeId> addServer(bool isObserver);
+    std::optional<Error> removeServer(NodeId server);
 
 private:
     Result<ServersReport> report();
+    std::optional<Error> execute(const command::Command& command);
     std::optional<Error> launchDaemon();
     /// Returns an error if the configuration files do not allow a server to rejoin the others.
     std::optional<Error> checkConfig();
     std::optional<Error> launchServers(NodeSet servers);
-    std::optional<Error> waitUntilServing(NodeSet servers);
+    /// `isReady`, if set, is a further condition for each server.
+    std::optional<Error> waitUntilServing(NodeSet servers,
+                                          const std::function<bool(const ServerStatus&)>& isReady = {});
     /// Adds the errors that the servers have logged since this object was created.
     Error withLoggedErrors(const Error& error);
 

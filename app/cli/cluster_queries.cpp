@@ -85,6 +85,7 @@ QJsonObject summaryJson(const ClusterStatus& status) {
 
 QJsonObject serverJson(const ServerStatus& server) {
     QJsonObject out{{u"id"_s, server.id.value}, {u"state"_s, stateName(server)}, {u"clientPort"_s, server.clientPort}};
+    out.insert(u"member"_s, server.isMember);
     if (server.pid == 0) return out;
     out.insert(u"role"_s, roleName(server));
     out.insert(u"pid"_s, server.pid);
@@ -123,6 +124,12 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     }
     printLine({});
     printTable(rows);
+    for (const ServerStatus& server : report.servers)
+        if (!server.isMember)
+            printLine(
+                u"\nServer %1 is not a member. If it does not join, run 'quorumscope cluster remove-server %2 %1'."_s
+                    .arg(server.id.value)
+                    .arg(status.name));
     if (!report.needsClusterRestart && std::ranges::none_of(report.servers, &ServerStatus::needsRestart)) return;
     printLine({});
     printLine(u"The configuration has changed. To apply it, run 'quorumscope cluster restart %1%2'."_s.arg(

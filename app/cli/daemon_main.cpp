@@ -142,6 +142,7 @@ int runDaemon(const Cluster& cluster, int argc, char** argv) {
     if (!*lock) return failWith(makeText<Phrase::ClusterAlreadyRunning>(cluster.directory().toStdString()).english);
     const auto servers = cluster.servers();
     if (!servers) return failWith(servers.error().message());
+    (*lock)->setNote(Cluster::daemonLockNote(servers->membership));
     return Daemon(cluster, {*servers}, ready[1]).run();
 }
 

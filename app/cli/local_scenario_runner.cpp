@@ -87,13 +87,14 @@ public:
 
     const trace::Tables& tables() const override { return m_runner.m_tables; }
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
-        command::NodeRoles roles{m_runner.m_settings.membership, leader(), {}, {}};
+        command::NodeRoles roles{m_runner.m_state.membership(), leader(), {}, {}};
         for (const auto& [id, node] : m_runner.m_state.nodes())
             if (node.isAlive && node.zab.role == trace::Role::Following) roles.followers.insert(id);
         const auto found = command::select(roles, selection);
         return found ? *found : std::vector<NodeId>();
     }
     NodeId leader() const override { return m_runner.m_state.leader(); }
+    NodeSet voters() const override { return m_runner.m_state.membership().voters; }
     trace::Role role(NodeId node) const override {
         const NodeState& view = m_runner.m_state.node(node);
         return view.isAlive ? view.zab.role : trace::Role::Down;

@@ -371,6 +371,19 @@ void ArgumentParser::addLifecycleActions() {
                                   "  quorumscope cluster restart demo --rolling\n  quorumscope cluster restart demo 2");
     addFlag(restart, "--rolling", "Restart one server at a time, the leader last, without losing the quorum",
             m_options.isRolling);
+    CLI::App& add = addAction(AddServer, "add-server", Group, "Add a server to a running cluster",
+                              "  quorumscope cluster add-server demo\n"
+                              "  quorumscope cluster add-server demo --observer\n\n"
+                              "The server gets the next unused ID and the settings of the others. It joins by\n"
+                              "dynamic reconfiguration, so clients can keep writing. This requires ZAB.");
+    addFlag(add, "--observer", "Add an observer instead of a voter", m_options.addsObserver);
+    CLI::App& remove =
+        addAction(RemoveServer, "remove-server", Group, "Remove a server from a running cluster, and delete its data",
+                  "  quorumscope cluster remove-server demo 4\n\n"
+                  "At least two voters must remain. Removing the leader causes an election.");
+    addOption(remove, "SERVER", "", "ID of the server",
+              integer(m_options.server, sim::Bounds<int>{1, NodeId::MaxTraceableId}))
+        ->required();
     CLI::App& config =
         addAction(Config, "config", Group, "Show or change the settings in the zoo.cfg files",
                   "  quorumscope cluster config demo\n"

@@ -23,6 +23,8 @@ enum class ClusterAction {
     Start,
     Stop,
     Restart,
+    AddServer,
+    RemoveServer,
     Config,
     Logs,
     Exec,
@@ -74,6 +76,7 @@ struct CommandLineOptions {
     bool usesProductionTimeouts = false;
     bool skipsPortCheck = false;
     bool startsCluster = false;
+    bool addsObserver = false;
     bool isRolling = false;
     bool follows = false;
     bool printsJson = false;

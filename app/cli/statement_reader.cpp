@@ -34,10 +34,12 @@ bool isReaderCommand(const QByteArray& line) {
 
 QString commandHelp() {
     return QStringLiteral(
-        "kill NODES, restart NODES, freeze NODES, thaw NODES, poweroff NODES, slow NODES TIME|ok, skew NODES TIME, "
+        "kill NODES, stop NODES, restart NODES, add-server [observer], remove-server NODE, "
+        "freeze NODES, thaw NODES, poweroff NODES, slow NODES TIME|ok, skew NODES TIME, "
         "drift NODES N, cut LINK, heal LINK, heal all, hold [KIND] LINK, release [KIND] LINK, release all, "
         "deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, hold timers NODES, release timers NODES, "
-        "delay LINK TIME|ok, clog LINK TIME, reset LINK, drop client NAME, cut client NAME [at NODES], "
+        "delay LINK TIME|ok, clog LINK TIME, reset LINK, drop client NAME, drop response client NAME, cut client NAME "
+        "[at NODES], "
         "heal client NAME, delay client NAME TIME|ok, expire client NAME, "
         "disk NODES full|failing|slow N|hold|sync|crash N|poweroff N|lying|wipe|rot|ok, fire TIMER NODES, "
         "client NAME at NODES, client NAME: REQUEST, status, help. "
@@ -175,7 +177,9 @@ std::optional<Error> StatementReader::play(const QList<qsizetype>& lineCounts) {
         for (const QByteArray& line : statement)
             lines << line.mid(indentOf(statement.first()));
     }
-    auto parsed = scenario::parse(lines.join('\n').toStdString(), "stdin");
+    using enum scenario::EnsembleCheck;
+    const auto check = m_ensemble.protocol == Protocol::Zab ? Keywords : KeywordsAndNodes;
+    auto parsed = scenario::parse(lines.join('\n').toStdString(), "stdin", {}, check);
     if (!parsed) return parsed.error();
     if (!parsed->branchNames.empty()) return Error{{}, "branches require a scenario file"};
     m_steps = std::move(parsed).value();

@@ -9,13 +9,11 @@
 
 namespace qs::app {
 
-/// The trace records a graceful stop as a command with this prefix, followed by the server ID.
-inline constexpr std::string_view StopCommandPrefix = "stop ";
-
 struct ServerStatus {
     NodeId id;
     quint16 clientPort = 0;
-    qint64 pid = 0;  ///< 0 if the server is not running, in which case all later fields have their defaults
+    bool isMember = true;  ///< false while the server joins or leaves the ensemble
+    qint64 pid = 0;        ///< 0 if the server is not running, in which case all later fields have their defaults
     trace::Role role = trace::Role::Down;
     bool isServing = false;
     bool isFrozen = false;
@@ -38,11 +36,11 @@ struct ServersReport {
     bool needsClusterRestart = false;
     quint64 violationCount = 0;  ///< The number of invariant violations since the cluster started.
 
-    /// Returns the connect string, which includes the servers that are down.
+    /// Returns the connect string, which includes the members that are down.
     QString address() const {
         QStringList out;
         for (const ServerStatus& server : servers)
-            out << host + u':' + QString::number(server.clientPort);
+            if (server.isMember) out << host + u':' + QString::number(server.clientPort);
         return out.join(u',');
     }
     bool operator==(const ServersReport&) const = default;

@@ -32,21 +32,8 @@ QString BackendButton::bugDescription() const {
 
 BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& files) : m_info(info), m_run(run) {
     setObjectName(u"backendButton"_s);
-    const int nodes = run.index.membership().allMembers().size();
-    setText(info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
-                                               .arg(run.index.liveState().slotLog() ? u"Multi-Paxos"_s : u"ZAB"_s)
-                                         : tr("Local cluster: %1").arg(abbreviated(info.clusterName)));
-    const PaxosRules& roles = run.index.settings().paxosRules;
-    if (!roles.allNodes().empty())
-        setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
-                                                   : tr("Simulator: Paxos, 3 roles"));
-    if (run.index.liveState().isLeaderless())
-        setText(run.index.settings().storeRules.isAlwaysAvailable()
-                    ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
-                    : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
-    if (info.capabilities.isReadOnly) setText(tr("Recording: %n node(s)", nullptr, nodes));
-    if (!bugDescription().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));
-    setAccessibleName(text());
+    updateText();
+    connect(&run.index, &TraceIndex::membershipChanged, this, &BackendButton::updateText);
     setPopupMode(QToolButton::InstantPopup);
     setFocusPolicy(Qt::TabFocus);
     auto* menu = new QMenu(this);
@@ -59,6 +46,24 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
     menu->addSeparator();
     files.addNewActionsTo(*menu);
     setMenu(menu);
+}
+
+void BackendButton::updateText() {
+    const int nodes = m_run.index.membership().allMembers().size();
+    setText(m_info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
+                                                 .arg(m_run.index.liveState().slotLog() ? u"Multi-Paxos"_s : u"ZAB"_s)
+                                           : tr("Local cluster: %1").arg(abbreviated(m_info.clusterName)));
+    const PaxosRules& roles = m_run.index.settings().paxosRules;
+    if (!roles.allNodes().empty())
+        setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
+                                                   : tr("Simulator: Paxos, 3 roles"));
+    if (m_run.index.liveState().isLeaderless())
+        setText(m_run.index.settings().storeRules.isAlwaysAvailable()
+                    ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
+                    : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
+    if (m_info.capabilities.isReadOnly) setText(tr("Recording: %n node(s)", nullptr, nodes));
+    if (!bugDescription().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));
+    setAccessibleName(text());
 }
 
 /// Builds the tooltip on demand, so that it shows the ensemble's current status along with the backend.

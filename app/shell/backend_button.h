@@ -20,6 +20,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
+    void updateText();
     /// Describes the bug that is enabled in the simulator (base/protocol.h), or returns an empty string.
     QString bugDescription() const;
 

@@ -100,6 +100,11 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
                command::Restart{{NodeSelector::all()}});
     addCommand(tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});
+    if (m_context.run.index.settings().protocol == Protocol::Zab) {
+        menu.addSeparator();
+        addCommand(tr("Add &voter"), {}, command::AddServer{false});
+        addCommand(tr("Add o&bserver"), {}, command::AddServer{true});
+    }
     if (!m_info.capabilities.runsInBackground) return;
     menu.addSeparator();
     menu.addAction(tr("Stop clus&ter..."), this, &EnsembleActions::confirmStopServers)->setObjectName(u"endServers"_s);

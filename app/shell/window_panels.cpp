@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "app/backend/cluster/cluster.h"
 #include "app/backend/net/listen_address.h"
 #include "app/shell/bind_theme.h"
 #include "app/views/clients/clients_panel.h"
@@ -24,6 +25,22 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+ServerLogPanel* makeServerLogPanel(const WindowInfo& info, Run& run) {
+    auto* panel = new ServerLogPanel(info.logFiles, run.viewState);
+    if (info.clusterName.isEmpty()) return panel;
+    const auto addNewServers = [panel, &run, cluster = Cluster(Cluster::rootDirectory() + u'/' + info.clusterName)] {
+        for (const NodeId server : run.index.liveState().membershipTracker().allServers().nodes())
+            panel->addServer(server, cluster.serverLogPath(server));
+    };
+    addNewServers();
+    QObject::connect(&run.index, &TraceIndex::membershipChanged, panel, addNewServers);
+    return panel;
+}
+
+}  // namespace
 
 WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame)
     : QObject(&frame),
@@ -181,7 +198,7 @@ QList<Panel> WindowPanels::describePanels() {
     if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
                        tr("The log output of each server process"),
-                       [this] { return bindTheme(new ServerLogPanel(m_info.logFiles, m_state), m_live); }});
+                       [this] { return bindTheme(makeServerLogPanel(m_info, m_context.run), m_live); }});
     }
     return panels;
 }

@@ -1,6 +1,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::check {
 
@@ -13,11 +14,14 @@ public:
     explicit AckImpliesDurable(const Membership& membership)
         : LogChecker("Z-12", "ACK implies durable",
                      "A voter acknowledges a proposal or a new leader's history only after writing it to disk.",
-                     trace::EventTypeSet::of<trace::MessageSent, trace::ProposalAcked>()),
+                     trace::EventTypeSet::of<trace::MessageSent, trace::ProposalAcked>() |
+                         trace::MembershipTracker::eventTypes()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!r.node || !m_membership.voters.contains(r.node)) return;
+        if (m_membership.apply(r) || !r.node) return;
+        // A server that is not a member yet also acknowledges proposals, and its ACKs may soon count.
+        if (m_membership.configurationOf(r.node).active.observers.contains(r.node)) return;
         if (trace::as<trace::DiskLost>(r)) m_diskLost.insert(r.node);
         if (m_disks->observe(r, tables)) {
             if (const auto* persisted = trace::as<trace::Persisted>(r)) onPersisted(r, *persisted);
@@ -59,7 +63,7 @@ private:
         }
     }
 
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
     /// Nodes that lost their history in a fault outside the fault model and have not resynchronized with a leader yet.
     NodeSet m_diskLost;
 };

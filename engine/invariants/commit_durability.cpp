@@ -4,6 +4,7 @@
 #include "engine/invariants/committed_order.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::check {
 
@@ -18,10 +19,13 @@ public:
         : LogChecker(
               "Z-15", "Commit durability",
               "A TRUNC or SNAP never removes a transaction that was already committed when the leader began the sync.",
-              CommittedOrder::eventTypes() | trace::EventTypeSet::of<trace::SyncChosen, trace::NodeKilled>()),
-          m_membership(membership) {}
+              CommittedOrder::eventTypes() | trace::EventTypeSet::of<trace::SyncChosen, trace::NodeKilled>() |
+                  trace::MembershipTracker::eventTypes()),
+          m_membership(membership),
+          m_quorums{{0, membership}} {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (m_membership.apply(r)) m_quorums[m_committed.size()] = m_membership.committed();
         for (const trace::TxnRef ref : m_order.advance(r, tables))
             m_committed.push_back(ref);
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) m_committedAtSync[sync->learner] = m_committed.size();
@@ -37,21 +41,24 @@ public:
             if (committed == m_committed.size() || m_disks->contains(r.node, ref, tables)) continue;
             const auto atSync = m_committedAtSync.find(r.node);
             const bool syncChosenEarlier = atSync != m_committedAtSync.end() && atSync->second <= committed;
-            if (syncChosenEarlier && isQuorumDurable(ref, tables)) continue;
+            if (syncChosenEarlier && isQuorumDurable(committed, tables)) continue;
             reportViolation(r, makeText<Phrase::RemovesCommitted>(r.node, tables.zxid(ref), txnName(ref, tables)));
             return;
         }
     }
 
 private:
-    bool isQuorumDurable(trace::TxnRef ref, const trace::Tables& tables) const {
+    /// `position` is an index into m_committed.
+    bool isQuorumDurable(std::size_t position, const trace::Tables& tables) const {
+        const Membership& membership = std::prev(m_quorums.upper_bound(position))->second;
         NodeSet holders;
-        for (const NodeId n : m_membership.voters.nodes())
-            if (m_disks->contains(n, ref, tables)) holders.insert(n);
-        return m_membership.isQuorum(holders);
+        for (const NodeId n : membership.voters.nodes())
+            if (m_disks->contains(n, m_committed[position], tables)) holders.insert(n);
+        return membership.isQuorum(holders);
     }
 
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
+    std::map<std::size_t, Membership> m_quorums;  ///< each configuration, by its first position in m_committed
     CommittedOrder m_order;
     TxnList m_committed;                              ///< in commit order
     std::map<NodeId, std::size_t> m_committedAtSync;  ///< size of m_committed at each node's last SyncChosen record

@@ -162,7 +162,10 @@ void CommittedTree::apply(const tree::Txn& txn, const tree::TxnBody& body, Commi
                    [](const tree::CreateSessionTxn&) {},
                    [&](const tree::CloseSessionTxn& b) { closeSession(txn, b); },
                    [](const tree::ErrorTxn&) {},
-                   [&](const tree::ReconfigTxn& b) { setData(txn, b.asSetData(), step); },
+                   [&](const tree::ReconfigTxn& b) {
+                       setData(txn, b.asSetData(), step);
+                       step.versionsValid = true;  // As in ZooKeeper, the version of /zookeeper/config is always -1.
+                   },
                },
                body);
 }

@@ -5,6 +5,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::check {
 
@@ -25,7 +26,7 @@ public:
           m_limits(limits) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!r.node || m_disks->observe(r, tables)) return;
+        if (m_membership.apply(r) || !r.node || m_disks->observe(r, tables)) return;
         Node& node = m_nodes[r.node];
         if (r.at > node.leaderDeadline) reportLeaderTimeout(r, node);
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -127,6 +128,7 @@ private:
     /// already has a leader.
     void onWon(const trace::Record& r, const Node& node) {
         recordEvaluation(true);
+        const Membership& membership = m_membership.configurationOf(r.node).active;
         NodeSet best;
         for (const Epoch epoch : epochsFor(r.node, node)) {
             NodeSet agree;
@@ -135,10 +137,10 @@ private:
                 for (const auto& [from, vote] : *votes)
                     if (vote.voteFor == r.node && vote.peerEpoch == epoch) agree.insert(from);
             }
-            if (m_membership.isQuorum(agree)) return;
+            if (membership.isQuorum(agree)) return;
             if (agree.size() > best.size()) best = agree;
         }
-        reportViolation(r, makeText<Phrase::LeaderWithoutVoteQuorum>(r.node, best.size(), m_membership.voters.size()));
+        reportViolation(r, makeText<Phrase::LeaderWithoutVoteQuorum>(r.node, best.size(), membership.voters.size()));
     }
     static std::set<Epoch> epochsFor(NodeId leader, const Node& node) {
         std::set<Epoch> out;
@@ -172,7 +174,7 @@ private:
         node = next;
     }
 
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
     TimeLimits m_limits;
     std::map<NodeId, Node> m_nodes;
     std::map<std::uint64_t, ReceivedVote> m_inFlight;  ///< keyed by the sequence number of the MessageSent record

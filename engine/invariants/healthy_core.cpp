@@ -9,7 +9,7 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
     if (const auto* command = trace::as<trace::CommandIssued>(r)) {
         isFault = onCommand(*command, tables);
     } else {
-        isFault = r.node ? onNode(r) : onLink(r);
+        isFault = m_membership.apply(r) || (r.node ? onNode(r) : onLink(r));
     }
     if (isFault) m_quietSince = std::max(m_quietSince, r.at);
     return isFault;
@@ -82,7 +82,7 @@ bool HealthyCore::isLinkHealthy(NodeId a, NodeId b) const {
 
 NodeSet HealthyCore::reachableFrom(NodeId node) const {
     NodeSet out;
-    for (const NodeId other : m_membership.allMembers().nodes())
+    for (const NodeId other : m_membership.servers().allMembers().nodes())
         if (of(other).isHealthy() && (other == node || isLinkHealthy(node, other))) out.insert(other);
     return out;
 }
@@ -91,7 +91,7 @@ NodeSet HealthyCore::reachableFrom(NodeId node) const {
 bool HealthyCore::isClosed(NodeSet core) const {
     for (const NodeId inside : core.nodes()) {
         if (core.intersect(reachableFrom(inside)) != core) return false;
-        for (const NodeId other : m_membership.allMembers().nodes()) {
+        for (const NodeId other : m_membership.servers().allMembers().nodes()) {
             if (core.contains(other) || of(other).isSilent()) continue;
             if (!m_cut.contains({other, inside})) return false;
         }
@@ -100,10 +100,12 @@ bool HealthyCore::isClosed(NodeSet core) const {
 }
 
 NodeSet HealthyCore::nodes() const {
-    for (const NodeId voter : m_membership.voters.nodes()) {
+    for (const NodeId voter : m_membership.servers().voters.nodes()) {
         if (!of(voter).isHealthy()) continue;
         const NodeSet core = reachableFrom(voter);
-        if (m_membership.isQuorum(core) && isClosed(core)) return core;
+        const auto hasQuorum = [&](NodeId n) { return m_membership.configurationOf(n).isQuorum(core); };
+        if (m_membership.committed().isQuorum(core) && std::ranges::all_of(core.nodes(), hasQuorum) && isClosed(core))
+            return core;
     }
     return {};
 }

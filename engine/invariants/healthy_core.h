@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "engine/base/membership.h"
+#include "engine/trace/record/membership_tracker.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::check {
@@ -14,15 +14,15 @@ class HealthyCore {
 public:
     explicit HealthyCore(const Membership& membership) : m_membership(membership) {}
 
-    /// Applies one record, and returns true if it injects or clears a fault. The liveness deadlines are measured from
-    /// the last such record.
+    /// Applies one record, and returns true if it injects or clears a fault or changes a configuration. The liveness
+    /// deadlines are measured from the last such record.
     bool observe(const trace::Record& record, const trace::Tables& tables);
     /// Returns the time of the last fault. For a stalled link, this is the scheduled end of the stall, even if a
     /// command clears the stall earlier.
     VirtualTime lastFaultTime() const { return m_quietSince; }
 
-    /// Returns the core, or an empty set if there is none. The core contains a quorum of voters. Its nodes are healthy,
-    /// reach each other without delay, and receive no messages from any other node.
+    /// Returns the core, or an empty set if there is none. The core contains a quorum of every configuration that
+    /// its nodes use. They are healthy, reach each other without delay, and receive no messages from any other node.
     NodeSet nodes() const;
     /// Returns true if the node runs at full speed with a working disk, clock and timers.
     bool isHealthy(NodeId node) const { return of(node).isHealthy(); }
@@ -48,7 +48,7 @@ private:
     bool isClosed(NodeSet core) const;
     const Node& of(NodeId node) const;
 
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
     std::map<NodeId, Node> m_nodes;
     std::set<Link> m_cut;
     std::set<Link> m_delayed;

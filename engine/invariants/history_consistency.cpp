@@ -4,6 +4,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::check {
 
@@ -18,12 +19,15 @@ public:
         : LogChecker(
               "Z-10", "History consistency",
               "If two voters are synchronized with the same leader, the durable log of one is a prefix of the other's.",
-              trace::EventTypeSet::of<trace::RoleChanged, trace::MessageSent, trace::NodeKilled>()),
+              trace::EventTypeSet::of<trace::RoleChanged, trace::MessageSent, trace::NodeKilled>() |
+                  trace::MembershipTracker::eventTypes()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!r.node || !m_membership.voters.contains(r.node)) return;
-        if (m_disks->observe(r, tables)) {
+        if (m_membership.apply(r) || !r.node) return;
+        if (m_membership.configurationOf(r.node).active.observers.contains(r.node)) {
+            m_synced.erase(r.node);
+        } else if (m_disks->observe(r, tables)) {
             verify(r, tables);
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             onRole(r, *role, tables);
@@ -64,7 +68,7 @@ private:
         }
     }
 
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
     std::map<NodeId, std::pair<Epoch, NodeId>> m_synced;  ///< epoch and leader of each synchronized node
 };
 

@@ -4,6 +4,7 @@
 #include "engine/invariants/preexisting_txns.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::check {
 
@@ -16,16 +17,18 @@ public:
     explicit LogBeforeApply(const Membership& membership)
         : Checker("Z-14", "Log before apply",
                   "A voter applies only transactions that it has appended to its own log or received in a snapshot.",
-                  trace::EventTypeSet::of<trace::TxnLogged, trace::Applied>() | PreexistingTxns::eventTypes()),
+                  trace::EventTypeSet::of<trace::TxnLogged, trace::Applied>() | PreexistingTxns::eventTypes() |
+                      trace::MembershipTracker::eventTypes()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
+        if (m_membership.apply(r)) return;
         if (const auto* logged = trace::as<trace::TxnLogged>(r)) {
             m_accepted[r.node].insert(logged->txn);
         } else if (const trace::TxnRef before = m_initialDisk.observe(r)) {
             m_accepted[r.node].insert(before);
         } else if (const auto* applied = trace::as<trace::Applied>(r)) {
-            if (!m_membership.voters.contains(r.node)) return;
+            if (!m_membership.configurationOf(r.node).voters().contains(r.node)) return;
             recordEvaluation(true);
             if (m_accepted[r.node].contains(applied->txn)) return;
             reportViolation(r, makeText<Phrase::AppliedUnloggedTxn>(r.node, applied->zxid));
@@ -34,7 +37,7 @@ public:
 
 private:
     PreexistingTxns m_initialDisk;
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
     std::map<NodeId, TxnSet> m_accepted;  ///< transactions that each node has logged
 };
 

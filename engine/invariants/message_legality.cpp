@@ -7,6 +7,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::check {
 
@@ -108,10 +109,15 @@ public:
           m_nodes(static_cast<std::size_t>(NodeId::Max) + 1) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
+        const bool isMembershipEvent = m_membership.apply(r);
         if (!r.node) return;
         Node& node = m_nodes[r.node.value];
         if (node.handling != 0 && r.cause != node.handling) checkHandled(r, node);
-        if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+        if (isMembershipEvent) {
+            // A LOOKING node adopts a newer configuration from a notification before it examines the vote.
+            if (node.handling != 0 && node.kind == MessageKind::Notification && node.role == Role::Looking)
+                node.expected = outcomeOfVote(r.node);
+        } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {
             onSent(r, *sent);
         } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
             onReceived(r, *received);
@@ -149,6 +155,7 @@ private:
         std::uint64_t handling = 0;  ///< sequence number of the MessageReceived record being handled, or 0
         NodeId from;
         MessageKind kind{};
+        Sent message;
         Outcome expected = Outcome::Handled;
         std::optional<RejectReason> refusal;
         bool replied = false;
@@ -175,19 +182,25 @@ private:
         node.handling = r.seq;
         node.from = e.from;
         node.kind = e.kind;
+        node.message = sent->second;
         node.refusal.reset();
         node.replied = false;
-        node.expected = e.channel == trace::Channel::Election ? outcomeOfVote(node, e.from, sent->second)
-                                                              : outcomeOf(r.node, e, sent->second);
+        node.expected =
+            e.channel == trace::Channel::Election ? outcomeOfVote(r.node) : outcomeOf(r.node, e, sent->second);
         m_sent.erase(sent);
     }
 
-    Outcome outcomeOfVote(const Node& node, NodeId from, const Sent& vote) const {
+    /// A sender that votes only in the proposed configuration may still be an observer, or may have no candidate.
+    Outcome outcomeOfVote(NodeId receiver) const {
+        const Node& node = m_nodes[receiver.value];
+        const Sent& vote = node.message;
         if (node.role != Role::Looking) return vote.role == Role::Looking ? Outcome::Replied : Outcome::Refused;
-        const auto& voters = m_membership.voters;
-        const bool isVote =
-            voters.contains(from) && vote.voteFor && voters.contains(vote.voteFor) && vote.role != Role::Observing;
-        return isVote ? Outcome::Handled : Outcome::Refused;
+        const trace::ServerConfiguration& configuration = m_membership.configurationOf(receiver);
+        const NodeSet voters = configuration.voters();
+        const bool isJoining = !configuration.active.voters.contains(node.from);
+        const bool isVote = vote.voteFor ? voters.contains(vote.voteFor) && (vote.role != Role::Observing || isJoining)
+                                         : isJoining && vote.role == Role::Looking;
+        return voters.contains(node.from) && isVote ? Outcome::Handled : Outcome::Refused;
     }
 
     Outcome outcomeOf(NodeId node, const trace::MessageReceived& e, const Sent& sent) {
@@ -251,7 +264,7 @@ private:
         }
     }
 
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
     std::vector<Node> m_nodes;  ///< state of the nodes, indexed by NodeId::value
     std::map<std::uint64_t, Sent> m_sent;
     std::map<std::pair<std::uint32_t, NodeId>, ConnectionEnd> m_ends;

@@ -1,9 +1,9 @@
 #include <map>
-#include <set>
 
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::check {
 
@@ -15,11 +15,12 @@ public:
         : LogChecker(
               "Z-19", "Quorum before serving",
               "No node serves clients in an epoch until a quorum of voters has acknowledged that epoch's leader.",
-              trace::EventTypeSet::of<trace::MessageSent, trace::ServingStarted>()),
+              trace::EventTypeSet::of<trace::MessageSent, trace::ServingStarted>() |
+                  trace::MembershipTracker::eventTypes()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (m_disks->observe(r, tables)) return;
+        if (m_disks->observe(r, tables) || m_membership.apply(r)) return;
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
             const bool isNewLeaderAck = sent->kind == trace::MessageKind::Ack && sent->zxid().counter() == 0;
             if (isNewLeaderAck) m_acks[sent->zxid().epoch()].insert(r.node);
@@ -34,17 +35,18 @@ private:
     void onServing(const trace::Record& r, Epoch epoch) {
         recordEvaluation(true);
         NodeSet& acks = m_acks[epoch];
-        const bool leader = !m_served.contains(epoch);  // The leader is the first node to serve in an epoch.
+        // The leader is the first node to serve in an epoch, and its configuration determines the quorum.
+        const auto [served, leader] = m_served.try_emplace(epoch, m_membership.configurationOf(r.node));
         if (leader && m_disks->logOf(r.node).currentEpoch == epoch) acks.insert(r.node);
-        m_served.insert(epoch);
-        if (m_membership.isQuorum(acks)) return;
-        reportViolation(r, makeText<Phrase::ServesWithoutAcks>(
-                               r.node, epoch, acks.intersect(m_membership.voters).size(), m_membership.voters.size()));
+        if (served->second.isQuorum(acks)) return;
+        const NodeSet voters = served->second.voters();
+        reportViolation(
+            r, makeText<Phrase::ServesWithoutAcks>(r.node, epoch, acks.intersect(voters).size(), voters.size()));
     }
 
-    Membership m_membership;
+    trace::MembershipTracker m_membership;
     std::map<Epoch, NodeSet> m_acks;
-    std::set<Epoch> m_served;
+    std::map<Epoch, trace::ServerConfiguration> m_served;
 };
 
 }  // namespace

@@ -394,6 +394,10 @@
         <source>Manual delivery: all messages and timers are held</source>
         <translation>手动投递：所有消息和定时器均已被暂扣</translation>
     </message>
+    <message>
+        <source>Node %1 is stopped</source>
+        <translation>节点 %1 已停止</translation>
+    </message>
 </context>
 <context>
     <name>ActiveWatchModel</name>
@@ -1941,6 +1945,78 @@
         <source>Node %1 was shut down</source>
         <translation>节点 %1 已关闭</translation>
     </message>
+    <message>
+        <source>The new configuration changes the leader or a role.</source>
+        <translation>新配置改变了 Leader 或某个节点的角色。</translation>
+    </message>
+    <message>
+        <source>The new configuration does not include it.</source>
+        <translation>新配置不包含该节点。</translation>
+    </message>
+    <message>
+        <source>Node %1 was started</source>
+        <translation>节点 %1 已启动</translation>
+    </message>
+    <message>
+        <source>It is not a member yet, so it does not count toward a quorum.</source>
+        <translation>它还不是成员，因此不计入多数派。</translation>
+    </message>
+    <message>
+        <source>It copies the leader&apos;s data first, so that writes do not have to wait for it.</source>
+        <translation>它先复制 Leader 的数据，这样写入就不必等待它。</translation>
+    </message>
+    <message>
+        <source>Node %1 was deleted</source>
+        <translation>节点 %1 已删除</translation>
+    </message>
+    <message>
+        <source>The ensemble no longer needs it for any quorum.</source>
+        <translation>集群的任何多数派都不再需要它。</translation>
+    </message>
+    <message>
+        <source>%1 of the voters %2</source>
+        <translation>投票节点 %2 中的 %1 个</translation>
+    </message>
+    <message>
+        <source>Node %1 joined the ensemble</source>
+        <translation>节点 %1 已加入集群</translation>
+    </message>
+    <message>
+        <source>Nodes %1 joined the ensemble</source>
+        <translation>节点 %1 已加入集群</translation>
+    </message>
+    <message>
+        <source>Node %1 left the ensemble</source>
+        <translation>节点 %1 已退出集群</translation>
+    </message>
+    <message>
+        <source>Nodes %1 left the ensemble</source>
+        <translation>节点 %1 已退出集群</translation>
+    </message>
+    <message>
+        <source>The new configuration is committed.</source>
+        <translation>新配置已提交。</translation>
+    </message>
+    <message>
+        <source>A quorum is now %1.</source>
+        <translation>现在的多数派是%1。</translation>
+    </message>
+    <message>
+        <source>New configuration proposed</source>
+        <translation>已提议新配置</translation>
+    </message>
+    <message>
+        <source>Only the observers change, so it needs %1.</source>
+        <translation>只有 Observer 发生变化，因此需要%1。</translation>
+    </message>
+    <message>
+        <source>It needs %1, and also %2.</source>
+        <translation>它需要%1，同时需要%2。</translation>
+    </message>
+    <message>
+        <source>A change needs a quorum of both configurations, so they can never decide separately.</source>
+        <translation>变更需要新旧两个配置各自的多数派，因此两者绝不会各自做出决定。</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -2396,10 +2472,6 @@
         <translation>已冻结</translation>
     </message>
     <message>
-        <source>crashed</source>
-        <translation>已崩溃</translation>
-    </message>
-    <message>
         <source>node %1 crashed</source>
         <translation>节点 %1 已崩溃</translation>
     </message>
@@ -2454,6 +2526,10 @@
     <message>
         <source>No leader has taken over yet.</source>
         <translation>还没有 Leader 上任。</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>停机</translation>
     </message>
 </context>
 <context>
@@ -3185,6 +3261,10 @@
         <source>not connected</source>
         <translation>未连接</translation>
     </message>
+    <message>
+        <source>Commit the next write, then drop the response</source>
+        <translation>提交下一次写入，然后丢弃响应</translation>
+    </message>
 </context>
 <context>
     <name>ClientZnodeSource</name>
@@ -3250,6 +3330,14 @@
         <source>the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg</source>
         <translation>该集群创建于 %1；请将其移回原处，或更正此文件和各 zoo.cfg 中的路径</translation>
     </message>
+    <message>
+        <source>this directory contains the files of an earlier server; move it away</source>
+        <translation>此目录中有先前服务器的文件；请将其移走</translation>
+    </message>
+    <message>
+        <source>there are no free ports</source>
+        <translation>没有空闲端口</translation>
+    </message>
 </context>
 <context>
     <name>ClusterCommand</name>
@@ -3309,13 +3397,17 @@
         <source>Changed %1.</source>
         <translation>已修改 %1。</translation>
     </message>
+    <message>
+        <source>Added server %1.</source>
+        <translation>已添加服务器 %1。</translation>
+    </message>
+    <message>
+        <source>Removed server %1.</source>
+        <translation>已移除服务器 %1。</translation>
+    </message>
 </context>
 <context>
     <name>ClusterConfig</name>
-    <message>
-        <source>reconfigEnabled is not supported in a local cluster</source>
-        <translation>本地集群不支持 reconfigEnabled</translation>
-    </message>
     <message>
         <source>%1 cannot be set this way, because it defines the cluster&apos;s layout</source>
         <translation>%1 决定集群的结构，不能以这种方式设置</translation>
@@ -3325,8 +3417,8 @@
         <translation>应为 KEY=VALUE，实际为“%1”</translation>
     </message>
     <message>
-        <source>not saved, because the server would warn: %1</source>
-        <translation>未保存，因为服务器会发出警告：%1</translation>
+        <source>the setting was not saved: %1</source>
+        <translation>设置未保存：%1</translation>
     </message>
 </context>
 <context>
@@ -3417,6 +3509,10 @@
     <message>
         <source>too few other servers are serving to keep a quorum while server %1 restarts</source>
         <translation>其他正在服务的服务器太少，重启服务器 %1 期间无法保持多数派</translation>
+    </message>
+    <message>
+        <source>the removal of server %1 is incomplete after 60 s; it will continue when the cluster has a quorum</source>
+        <translation>服务器 %1 的移除在 60 秒后仍未完成；集群恢复多数派后将继续</translation>
     </message>
 </context>
 <context>
@@ -3649,6 +3745,30 @@
         <source>Prometheus: %1</source>
         <translation>Prometheus：%1</translation>
     </message>
+    <message>
+        <source>Add server...</source>
+        <translation>添加服务器...</translation>
+    </message>
+    <message>
+        <source>Remove server</source>
+        <translation>移除服务器</translation>
+    </message>
+    <message>
+        <source>Server %1 will leave the cluster, and its copy of the data will be deleted. Its clients must connect to another server.</source>
+        <translation>服务器 %1 将退出集群，它的数据副本将被删除。它的客户端必须连接到其他服务器。</translation>
+    </message>
+    <message>
+        <source>Add a &amp;voter</source>
+        <translation>添加投票节点(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Add an &amp;observer</source>
+        <translation>添加 Observer(&amp;O)</translation>
+    </message>
+    <message>
+        <source>The cluster is not running.</source>
+        <translation>集群未运行。</translation>
+    </message>
 </context>
 <context>
     <name>ClusterServerTable</name>
@@ -3760,6 +3880,18 @@
         <source>Restart</source>
         <translation>重启</translation>
     </message>
+    <message>
+        <source>Not a member</source>
+        <translation>非成员</translation>
+    </message>
+    <message>
+        <source>Remove...</source>
+        <translation>移除...</translation>
+    </message>
+    <message>
+        <source>Remove the server from the cluster, and delete its data</source>
+        <translation>将服务器移出集群，并删除其数据</translation>
+    </message>
 </context>
 <context>
     <name>ClustersTab</name>
@@ -3865,20 +3997,20 @@
         <translation>输入命令，如 kill leader</translation>
     </message>
     <message>
-        <source>kill, restart, freeze, thaw NODES
+        <source>kill, stop, restart, freeze, thaw NODES; add-server [observer]; remove-server NODE
 cut, heal A-&gt;B or A&lt;-&gt;B; heal all
 hold, release, deliver, drop, duplicate [KIND] A-&gt;B; hold timers NODES; fire TIMER NODES
 disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok
 client NAME at NODES; client NAME: create PATH DATA
-drop, expire, cut, heal client NAME; delay client NAME TIME
+drop, drop response, expire, cut, heal client NAME; delay client NAME TIME
 NODES: a node ID, a comma-separated list, leader, or all
 Press Tab to complete a word, and Up or Down to browse the history.</source>
-        <translation>kill、restart、freeze、thaw NODES
+        <translation>kill、stop、restart、freeze、thaw NODES；add-server [observer]；remove-server NODE
 cut、heal A-&gt;B 或 A&lt;-&gt;B；heal all
 hold、release、deliver、drop、duplicate [KIND] A-&gt;B；hold timers NODES；fire TIMER NODES
 disk NODES full、failing、slow N、hold、sync、crash N、poweroff N、lying、wipe、rot、ok
 client NAME at NODES；client NAME: create PATH DATA
-drop、expire、cut、heal client NAME；delay client NAME TIME
+drop、drop response、expire、cut、heal client NAME；delay client NAME TIME
 NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
 按 Tab 补全，按上下方向键浏览历史命令。</translation>
     </message>
@@ -6014,6 +6146,14 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The servers of %1 will stop and their clients will be disconnected. The data will be kept.</source>
         <translation>%1 的服务器将停止，其客户端将断开连接。数据会保留。</translation>
+    </message>
+    <message>
+        <source>Add &amp;voter</source>
+        <translation>添加投票节点(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Add o&amp;bserver</source>
+        <translation>添加 Observer(&amp;B)</translation>
     </message>
 </context>
 <context>
@@ -8470,10 +8610,6 @@ token (czxid) %4</source>
         <translation>额外的 zoo.cfg 配置(&amp;Z)</translation>
     </message>
     <message>
-        <source>&amp;Existing files</source>
-        <translation>现有文件(&amp;E)</translation>
-    </message>
-    <message>
         <source>Create and &amp;start</source>
         <translation>创建并启动(&amp;S)</translation>
     </message>
@@ -8488,6 +8624,10 @@ token (czxid) %4</source>
     <message>
         <source>Port %1 is in use. Ports %2 to %3 are free.</source>
         <translation>端口 %1 已被占用。端口 %2 到 %3 可用。</translation>
+    </message>
+    <message>
+        <source>&amp;Existing zoo.cfg files</source>
+        <translation>现有 zoo.cfg 文件(&amp;E)</translation>
     </message>
 </context>
 <context>
@@ -10166,10 +10306,6 @@ token (czxid) %4</source>
         <translation>命令</translation>
     </message>
     <message>
-        <source>kill, restart, freeze, thaw, poweroff, slow, skew, drift, cut, heal, hold, release, deliver, drop, duplicate, delay, clog, reset, disk, fire, propose, conn, client, name or recipe</source>
-        <translation>kill、restart、freeze、thaw、poweroff、slow、skew、drift、cut、heal、hold、release、deliver、drop、duplicate、delay、clog、reset、disk、fire、propose、conn、client、name 或 recipe</translation>
-    </message>
-    <message>
         <source>the end of the command</source>
         <translation>命令结尾</translation>
     </message>
@@ -10982,10 +11118,6 @@ token (czxid) %4</source>
         <translation>端口 %1 已被占用，更高的端口中也没有连续可用的端口段</translation>
     </message>
     <message>
-        <source>port %1 is in use; the next free range is %2 to %3 (--client-port %4)</source>
-        <translation>端口 %1 已被占用；下一个空闲端口段为 %2 至 %3（--client-port %4）</translation>
-    </message>
-    <message>
         <source>%1; external clients cannot connect</source>
         <translation>%1；外部客户端无法连接</translation>
     </message>
@@ -11020,10 +11152,6 @@ token (czxid) %4</source>
     <message>
         <source>a %1-byte frame is too short for a request</source>
         <translation>帧长度仅 %1 字节，不足以容纳请求</translation>
-    </message>
-    <message>
-        <source>a local cluster does not support this command; it supports kill, restart, freeze, thaw, cut, heal, delay, reset, disk faults and clients</source>
-        <translation>本地集群不支持该命令，仅支持 kill、restart、freeze、thaw、cut、heal、delay、reset 以及磁盘故障和客户端命令</translation>
     </message>
     <message>
         <source>a local cluster does not support this disk fault; use full, failing, slow, nofiles, ok or wipe</source>
@@ -11580,6 +11708,94 @@ token (czxid) %4</source>
     <message>
         <source>%1, %2</source>
         <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>kill, stop, restart, freeze, thaw, poweroff, slow, skew, drift, cut, heal, hold, release, deliver, drop, duplicate, delay, clog, reset, disk, fire, add-server, remove-server, propose, conn, client, name or recipe</source>
+        <translation>kill、stop、restart、freeze、thaw、poweroff、slow、skew、drift、cut、heal、hold、release、deliver、drop、duplicate、delay、clog、reset、disk、fire、add-server、remove-server、propose、conn、client、name 或 recipe</translation>
+    </message>
+    <message>
+        <source>the next write of client %1 will be committed, and its response will be dropped</source>
+        <translation>客户端 %1 的下一次写入将被提交，其响应将被丢弃</translation>
+    </message>
+    <message>
+        <source>adding server %1</source>
+        <translation>正在添加服务器 %1</translation>
+    </message>
+    <message>
+        <source>removing server %1</source>
+        <translation>正在移除服务器 %1</translation>
+    </message>
+    <message>
+        <source>a membership change needs a leader, and there is none</source>
+        <translation>成员变更需要 Leader，但当前没有 Leader</translation>
+    </message>
+    <message>
+        <source>the membership of an ensemble with weights or groups cannot be changed</source>
+        <translation>使用权重或分组的集群不能变更成员</translation>
+    </message>
+    <message>
+        <source>an ensemble can have at most %1 voters</source>
+        <translation>集群最多只能有 %1 个投票节点</translation>
+    </message>
+    <message>
+        <source>an ensemble can have at most %1 observers</source>
+        <translation>集群最多只能有 %1 个 Observer</translation>
+    </message>
+    <message>
+        <source>all server IDs up to %1 have been used</source>
+        <translation>%1 以内的服务器 ID 已全部用完</translation>
+    </message>
+    <message>
+        <source>remove one server at a time</source>
+        <translation>每次只能移除一台服务器</translation>
+    </message>
+    <message>
+        <source>server %1 is already being removed</source>
+        <translation>服务器 %1 已在移除中</translation>
+    </message>
+    <message>
+        <source>at least %1 voters must remain</source>
+        <translation>必须至少保留 %1 个投票节点</translation>
+    </message>
+    <message>
+        <source>without server %1, too few voters would be running to form a quorum</source>
+        <translation>移除服务器 %1 后，运行中的投票节点不足以构成多数派</translation>
+    </message>
+    <message>
+        <source>stopped %1</source>
+        <translation>已停止 %1</translation>
+    </message>
+    <message>
+        <source>port %1 is in use; the next free range is %2 to %3 (--port %4)</source>
+        <translation>端口 %1 已被占用；下一个空闲端口段为 %2 至 %3（--port %4）</translation>
+    </message>
+    <message>
+        <source>a local cluster does not support this command; it supports kill, stop, restart, freeze, thaw, cut, heal, delay, reset, add-server, remove-server, disk faults and clients</source>
+        <translation>本地集群不支持该命令，仅支持 kill、stop、restart、freeze、thaw、cut、heal、delay、reset、add-server、remove-server 以及磁盘故障和客户端命令</translation>
+    </message>
+    <message>
+        <source>only a ZAB cluster can add and remove servers</source>
+        <translation>只有 ZAB 集群可以添加和移除服务器</translation>
+    </message>
+    <message>
+        <source>servers cannot be added or removed, because this cluster uses your own configuration files or data directories</source>
+        <translation>此集群使用你自己的配置文件或数据目录，因此不能添加或移除服务器</translation>
+    </message>
+    <message>
+        <source>a standalone server cannot be reconfigured; create a cluster with at least two servers</source>
+        <translation>单机服务器不能重配置；请创建至少包含两台服务器的集群</translation>
+    </message>
+    <message>
+        <source>dynamic reconfiguration is disabled; set reconfigEnabled=true and restart the cluster</source>
+        <translation>动态重配置已禁用；请设置 reconfigEnabled=true 并重启集群</translation>
+    </message>
+    <message>
+        <source>server %1 was removed, but its files could not be deleted: %2</source>
+        <translation>服务器 %1 已移除，但无法删除其文件：%2</translation>
+    </message>
+    <message>
+        <source>the write was committed, and a command dropped its response</source>
+        <translation>写入已提交，其响应被命令丢弃</translation>
     </message>
 </context>
 <context>
@@ -12820,6 +13036,10 @@ token (czxid) %4</source>
             <numerusform>两个节点之间有 %n 个 znode 存在差异</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Node %1 (stopped)</source>
+        <translation>节点 %1（已停止）</translation>
+    </message>
 </context>
 <context>
     <name>RequestModel</name>
@@ -12948,6 +13168,18 @@ token (czxid) %4</source>
     <message>
         <source>Candidate</source>
         <translation>候选者</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>Joining</source>
+        <translation>加入中</translation>
     </message>
 </context>
 <context>
@@ -15110,6 +15342,18 @@ token (czxid) %4</source>
         <source>node %1 leads, ballot %2</source>
         <translation>节点 %1 为 Leader，提案编号 %2</translation>
     </message>
+    <message>
+        <source>%1 stopped</source>
+        <translation>%1 停止</translation>
+    </message>
+    <message>
+        <source>%1 joined</source>
+        <translation>%1 加入</translation>
+    </message>
+    <message>
+        <source>%1 removed</source>
+        <translation>%1 移除</translation>
+    </message>
 </context>
 <context>
     <name>TimeBandPainter</name>
@@ -15281,6 +15525,10 @@ token (czxid) %4</source>
         <source>Could not save image</source>
         <translation>无法保存图片</translation>
     </message>
+    <message>
+        <source>Remove from ensemble</source>
+        <translation>移出集群</translation>
+    </message>
 </context>
 <context>
     <name>TopologyCommands</name>
@@ -15423,6 +15671,22 @@ token (czxid) %4</source>
     <message>
         <source>Flip a bit in the log</source>
         <translation>翻转日志中的一个比特</translation>
+    </message>
+    <message>
+        <source>Remove from ensemble</source>
+        <translation>移出集群</translation>
+    </message>
+    <message>
+        <source>Add voter</source>
+        <translation>添加投票节点</translation>
+    </message>
+    <message>
+        <source>Add observer</source>
+        <translation>添加 Observer</translation>
+    </message>
+    <message>
+        <source>Shut down</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -15826,6 +16090,14 @@ token (czxid) %4</source>
     <message>
         <source>Last accepted slot: %1. Last executed slot: %2.</source>
         <translation>最后接受的槽位：%1。最后执行的槽位：%2。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2</translation>
+    </message>
+    <message>
+        <source>old: %1, new: %2</source>
+        <translation>旧：%1，新：%2</translation>
     </message>
 </context>
 <context>
@@ -16705,6 +16977,38 @@ token (czxid) %4</source>
     <message>
         <source>has completed phase 1 of ballot %1, and has proposed the open slots</source>
         <translation>已完成提案编号 %1 的第一阶段，并提议了各未决槽位</translation>
+    </message>
+    <message>
+        <source>was shut down</source>
+        <translation>已关闭</translation>
+    </message>
+    <message>
+        <source>was created to join as an observer</source>
+        <translation>已创建，将作为 Observer 加入</translation>
+    </message>
+    <message>
+        <source>was created to join as a voter</source>
+        <translation>已创建，将作为投票节点加入</translation>
+    </message>
+    <message>
+        <source>was deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>voters %1</source>
+        <translation>投票节点 %1</translation>
+    </message>
+    <message>
+        <source>voters %1; observers %2</source>
+        <translation>投票节点 %1；Observer %2</translation>
+    </message>
+    <message>
+        <source>uses configuration %1 (%2)</source>
+        <translation>使用配置 %1（%2）</translation>
+    </message>
+    <message>
+        <source>needs quorums of configuration %1 (%2) and the proposed %3 (%4)</source>
+        <translation>需要配置 %1（%2）和提议的配置 %3（%4）各自的多数派</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 """Tests `quorumscope cluster` as a shell user would: every subcommand, its JSON output and its exit codes. In the main
 test, a GUI has the same cluster open and must show each change."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -19,6 +20,8 @@ from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, free_block, main, requ
 from kazoo_clients import client, stop
 
 GUI = os.path.join(os.path.dirname(PROGRAM), "drive_gui")
+
+needs_zab = unittest.skipUnless(PROTOCOL == "zab", "only ZAB has dynamic reconfiguration")
 
 
 class Window:
@@ -52,7 +55,7 @@ class Case(unittest.TestCase):
         self.home = self.enterContext(tempfile.TemporaryDirectory(prefix="clusters-"))
         self.cluster = Cluster(self.home, "demo")
         self.addCleanup(self.cluster, "stop")
-        self.port = free_block(5)
+        self.port = free_block(7)
 
     def create(self, *arguments):
         return self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, "--start", "--owner", os.getpid(),
@@ -71,6 +74,10 @@ class Case(unittest.TestCase):
         scenario.write_text("ensemble %s replicas=3\n%s" % (PROTOCOL, text))
         return subprocess.Popen([PROGRAM, "run", scenario, "--cluster", "demo", *arguments], text=True,
                                 env=self.cluster.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+    def statements(self, text, *arguments):
+        return subprocess.run([PROGRAM, "run", "-", *arguments], input=text, text=True, env=self.cluster.environment,
+                              capture_output=True, timeout=DEADLINE)
 
 
 class Subcommands(Case):
@@ -94,7 +101,7 @@ class Subcommands(Case):
         demo.ok("stop", 2)
         self.assertEqual(self.states()[1], "stopped")
         window.shows("clusterServers", "2|Stopped")
-        self.refused(1, "server 2 is not running", "stop", 2)
+        self.refused(1, "already down", "stop", 2)
         self.refused(1, "keep a quorum", "restart", "--rolling")
         demo.ok("stop", 3)
         window.shows("clusterSummary", "No quorum")
@@ -151,6 +158,33 @@ class Subcommands(Case):
         self.assertEqual((servers_of(self.home), os.path.exists(demo.directory)), ([], False))
         window.shows("firstCluster", "New cluster")
 
+    @needs_zab
+    def test_gui_shows_membership_changes(self):
+        demo = self.cluster
+        address = self.create()
+        window = Window(self, "cluster", "open", "demo")
+        window.send("@tab clusters")
+        window.shows("clusterSummary", "3 of 3 serving")
+        self.assertEqual(demo.ok("add-server").splitlines(), ["Added server 4.", "%s,127.0.0.1:%d" % (address, self.port + 3)])
+        window.shows("clusterSummary", "4 of 4 serving")
+        demo.ok("add-server", "--observer")
+        window.shows("clusterServers", "5|Serving|OBSERVING")
+        self.assertIn("Removed server 1.", demo.ok("remove-server", 1))
+        window.shows("clusterSummary", "4 of 4 serving")
+        self.assertEqual(sorted(os.listdir(demo.directory + "/1")), ["log"])
+        self.refused(2, "has no server 1", "remove-server", 1)
+        recording = os.path.join(self.home, "run.qsrec")
+        demo.ok("record", recording)
+        Window(self, recording).shows("backendButton", "Recording: ")
+        late = Window(self, "cluster", "open", "demo")
+        late.shows("backendButton", "Local cluster: demo")
+        done = self.statements("expect voters 3\nexpect role 5 observing\nexpect converged\n", "--cluster", "demo")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        demo.ok("restart")
+        self.assertEqual([(s["id"], s["state"], s["member"]) for s in demo.servers()], [(n, "serving", True) for n in (2, 3, 4, 5)])
+        demo.ok("remove")
+        self.assertFalse(os.path.exists(demo.directory))
+
     def test_gui_manages_its_own_cluster(self):
         window = Window(self, "--port", str(self.port))
         window.send("@tab clusters", "@click newCluster", "@type clusterName demo", "@click createCluster")
@@ -179,7 +213,7 @@ class Subcommands(Case):
 
 class BadInput(Case):
     RUNNING_ONLY = (["stop"], ["stop", 1], ["start", 1], ["restart"], ["restart", "--rolling"], ["address"],
-                    ["exec", "kill leader"], ["record", "/dev/null"])
+                    ["exec", "kill leader"], ["record", "/dev/null"], ["add-server"], ["remove-server", 1])
 
     def test_missing_or_stopped_cluster(self):
         for arguments in (*self.RUNNING_ONLY, ["start"], ["status"], ["config"], ["logs"], ["remove"]):
@@ -214,6 +248,33 @@ class BadInput(Case):
         self.assertTrue(zk.exists("/kept"))
         stop(zk)
 
+    def test_membership_change_is_refused(self):
+        self.create("--servers", 2)
+        self.refused(1, "at least 2 voters" if PROTOCOL == "zab" else "only a ZAB cluster", "remove-server", 1)
+        self.cluster.ok("stop", 2)
+        require(lambda: "no quorum" in self.cluster.ok("list"), "the leader steps down")
+        self.refused(1, "needs a leader" if PROTOCOL == "zab" else "only a ZAB cluster", "add-server")
+        self.assertFalse(os.path.exists(self.cluster.directory + "/3"))
+
+    @needs_zab
+    def test_daemon_crashes_during_a_membership_change(self):
+        zk = client(self.create())
+        zk.create("/kept")
+        stop(zk)
+        for command, event in (("add-server", "received FOLLOWERINFO"), ("add-server", "sent COMMIT"), ("remove-server 1", "committed")):
+            done = self.statements("%s\non leader %s\n  freeze all\n" % (command, event), "--cluster", "demo")
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            os.kill(self.cluster.daemon(), signal.SIGKILL)
+            require(lambda: not servers_of(self.home), "the servers exit with the daemon")
+            self.cluster.start()
+            for server in self.cluster.servers():
+                if server["id"] > 3 or not server["member"]:
+                    self.cluster.ok("remove-server", server["id"])
+            zk = client(self.cluster.ok("address"))
+            self.assertTrue(zk.exists("/kept"))
+            stop(zk)
+            self.cluster.ok("status")
+
     def test_two_commands_at_once(self):
         self.create()
         daemon = self.cluster.daemon()
@@ -242,7 +303,10 @@ class BadInput(Case):
 
 
 class UnderLoad(Case):
-    def test_rolling_restart_loses_no_write_and_no_session(self):
+    @contextlib.contextmanager
+    def continuous_writes(self):
+        """Starts the cluster and a writing client, and yields a function that waits for further writes. Afterward, checks
+        that the session and all acknowledged writes have survived."""
         zk = client(self.create("--set", "maxSessionTimeout=30000"))
         session = zk.client_id
         zk.create("/ephemeral", ephemeral=True)
@@ -255,23 +319,57 @@ class UnderLoad(Case):
                     acknowledged.append(zk.create("/n", sequence=True))
                 except (ConnectionLoss, OperationTimeoutError):
                     pass
-        writer = threading.Thread(target=write, daemon=True)
-        writer.start()
-        for _ in range(3):
-            before = self.cluster.servers()
-            progress = self.cluster("restart", "--rolling")
-            self.assertEqual(progress.returncode, 0, progress.stderr)
-            leader = next(server["id"] for server in before if server["role"] == "leading")
-            self.assertIn("server %d (3 of 3)" % leader, progress.stderr)
-            self.assertFalse({s["pid"] for s in before} & {s["pid"] for s in self.cluster.servers()})
+
+        def wait_for_writes():
             count = len(acknowledged)
             require(lambda: len(acknowledged) > count + 20, "the client writes again")
+        writer = threading.Thread(target=write, daemon=True)
+        writer.start()
+        self.addCleanup(done.set)
+        yield wait_for_writes
         done.set()
         writer.join(DEADLINE)
         zk.sync("/")
         self.assertLessEqual({*acknowledged, "/ephemeral"}, {"/" + name for name in zk.get_children("/")})
         self.assertEqual(zk.client_id, session)
         stop(zk)
+        self.cluster.ok("status")  # fails if an invariant was violated
+
+    def test_rolling_restart_loses_no_write_and_no_session(self):
+        with self.continuous_writes() as wait_for_writes:
+            for _ in range(3):
+                before = self.cluster.servers()
+                progress = self.cluster("restart", "--rolling")
+                self.assertEqual(progress.returncode, 0, progress.stderr)
+                leader = next(server["id"] for server in before if server["role"] == "leading")
+                self.assertIn("server %d (3 of 3)" % leader, progress.stderr)
+                self.assertFalse({s["pid"] for s in before} & {s["pid"] for s in self.cluster.servers()})
+                wait_for_writes()
+
+    @needs_zab
+    def test_growing_and_shrinking_loses_no_write_and_no_session(self):
+        def leader():
+            return next(server["id"] for server in self.cluster.servers() if server["role"] == "leading")
+        with self.continuous_writes() as wait_for_writes:
+            for leaving in ((lambda: 5, lambda: 4), (leader, leader)):
+                for _ in range(2):
+                    self.cluster.ok("add-server")
+                    wait_for_writes()
+                self.assertEqual(self.states(), ["serving"] * 5)
+                for server in leaving:
+                    self.cluster.ok("remove-server", server())
+                    wait_for_writes()
+                self.assertEqual(self.states(), ["serving"] * 3)
+
+    def test_dropped_response_belongs_to_a_committed_write(self):
+        for number, address in enumerate(self.create().split(",")):
+            zk = client(address)
+            name = "python3" if number == 0 else "python3-%d" % (number + 1)
+            require(lambda: self.cluster("exec", "drop response client " + name).returncode == 0, "the client has a name")
+            self.assertRaises(ConnectionLoss, zk.create, "/order%d" % number)
+            self.assertTrue(zk.retry(zk.exists, "/order%d" % number))
+            zk.create("/next%d" % number)
+            self.addCleanup(stop, zk)
 
     def test_kill_at_trigger_always_loses_the_connection(self):
         """QS_TRIGGER_RUNS is the number of runs."""
@@ -306,10 +404,6 @@ class UnderLoad(Case):
             self.cluster.start()
             self.assertTrue(zk.retry(zk.exists, path))
             stop(zk)
-
-    def statements(self, text, *arguments):
-        return subprocess.run([PROGRAM, "run", "-", *arguments], input=text, text=True, env=self.cluster.environment,
-                              capture_output=True, timeout=DEADLINE)
 
     def test_triggers_on_standard_input_are_exact(self):
         self.create()

@@ -75,13 +75,11 @@ public:
     virtual void playSteps(const scenario::Scenario& steps) = 0;
 };
 
-/// Manages server processes.
+/// Reports on server processes.
 class ServerControl {
 public:
     virtual ~ServerControl() = default;
 
-    /// Shuts the server down gracefully. Emits one Backend::commandFinished() once it has exited.
-    virtual void stopServer(NodeId server) = 0;
     /// Emits one Backend::serversReported().
     virtual void reportServers() = 0;
 };

@@ -8,8 +8,10 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 #include <QStandardPaths>
+#include <algorithm>
 #include <cerrno>
 
+#include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/server_files.h"
 #include "app/backend/net/port_block.h"
 #include "app/common/save_file.h"
@@ -26,10 +28,6 @@ namespace {
 
 constexpr QLatin1String MarkerName("/cluster.json");
 constexpr QLatin1String OwnerName("/owner");
-
-Error clusterError(const QString& message) {
-    return {{}, message.toStdString()};
-}
 
 /// Creates the directory and its missing parents with mode 0700. Returns 0 on success, or the errno value.
 int makePrivateDirectory(const QString& directory) {
@@ -78,6 +76,34 @@ quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, const
     return 0;
 }
 
+/// Returns the first free and unclaimed port above `after` and claims it, or returns 0 if there is none.
+quint16 claimNextPort(int after, PortClaims& claimed) {
+    for (int next = after + 1; next <= MaxPort; ++next) {
+        const auto port = static_cast<quint16>(next);
+        if (claimed.emplace(port, QString()).second && probePortBlock(port, 1).busyPort == 0) return port;
+    }
+    return 0;
+}
+
+/// Deletes the entries of `directory` that match, and stores the first error in `failure`. Symbolic links are never
+/// followed, so nothing outside the directory is deleted.
+void removeMatching(const QString& directory, const QStringList& patterns, std::optional<Error>& failure) {
+    for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::System)) {
+        std::error_code error;
+        std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
+        if (error && !failure) failure = fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
+    }
+}
+
+/// Deletes the configuration and the data of the server in `directory`, and keeps its log.
+void removeServerFiles(const QString& directory, std::optional<Error>& failure) {
+    const QString data = directory + u"/data"_s;
+    if (QFileInfo(directory).isSymLink()) return;
+    if (!QFileInfo(data).isSymLink()) removeMatching(data, {u"myid"_s, u"version-2"_s}, failure);
+    QDir().rmdir(data);
+    removeMatching(directory, {u"zoo.cfg"_s, u"zoo.cfg.bak"_s, u"zoo.cfg.dynamic.*"_s}, failure);
+}
+
 Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan) {
     constexpr int PeerPortOffset = 100;  // leaves room for the client ports of further clusters
     constexpr int FallbackPeerPort = 2888;
@@ -88,9 +114,9 @@ Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan) {
     if (const PortBlockResult block = probePortBlock(client, count); plan.checksPorts && block.busyPort != 0) {
         const auto owner = claimed.find(block.busyPort);
         if (owner == claimed.end()) return Error{{}, portInUseText(block, count)};
-        return clusterError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
-                                .arg(block.busyPort)
-                                .arg(owner->second));
+        return plainError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
+                              .arg(block.busyPort)
+                              .arg(owner->second));
     }
     for (int i = 0; i < count; ++i)
         claimed.emplace(static_cast<quint16>(client + i), QString());
@@ -136,18 +162,18 @@ quint16 Cluster::suggestPort(int count, quint16 from, const std::set<quint16>& c
 }
 
 Result<Cluster> Cluster::open(const QString& name) {
-    if (const QString problem = nameError(name); !problem.isEmpty()) return clusterError(problem);
+    if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     const Cluster out(rootDirectory() + u'/' + name);
     if (const auto unsafe = io::checkTrustedPath(nativePath(out.directory()))) return *unsafe;
     const QStringList known = names();
     if (known.contains(name)) return out;
     if (known.isEmpty())
-        return clusterError(tr("no cluster is named '%1'; create it with 'quorumscope cluster create %1'").arg(name));
-    return clusterError(tr("no cluster is named '%1'; the clusters are: %2").arg(name, known.join(u", ")));
+        return plainError(tr("no cluster is named '%1'; create it with 'quorumscope cluster create %1'").arg(name));
+    return plainError(tr("no cluster is named '%1'; the clusters are: %2").arg(name, known.join(u", ")));
 }
 
 Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, const QString& root) {
-    if (const QString problem = nameError(name); !problem.isEmpty()) return clusterError(problem);
+    if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     if (const auto unsafe = io::checkTrustedPath(nativePath(root))) return *unsafe;
     if (const int reason = makePrivateDirectory(root)) return fileError(root, qt_error_string(reason));
     // Check again, because another user may have created part of the path since the first check.
@@ -158,7 +184,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     if (::mkdir(nativePath(out.directory()).c_str(), S_IRWXU) != 0) {
         if (errno != EEXIST) return fileError(out.directory(), qt_error_string(errno));
         if (QFileInfo::exists(out.directory() + MarkerName))
-            return clusterError(tr("a cluster named '%1' already exists").arg(name));
+            return plainError(tr("a cluster named '%1' already exists").arg(name));
         return fileError(out.directory(), tr("this path exists but is not a cluster; move it or use another name"));
     }
     const auto error = out.writeFiles(plan);
@@ -193,11 +219,59 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);
     if (auto error = writeMarker(m_directory, paths)) return error;
-    if (auto error = writeServerFiles(
-            m_directory, {members, {}, *ports, plan.protocol, plan.settings, plan.listenAddress.toString()}))
+    QStringList settings = plan.settings;
+    if (plan.protocol == Protocol::Zab && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
+    if (auto error = writeServerFiles(m_directory,
+                                      {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString()}))
         return error;
     const auto written = servers();
     return written ? std::nullopt : std::optional(Error{{}, written.error().text});
+}
+
+/// The new server gets the settings of the first one, and the ports that follow those of the others. Its server list
+/// has it as an observer, so that it cannot help to form a quorum by mistake.
+Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerList& members) const {
+    const auto lock = FileLock::acquire(QFileInfo(m_directory).path() + u"/.lock"_s, true);
+    const auto set = lock ? servers() : lock.error();
+    if (!set) return set.error();
+    const QString configPath = serverConfigPath(m_directory, server);
+    const QString directory = QFileInfo(configPath).path();
+    if (QFileInfo::exists(configPath) || QFileInfo::exists(directory + u"/data"_s))
+        return fileError(directory, tr("this directory contains the files of an earlier server; move it away"));
+    PortClaims claimed = claimedPorts();
+    for (const auto& [id, each] : set->servers)
+        for (const quint16 port : each.usedPorts())
+            claimed.emplace(port, name());
+    const auto& [firstId, first] = *set->servers.begin();
+    const ServerEntry& last = set->servers.rbegin()->second;
+    const auto httpPort = [&](const QUrl& url) { return url.isEmpty() ? 0 : claimNextPort(url.port(), claimed); };
+    NewServerConfig plan{directory + u"/data"_s, members, httpPort(last.adminUrl), httpPort(last.metricsUrl)};
+    plan.clientPort = claimNextPort(first.ports.clientPort + server.value - firstId.value - 1, claimed);
+    config::ServerLine& line = plan.members.servers[server] = first.line;
+    line.id = server;
+    line.isObserver = true;
+    line.quorumAddress.port = claimNextPort(last.ports.electionPort, claimed);
+    line.electionAddress.port = claimNextPort(line.quorumAddress.port, claimed);
+    if (line.clientAddress) line.clientAddress->port = plan.clientPort;
+    if (plan.clientPort == 0 || line.quorumAddress.port == 0) return plainError(tr("there are no free ports"));
+    const auto text = configForNewServer(first.configPath, plan);
+    auto error = text ? writeServer(directory, server, *text) : text.error();
+    if (!error) error = writeMarker(set->directory, set->configPaths() << configPath);
+    const auto grown = error ? *error : servers();
+    if (grown) return grown->servers.at(server);
+    (void)removeServer(server);
+    return grown.error();
+}
+
+std::optional<Error> Cluster::removeServer(NodeId server) const {
+    const auto marker = readMarker(m_directory);
+    if (!marker) return marker.error();
+    const QString configPath = serverConfigPath(marker->value(u"directory").toString(), server);
+    QStringList paths = configPathsOf(*marker);
+    std::optional<Error> failure;
+    if (paths.removeAll(configPath) > 0) failure = writeMarker(marker->value(u"workingDirectory").toString(), paths);
+    if (!failure) removeServerFiles(QFileInfo(configPath).path(), failure);
+    return failure;
 }
 
 std::optional<Error> Cluster::writeMarker(const QString& workingDirectory, const QStringList& configPaths) const {
@@ -228,7 +302,21 @@ Result<ServerSet> Cluster::servers() const {
         server.logPath = serverLogPath(id);
         out.ownsData = out.ownsData && server.dataDir.startsWith(m_directory + u'/');
     }
+    if (out.ownsData)
+        out.provisioner = {std::bind_front(&Cluster::createServer, *this),
+                           std::bind_front(&Cluster::removeServer, *this)};
     return out;
+}
+
+QByteArray Cluster::daemonLockNote(const Membership& members) {
+    return QByteArray::number(quint64{members.voters.bits()}) + ' ' +
+           QByteArray::number(quint64{members.observers.bits()});
+}
+
+std::optional<Membership> Cluster::initialMembers() const {
+    const QByteArrayList sets = FileLock::holderOf(daemonLockPath()).value_or(FileLock::Holder{}).note.split(' ');
+    if (sets.size() != 2 || sets[0].toULongLong() == 0) return std::nullopt;
+    return Membership{NodeSet{sets[0].toULongLong()}, NodeSet{sets[1].toULongLong()}, {}, {}};
 }
 
 Cluster::State Cluster::state() const {
@@ -258,37 +346,29 @@ std::optional<Error> Cluster::checkEntries() const {
 
 std::optional<Error> Cluster::remove() const {
     std::optional<Error> failure;
-    // Symbolic links are never followed, so nothing outside the cluster's directory is deleted.
-    const auto removeMatching = [&](const QString& directory, const QStringList& patterns) {
-        for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::System)) {
-            std::error_code error;
-            std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
-            if (error && !failure)
-                failure = fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
-        }
-    };
     const auto marker = readMarker(m_directory);
     const QDir here(m_directory);
     for (const QString& name : here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
         const QString path = here.filePath(name);
         if (path == recordingsDirectory()) {
-            removeMatching(path, {u"*.qsrec"_s});
+            removeMatching(path, {u"*.qsrec"_s}, failure);
         } else if (marker && configPathsOf(*marker).contains(marker->value(u"directory").toString() + u'/' + name +
                                                              u"/zoo.cfg"_s)) {
-            if (!QFileInfo(path + u"/data"_s).isSymLink())
-                removeMatching(path + u"/data"_s, {u"myid"_s, u"version-2"_s});
-            here.rmdir(name + u"/data"_s);
-            removeMatching(path, {u"zoo.cfg"_s, u"log"_s, u"log.1"_s});
+            removeServerFiles(path, failure);
+            removeMatching(path, {u"log"_s, u"log.1"_s}, failure);
         } else if (name.toUShort() != 0 && !QFileInfo::exists(path + u"/zoo.cfg"_s)) {
-            removeMatching(path, {u"log"_s, u"log.1"_s});  // a server with the user's own configuration
+            removeMatching(path, {u"log"_s, u"log.1"_s},
+                           failure);  // a removed server, or one with the user's own files
         } else {
             continue;
         }
         here.rmdir(name);
     }
     if (failure) return failure;
-    removeMatching(m_directory, {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
-                                 OwnerName.mid(1), MarkerName.mid(1)});
+    removeMatching(m_directory,
+                   {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
+                    OwnerName.mid(1), MarkerName.mid(1)},
+                   failure);
     QDir().rmdir(m_directory);
     return failure;
 }

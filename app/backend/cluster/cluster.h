@@ -1,6 +1,7 @@
 // A named local cluster, which is a directory of mode 0700 with these entries:
 //   cluster.json    the paths of the cluster, the servers' working directory and their configuration files
 //   N/zoo.cfg       the configuration of server N, unless the cluster uses existing files
+//   N/zoo.cfg.*     the server lists and the original zoo.cfg, which server N writes (dynamic reconfiguration)
 //   N/data          the data of server N, unless the cluster uses existing files
 //   N/log           the standard error of server N
 //   cluster.log     what the daemon and the cluster commands have done
@@ -70,6 +71,10 @@ public:
     Result<ServerSet> servers() const;
     /// Must not be called by the daemon. See FileLock.
     State state() const;
+    /// Returns the voters and observers with which the daemon started, or nullopt if it is not running. The daemon
+    /// publishes them by passing daemonLockNote() to its lock. Must not be called by the daemon.
+    std::optional<Membership> initialMembers() const;
+    static QByteArray daemonLockNote(const Membership& members);
     /// Returns the ID of the process whose exit stops the cluster, or 0 if the cluster runs in the background.
     qint64 owner() const;
     std::optional<Error> setOwner(qint64 pid) const;
@@ -81,6 +86,8 @@ public:
 
 private:
     std::optional<Error> writeFiles(const ClusterPlan& plan) const;
+    Result<ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
+    std::optional<Error> removeServer(NodeId server) const;
     std::optional<Error> writeMarker(const QString& workingDirectory, const QStringList& configPaths) const;
 
     QString m_directory;

@@ -65,11 +65,9 @@ std::optional<Error> checkEdit(const QString& before, const QString& after, cons
     for (const config::ConfigWarning& warning : edited->warnings)
         if (!old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0)
             return Error{{},
-                         ClusterConfig::tr("not saved, because the server would warn: %1")
+                         ClusterConfig::tr("the setting was not saved: %1")
                              .arg(QString::fromStdString(warning.text))
                              .toStdString()};
-    if (edited->reconfigEnabled && old && !old->reconfigEnabled)
-        return Error{{}, ClusterConfig::tr("reconfigEnabled is not supported in a local cluster").toStdString()};
     return std::nullopt;
 }
 
@@ -156,6 +154,27 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
     for (io::OutputFile& file : files)
         if (auto error = file.commit()) return *error;
     return !files.empty();
+}
+
+Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server) {
+    const auto bytes = readServerConfig(templatePath);
+    if (!bytes) return bytes.error();
+    QString out = QString::fromLatin1(QByteArrayView(*bytes));
+    for (const config::Property& each : config::readProperties(*bytes))
+        if (config::ServerList::isServerListKey(each.key)) out = withLine(out, bareKey(each.key), {});
+    for (const QString& key : {u"dynamicConfigFile"_s, u"peerType"_s, u"dataLogDir"_s})
+        out = withLine(out, key, {});
+    const auto set = [&out](const QString& key, const QString& value) { out = withLine(out, key, key + u'=' + value); };
+    set(u"dataDir"_s, QString::fromLatin1(escapedProperty(server.dataDir).toUtf8()));
+    set(u"clientPort"_s, QString::number(server.clientPort));
+    if (server.adminPort != 0) set(AdminPortKey, QString::number(server.adminPort));
+    if (server.metricsPort != 0) set(MetricsPortKey, QString::number(server.metricsPort));
+    const std::string list = server.members.text();
+    return out.toLatin1().toStdString() + list.substr(0, list.rfind("version="));
+}
+
+QString escapedProperty(QString value) {
+    return value.replace(u'\\', u"\\\\"_s).replace(u'\n', u"\\n"_s).replace(u'\r', u"\\r"_s);
 }
 
 Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set) {

@@ -22,6 +22,18 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
 /// whether any file has changed.
 Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change);
 
+struct NewServerConfig {
+    QString dataDir;
+    config::ServerList members;
+    int adminPort = 0;    ///< 0 if the admin server is disabled
+    int metricsPort = 0;  ///< 0 if the Prometheus endpoint is disabled
+    quint16 clientPort = 0;
+};
+/// Returns the zoo.cfg of a new server, which has all other settings of the file at `templatePath`.
+Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server);
+/// Escapes the characters that are special in a Java properties value.
+QString escapedProperty(QString value);
+
 struct ConfigEntry {
     QString key;
     QString value;

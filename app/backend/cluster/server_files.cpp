@@ -49,11 +49,6 @@ QString serverLines(const ServerFilesConfig& plan) {
     return out;
 }
 
-/// Escapes the characters that are special in a Java properties value.
-QString escapedProperty(QString value) {
-    return value.replace(u'\\', u"\\\\"_s).replace(u'\n', u"\\n"_s).replace(u'\r', u"\\r"_s);
-}
-
 }  // namespace
 
 QString serverConfigPath(const QString& directory, NodeId server) {
@@ -75,18 +70,19 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
     return editedConfig(out, {plan.settings}, server.value - 1);
 }
 
+std::optional<Error> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig) {
+    const QString data = serverDirectory + u"/data"_s;
+    if (std::error_code error; !std::filesystem::create_directories(nativePath(data), error) && error)
+        return fileError(data, QString::fromStdString(error.message()));
+    if (auto error = io::saveFile(nativePath(data + u"/myid"_s), toString(server) + '\n')) return error;
+    return io::saveFile(nativePath(serverDirectory + u"/zoo.cfg"_s), zooConfig, io::FileAccess::OwnerOnly);
+}
+
 std::optional<Error> writeServerFiles(const QString& directory, const ServerFilesConfig& plan) {
-    const QString absolute = QDir(directory).absolutePath();
     for (const NodeId server : plan.membership.allMembers().nodes()) {
-        const QString data = absolute + u'/' + QString::number(server.value) + u"/data"_s;
-        const auto text = zooConfigText(server, data, plan);
-        if (!text) return text.error();
-        if (std::error_code error; !std::filesystem::create_directories(nativePath(data), error) && error)
-            return fileError(data, QString::fromStdString(error.message()));
-        if (auto error = io::saveFile(nativePath(data + u"/myid"_s), toString(server) + '\n')) return error;
-        if (auto error = io::saveFile(nativePath(serverConfigPath(absolute, server)), text->toStdString(),
-                                      io::FileAccess::OwnerOnly))
-            return error;
+        const QString own = QDir(directory).absoluteFilePath(QString::number(server.value));
+        const auto text = zooConfigText(server, own + u"/data"_s, plan);
+        if (auto error = text ? writeServer(own, server, text->toStdString()) : text.error()) return error;
     }
     return std::nullopt;
 }

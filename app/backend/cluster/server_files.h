@@ -23,6 +23,8 @@ struct ServerFilesConfig {
 QString serverConfigPath(const QString& directory, NodeId server);
 /// Returns the contents of zoo.cfg for `server`, or the error of an invalid setting.
 Result<QString> zooConfigText(NodeId server, const QString& dataDir, const ServerFilesConfig& plan);
+/// Writes zoo.cfg and data/myid into the server's own directory, which it creates if necessary.
+std::optional<Error> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig);
 /// Writes the files of all servers, and creates `directory` if necessary. Errors include the path.
 std::optional<Error> writeServerFiles(const QString& directory, const ServerFilesConfig& plan);
 

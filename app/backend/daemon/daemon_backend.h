@@ -25,10 +25,17 @@ struct DaemonBackendOptions {
     /// The arguments of the `quorumscope cluster` command that starts the cluster. If this is empty, the cluster must
     /// be running.
     QStringList startCommand = {};
+    /// The trace begins with these members, which differ from those in `servers` after a membership change.
+    std::optional<Membership> initialMembers = cluster.initialMembers();
 };
 
 inline trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
-    return settingsOf(LocalBackendOptions{options.servers});
+    trace::EnsembleSettings out = settingsOf(LocalBackendOptions{options.servers});
+    if (options.initialMembers) {
+        out.membership.voters = options.initialMembers->voters;
+        out.membership.observers = options.initialMembers->observers;
+    }
+    return out;
 }
 inline Capabilities capabilitiesOf(const DaemonBackendOptions&) {
     return {.hasServerLogs = true, .runsInBackground = true};

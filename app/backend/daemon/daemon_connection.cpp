@@ -106,7 +106,7 @@ ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
     if (!set) return {out.name, out.state, {}, set.error()};
     out.report = {set->protocol, advertisedHost(set->listenAddress), {}};
     for (const auto& [id, server] : set->servers)
-        out.report.servers.append({id, server.ports.clientPort});
+        out.report.servers.append({id, server.ports.clientPort, set->membership.allMembers().contains(id)});
     return out;
 }
 

@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 5;
+inline constexpr quint32 Version = 6;
 
 // --- Daemon to client
 
@@ -29,7 +29,7 @@ struct TraceChunk {
     QByteArray sections;  ///< may be empty
     bool operator==(const TraceChunk&) const = default;
 };
-/// The response to a Request, StopServer or control::SetTrigger. Responses are sent in request order.
+/// The response to a Request or control::SetTrigger. Responses are sent in request order.
 struct Response {
     bool ok = false;
     Text text;
@@ -115,10 +115,6 @@ struct Subscribe {
 struct ReportRequest {
     bool operator==(const ReportRequest&) const = default;
 };
-struct StopServer {
-    NodeId server;
-    bool operator==(const StopServer&) const = default;
-};
 struct ResumeServer {
     NodeId server;
     bool operator==(const ResumeServer&) const = default;
@@ -127,7 +123,7 @@ struct ResumeServer {
 using Message =
     std::variant<Hello, TraceChunk, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
                  TraceUnavailable, ClusterFailed, Request, Subscribe, ClockOrigin, ReadTracing, ClientResponse,
-                 ServerPaused, ReportRequest, ServersReport, StopServer, control::SetTrigger, ResumeServer>;
+                 ServerPaused, ReportRequest, ServersReport, control::SetTrigger, ResumeServer>;
 
 QByteArray encode(Message message);
 

@@ -138,7 +138,6 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
                    [&](const Subscribe&) { subscribe(socket); },
                    [&](const Request& m) { execute(socket, m.command, respond); },
                    [&](const ReadTracing& m) { m_backend.call(&ReadTracingControl::setReadTracing, m.isOn); },
-                   [&](const StopServer& m) { m_dispatcher.call(&ServerControl::stopServer, m.server, respond); },
                    [&](const ResumeServer& m) { m_backend.call(&TriggerControl::resumeServer, m.server); },
                    [&](const ReportRequest&) {
                        m_reportRequesters.enqueue(socket);

@@ -16,6 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FrameMs = 16;
+constexpr int MembershipStepMs = 50;
 constexpr int CloseSessionsTimeoutMs = 1'000;  ///< total time allowed for closing all sessions
 constexpr std::chrono::seconds ControlAckTimeout{3};
 /// Maximum delay before a server's trace record reaches this process. All older records are assumed to have arrived.
@@ -45,6 +46,7 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
       m_servers(options.servers, m_trace, m_responses, this) {
     connect(&m_trace, &LocalTraceSource::messageLogged, this, &LocalBackend::messageLogged);
     connect(&m_trace, &LocalTraceSource::rateMeasured, this, &LocalBackend::rateMeasured);
+    connect(&m_servers, &ServerSupervisor::messageLogged, this, &LocalBackend::messageLogged);
     connect(&m_servers, &ServerSupervisor::leaderChanged, this, &LocalBackend::leaderChanged);
     connect(&m_servers, &ServerSupervisor::endpointsChanged, this, &LocalBackend::endpointsChanged);
     connect(&m_servers, &ServerSupervisor::usageMeasured, this, &LocalBackend::usageMeasured);
@@ -61,6 +63,7 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
         m_responses.deliverReady();
         m_servers.applyBackpressure();
     });
+    connect(&m_membershipTimer, &QTimer::timeout, this, [this] { m_target->advanceMembership(); });
 }
 
 LocalBackend::~LocalBackend() = default;
@@ -81,6 +84,7 @@ void LocalBackend::start() {
         }
     }
     m_frameTimer.start(FrameMs);
+    m_membershipTimer.start(MembershipStepMs);
     startClients();
     emit speedChanged(1.0, {});
     m_servers.announceEndpoints();
@@ -89,6 +93,7 @@ void LocalBackend::start() {
 void LocalBackend::stop() {
     m_stopped = true;
     m_frameTimer.stop();
+    m_membershipTimer.stop();
     if (m_clients) m_clients->closeAll(QDeadlineTimer(CloseSessionsTimeoutMs));
     m_target.reset();
     m_clients.reset();
@@ -124,17 +129,15 @@ void LocalBackend::startClients() {
 
 void LocalBackend::onBatch(trace::BatchPtr batch) {
     if (m_target) m_target->trackClients(*batch);
+    for (const trace::Record& record : batch->records)
+        if (const auto* changed = trace::as<trace::ConfigurationChanged>(record))
+            m_servers.membershipManager().observe(record.node, *changed);
     emitBatch(std::move(batch));
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
     respond(command::formatRedacted(command),
             m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
-}
-
-void LocalBackend::stopServer(NodeId server) {
-    respond(std::string(StopCommandPrefix) + toString(server),
-            m_target ? m_target->stop(server) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
 }
 
 void LocalBackend::setTrigger(const control::SetTrigger& trigger) {

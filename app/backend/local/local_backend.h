@@ -40,7 +40,6 @@ public:
     }
     void reportStatus() override;
     void setReadTracing(bool on) override;
-    void stopServer(NodeId server) override;
     void reportServers() override;
     void setTrigger(const control::SetTrigger& trigger) override;
     void resumeServer(NodeId server) override { m_servers.resume(server); }
@@ -60,6 +59,7 @@ private:
     std::optional<LocalClients> m_clients;     ///< Set while the cluster is running.
     std::optional<LocalFaultTarget> m_target;  ///< Set while the cluster is running.
     QTimer m_frameTimer{this};
+    QTimer m_membershipTimer{this};
     bool m_stopped = false;
 };
 

@@ -28,6 +28,8 @@ public:
                  QObject* parent = nullptr);
     ~LocalClients() override;
 
+    /// Sets the servers of the recipe clients that start from now on.
+    void setServers(std::vector<NodeId> servers) { m_servers = std::move(servers); }
     executor::ClientInfo clientInfo(const std::string& client) const;
     const recipe::RecipeClients& recipes() const { return m_recipeClients; }
     /// Starts a built-in client. This function and the four after it require a command that the executor has validated.

@@ -10,7 +10,7 @@ namespace qs::app {
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
     if (const Text reason = localUnsupportedReason(command); !reason.empty()) return Error{{}, reason};
     const auto* disk = std::get_if<command::DiskFault>(&command);
-    if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.ownsData())
+    if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.serverSet().ownsData)
         return Error{{}, makeText<Phrase::CannotWipeExternalData>()};
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && request->isPasswordHashed && client(request->client).startCommand &&
@@ -23,13 +23,21 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
 
 // --- Servers and disks ---------------------------------------------------------------------------------------------
 
-Result<Text> LocalFaultTarget::stop(NodeId id) {
-    if (!m_servers.membership().allMembers().contains(id) || !node(id).alive)
-        return Error{{}, "server " + toString(id) + " is not running"};
-    setCause(record(std::string(StopCommandPrefix) + toString(id), trace::CommandSource::User));
-    m_servers.stop(id);
-    setCause(0);
-    return Text("stopped " + toString(id));
+Text LocalFaultTarget::addServer(NodeId id, bool isObserver) {
+    if (Text error = m_servers.add(id, isObserver); !error.empty()) return error;
+    m_clients.setServers(m_servers.membership().allMembers().nodes());
+    Text error = start(id);
+    if (!error.empty()) membership().remove(id);
+    return error;
+}
+
+void LocalFaultTarget::advanceMembership() {
+    for (const NodeId removed : m_servers.advanceMembership()) {
+        const auto touchesIt = [removed](Link link) { return link.first == removed || link.second == removed; };
+        std::erase_if(m_cuts, touchesIt);
+        std::erase_if(m_delays, [&](const auto& each) { return touchesIt(each.first); });
+        m_clients.setServers(m_servers.membership().allMembers().nodes());
+    }
 }
 
 command::NodeRoles LocalFaultTarget::nodeRoles() const {
@@ -137,6 +145,11 @@ void LocalFaultTarget::recordAbandonedRequest(const client::ResponseWithClientNa
 void LocalFaultTarget::resetClient(const command::ResetClient& reset) {
     if (!m_external.contains(reset.client)) return m_clients.resetConnection(reset);
     m_servers.send(m_external.nodeOf(reset.client), control::DropClient{m_external.sessionOf(reset.client)});
+}
+
+void LocalFaultTarget::dropResponse(SessionId session) {
+    for (const NodeId id : m_servers.membership().allMembers().nodes())
+        m_servers.send(id, control::DropResponse{session});
 }
 
 void LocalFaultTarget::expire(SessionId session) {

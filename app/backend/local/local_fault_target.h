@@ -16,8 +16,8 @@ public:
         : m_servers(servers), m_trace(traceSource), m_clients(clients) {}
 
     Result<Text> execute(const command::Command& command, trace::CommandSource source);
-    /// Shuts a server down gracefully.
-    Result<Text> stop(NodeId id);
+    /// Takes the next step of the pending membership changes.
+    void advanceMembership();
     /// Names each external client that has opened a session, and applies client faults to new sessions.
     void trackClients(const trace::Batch& batch);
     /// Records why a request of a built-in client ended without a response.
@@ -39,8 +39,12 @@ private:
     executor::NodeInfo node(NodeId id) const override;
     Text start(NodeId id) override;
     void kill(NodeId id) override { m_servers.kill(id); }
+    void stop(NodeId id) override { m_servers.stop(id); }
     void freeze(NodeId id) override { m_servers.freeze(id); }
     void thaw(NodeId id) override { m_servers.thaw(id); }
+    executor::MembershipManager& membership() override { return m_servers.membershipManager(); }
+    Text fixedMembershipReason() const override { return m_servers.serverSet().fixedMembershipReason(); }
+    Text addServer(NodeId id, bool isObserver) override;
     void changeDisk(NodeId id, trace::DiskChanged change) override;
     Text damageDisk(NodeId id, const command::DiskFault&) override;
     const std::set<Link>& cuts() const override { return m_cuts; }
@@ -67,6 +71,7 @@ private:
         m_clients.applyAction(name, act);
     }
     void resetClient(const command::ResetClient& reset) override;
+    void dropResponse(SessionId session) override;
     void setClientFault(const std::string& name, const command::ClientFault& fault) override;
     void nameClient(ConnectionId connection, const std::string& name) override;
     void expire(SessionId session) override;

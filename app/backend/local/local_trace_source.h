@@ -31,7 +31,9 @@ public:
     VirtualTime origin() const { return m_collector.origin(); }
 
     void onServerStarting(NodeId server);
-    void onServerEnded(NodeId server, VirtualTime at) { m_collector.onProcessExited(at, server, m_cause); }
+    void onServerEnded(NodeId server, VirtualTime at, trace::ExitKind how) {
+        m_collector.onProcessExited(at, server, m_cause, how);
+    }
     /// Adds trace data from the server's control channel.
     void feed(NodeId server, const std::string& sections);
     /// Returns true if the server has so many unpublished records that reading its control channel should pause.

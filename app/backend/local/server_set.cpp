@@ -109,6 +109,7 @@ Result<ParsedServer> parseServer(const QDir& directory, const QString& path) {
         const auto line = out.config.ensemble.servers.find(out.id);
         if (line == out.config.ensemble.servers.end())
             return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
+        out.entry.line = line->second;
         out.entry.ports = {0, line->second.quorumAddress.port, line->second.electionAddress.port};
         if (line->second.clientAddress) client = line->second.clientAddress;
     }
@@ -129,16 +130,13 @@ std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& o
     if (one.id == other.id)
         return fileError(other.entry.configPath,
                          u"server ID %1 is also used by %2"_s.arg(one.id.value).arg(one.entry.configPath));
-    config::ServerList mine = a.ensemble;
-    config::ServerList theirs = b.ensemble;
-    mine.version = theirs.version = 0;
-    if (mine != theirs)
-        return fileError(other.entry.configPath,
-                         u"the server list differs from the one in %1"_s.arg(one.entry.configPath));
     if (a.tickTime != b.tickTime || a.initLimit != b.initLimit || a.syncLimit != b.syncLimit) {
         return fileError(other.entry.configPath,
                          u"tickTime, initLimit or syncLimit differs from the value in %1"_s.arg(one.entry.configPath));
     }
+    if (a.reconfigEnabled != b.reconfigEnabled)
+        return fileError(other.entry.configPath,
+                         u"reconfigEnabled differs from the value in %1"_s.arg(one.entry.configPath));
     if (a.protocol != b.protocol)
         return fileError(other.entry.configPath, u"consensus differs from the value in %1"_s.arg(one.entry.configPath));
     if (localConnectAddress(one.listenAddress) != localConnectAddress(other.listenAddress))
@@ -169,7 +167,11 @@ std::optional<Error> findPortConflict(const ServerSet& set) {
 Result<ServerSet> buildServerSet(const QString& directory, const std::vector<ParsedServer>& all) {
     ServerSet out;
     out.directory = directory;
-    const config::ZooConfig& any = all.front().config;
+    const ParsedServer& newest =
+        *std::ranges::max_element(all, {}, [](const auto& each) { return each.config.ensemble.version; });
+    const config::ZooConfig& any = newest.config;
+    out.isReconfigEnabled = any.reconfigEnabled && any.isEnsemble() && any.protocol == Protocol::Zab;
+    if (out.isReconfigEnabled) out.membershipVersion = Zxid{any.ensemble.version};
     out.membership = any.isEnsemble() ? any.ensemble.membership() : Membership::ofSize(1, 0);
     out.protocol = any.protocol;
     out.limits.tick = any.tickTime;
@@ -181,6 +183,13 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
             if (&before == &each) break;
             if (auto error = findConflict(before, each)) return *std::move(error);
         }
+        // A server that has missed a reconfiguration learns the newer list from the others.
+        config::ServerList list = each.config.ensemble;
+        const bool isOutdated = out.isReconfigEnabled && list.version < any.ensemble.version;
+        list.version = any.ensemble.version;
+        if (!isOutdated && list != any.ensemble)
+            return fileError(each.entry.configPath,
+                             u"the server list differs from the one in %1"_s.arg(newest.entry.configPath));
         out.servers.emplace(each.id, each.entry);
         if (!each.listenAddress.isLoopback()) out.listenAddress = each.listenAddress;
     }
@@ -199,6 +208,10 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
 
 }  // namespace
 
+Error plainError(const QString& message) {
+    return {{}, message.toStdString()};
+}
+
 Error fileError(const QString& path, const QString& what) {
     return {path.toStdString(), what.toStdString()};
 }
@@ -214,6 +227,23 @@ QStringList ServerSet::urls(QUrl ServerEntry::*which) const {
     QStringList out;
     for (const auto& [id, server] : servers)
         if (!(server.*which).isEmpty()) out << (server.*which).toString();
+    return out;
+}
+
+Text ServerSet::fixedMembershipReason() const {
+    if (protocol != Protocol::Zab) return makeText<Phrase::MembershipChangeNeedsZab>();
+    if (!ownsData) return makeText<Phrase::MembershipOfOwnFiles>();
+    if (servers.size() == 1) return makeText<Phrase::MembershipOfStandalone>();
+    return isReconfigEnabled ? Text() : makeText<Phrase::ReconfigIsDisabled>();
+}
+
+config::ServerList ServerSet::serverListOf(const Membership& members) const {
+    config::ServerList out;
+    for (const auto& [id, server] : servers) {
+        if (!members.allMembers().contains(id)) continue;
+        out.servers[id] = server.line;
+        out.servers[id].isObserver = members.observers.contains(id);
+    }
     return out;
 }
 
@@ -266,13 +296,15 @@ Text findBusyPort(const ServerSet& set) {
 
 bool areCompatible(const ServerSet& one, const ServerSet& other) {
     const auto shared = [](const ServerSet& set) {
-        return std::tie(set.membership, set.protocol, set.listenAddress, set.limits.tick, set.limits.initLimit,
+        return std::tie(set.isReconfigEnabled, set.protocol, set.listenAddress, set.limits.tick, set.limits.initLimit,
                         set.limits.syncLimit, set.limits.finalizeWait);
     };
     const auto isSameServer = [](const auto& a, const auto& b) {
         return a.second.ports == b.second.ports && a.second.dataDir == b.second.dataDir;
     };
-    return shared(one) == shared(other) && std::ranges::equal(one.servers, other.servers, isSameServer);
+    const bool wasReconfigured = one.membershipVersion != other.membershipVersion;
+    return (wasReconfigured || one.membership == other.membership) && shared(one) == shared(other) &&
+           std::ranges::equal(one.servers, other.servers, isSameServer);
 }
 
 }  // namespace qs::app

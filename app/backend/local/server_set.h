@@ -6,6 +6,7 @@
 #include <QStringList>
 #include <QUrl>
 #include <array>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -14,6 +15,7 @@
 #include "engine/base/protocol.h"
 #include "engine/base/result.h"
 #include "engine/base/time_limits.h"
+#include "engine/zookeeper/config/server_list.h"
 
 namespace qs::app {
 
@@ -32,8 +34,9 @@ struct ServerEntry {
     QString dataDir;     ///< path of the server's dataDir
     QString logPath;     ///< path of the file that receives the server's standard error
     ServerPorts ports;
-    QUrl adminUrl = {};    ///< empty if the admin server is disabled
-    QUrl metricsUrl = {};  ///< empty if the Prometheus endpoint is disabled
+    QUrl adminUrl = {};            ///< empty if the admin server is disabled
+    QUrl metricsUrl = {};          ///< empty if the Prometheus endpoint is disabled
+    config::ServerLine line = {};  ///< the server's entry in its own server list; unset for a standalone server
 
     /// Returns all ports that the server uses.
     std::set<quint16> usedPorts() const;
@@ -41,20 +44,38 @@ struct ServerEntry {
 
 using ServerEntries = std::map<NodeId, ServerEntry>;
 
+/// Creates and deletes the files of servers.
+struct ServerProvisioner {
+    /// `members` is the committed configuration. Leaves nothing behind on failure.
+    std::function<Result<ServerEntry>(NodeId server, const config::ServerList& members)> create;
+    std::function<std::optional<Error>(NodeId server)> remove;
+};
+
 struct ServerSet {
     QString directory;  ///< the servers' working directory, against which relative paths are resolved
     ServerEntries servers;
-    Membership membership;  ///< exactly the members in `servers`
-    TimeLimits limits;      ///< timeouts, with tickTime, initLimit and syncLimit taken from the zoo.cfg files
+    /// The newest configuration in the servers' files. After an interrupted membership change, `servers` can also
+    /// contain servers that are not members.
+    Membership membership;
+    TimeLimits limits;  ///< timeouts, with tickTime, initLimit and syncLimit taken from the zoo.cfg files
     Protocol protocol = Protocol::Zab;
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< the listen address for clients
     bool ownsData = false;                                ///< Quorumscope created the data directories
+    bool isReconfigEnabled = false;
+    Zxid membershipVersion = {};
+    ServerProvisioner provisioner = {};  ///< set if `ownsData` is true
 
+    /// Returns why servers cannot be added or removed, or an empty text if they can.
+    Text fixedMembershipReason() const;
+    /// Returns the entries of `members`, which must be in `servers`.
+    config::ServerList serverListOf(const Membership& members) const;
     QStringList configPaths() const;
     /// Returns the non-empty values of adminUrl or metricsUrl.
     QStringList urls(QUrl ServerEntry::*which) const;
 };
 
+/// Returns an error without a location.
+Error plainError(const QString& message);
 /// Returns an error about `path`.
 Error fileError(const QString& path, const QString& what);
 /// Returns the server configurations in `directory` or up to three levels below it. They are recognized by their

@@ -1,5 +1,6 @@
 #include "app/backend/local/server_supervisor.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -8,6 +9,7 @@
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
+#include "engine/zookeeper/config/properties.h"
 
 namespace qs::app {
 
@@ -19,33 +21,94 @@ constexpr int GracePeriodMs = 3'000;  ///< time allowed for a graceful shutdown
 
 ServerSupervisor::ServerSupervisor(ServerSet servers, LocalTraceSource& traceSource, ResponseQueue& responses,
                                    QObject* parent)
-    : QObject(parent), m_set(std::move(servers)), m_trace(traceSource), m_responses(responses) {
+    : QObject(parent),
+      m_set(std::move(servers)),
+      m_membership(m_set.membership, m_set.membershipVersion),
+      m_trace(traceSource),
+      m_responses(responses) {
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
 }
 
 void ServerSupervisor::createServers(const QString& program) {
-    for (const NodeId server : membership().allMembers().nodes()) {
-        const ServerEntry& entry = m_set.servers.at(server);
-        auto* child = new ServerProcess(program, m_set.directory, entry.configPath, entry.logPath);
-        m_servers[server].process.reset(child);
-        connect(child, &ServerProcess::traceReceived, this,
-                [this, server](const std::string& sections) { m_trace.feed(server, sections); });
-        connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
-        connect(child, &ServerProcess::paused, this, [this, server] {
-            if (!m_trigger.events.empty()) m_servers.at(server).pausedFor.start();
-            emit serverPaused(server);
-        });
-        connect(child, &ServerProcess::commandsAcknowledged, this,
-                [this, server](std::uint64_t count) { m_responses.acknowledge(server, count); });
-        const auto onExit = [this, server, log = entry.logPath.toStdString()](const Text& reason) {
-            emit serverExited(makeText<Phrase::ServerExited>(server, reason, log));
-        };
-        // Use a queued connection, because the slot may destroy the ServerProcess that emits the signal.
-        connect(child, &ServerProcess::exitedUnexpectedly, this, onExit, Qt::QueuedConnection);
-        connect(&m_logTimer, &QTimer::timeout, child, &ServerProcess::rotateLog);
+    m_program = program;
+    m_trace.collector().setKnownServers(m_set.membership.allMembers());
+    // Without this version, the trace would treat the outdated configuration of some server as a change.
+    if (const Membership& members = m_set.membership; m_set.membershipVersion != Zxid{})
+        m_trace.write({}, {trace::ConfigurationChanged{members.voters.bits(), members.observers.bits(),
+                                                       m_set.membershipVersion}});
+    for (const auto& [server, entry] : m_set.servers) {
+        createServer(server);
+        if (m_set.membership.allMembers().contains(server)) continue;
+        m_membership.addNonMember(server);
+        recordAdded(server, false);
     }
     m_logTimer.start(std::chrono::seconds(5));
     m_usageTimer.start(std::chrono::seconds(1));
+}
+
+void ServerSupervisor::createServer(NodeId server) {
+    const ServerEntry& entry = m_set.servers.at(server);
+    auto* child = new ServerProcess(m_program, m_set.directory, entry.configPath, entry.logPath);
+    m_servers[server].process.reset(child);
+    connect(child, &ServerProcess::traceReceived, this,
+            [this, server](const std::string& sections) { m_trace.feed(server, sections); });
+    connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
+    connect(child, &ServerProcess::paused, this, [this, server] {
+        if (!m_trigger.events.empty()) m_servers.at(server).pausedFor.start();
+        emit serverPaused(server);
+    });
+    connect(child, &ServerProcess::commandsAcknowledged, this,
+            [this, server](std::uint64_t count) { m_responses.acknowledge(server, count); });
+    const auto onExit = [this, server, log = entry.logPath.toStdString()](const Text& reason) {
+        emit serverExited(makeText<Phrase::ServerExited>(server, reason, log));
+    };
+    // Use a queued connection, because the slot may destroy the ServerProcess that emits the signal.
+    connect(child, &ServerProcess::exitedUnexpectedly, this, onExit, Qt::QueuedConnection);
+    connect(&m_logTimer, &QTimer::timeout, child, &ServerProcess::rotateLog);
+}
+
+void ServerSupervisor::recordAdded(NodeId server, bool isObserver) {
+    m_trace.collector().setKnownServers(m_membership.tracker().allServers());
+    m_trace.write(server, {trace::ServerAdded{isObserver}});
+}
+
+Text ServerSupervisor::add(NodeId server, bool isObserver) {
+    const auto entry = m_set.provisioner.create(server, m_set.serverListOf(m_membership.tracker().committed()));
+    if (!entry) return entry.error().message();
+    m_set.servers[server] = *entry;
+    createServer(server);
+    m_membership.add(server, isObserver);
+    recordAdded(server, isObserver);
+    return {};
+}
+
+std::vector<NodeId> ServerSupervisor::advanceMembership() {
+    if (!m_membership.isBusy()) return {};
+    const std::vector<NodeId> removed = m_membership.takeRemovedServers();
+    for (const NodeId server : removed) {
+        if (process(server).isAlive()) stop(server);
+        m_servers.erase(server);
+        m_set.servers.erase(server);
+        m_trace.write(server, {trace::ServerRemoved{}});
+        if (const auto error = m_set.provisioner.remove(server))
+            emit messageLogged(makeText<Phrase::ServerFilesNotDeleted>(server, error->message()));
+        announceEndpoints();
+    }
+    NodeSet running;
+    for (const auto& [server, s] : m_servers)
+        if (s.process->isAlive() && !s.process->isFrozen() && !s.pausedFor.isValid()) running.insert(server);
+    const auto next = m_membership.nextConfiguration(running);
+    if (!next || !leader() || !running.contains(leader())) return removed;
+    std::string members = m_set.serverListOf(*next).text();
+    std::ranges::replace(members, '\n', ',');
+    m_servers.at(leader()).process->sendCommand(
+        control::Reconfigure{m_membership.tracker().committedVersion().value, members});
+    return removed;
+}
+
+quint16 ServerSupervisor::clientPort(NodeId server) const {
+    const auto found = m_set.servers.find(server);
+    return found == m_set.servers.end() ? quint16{0} : found->second.ports.clientPort;
 }
 
 void ServerSupervisor::shutDown() {
@@ -100,23 +163,20 @@ std::string ServerSupervisor::statusText() const {
 ServersReport ServerSupervisor::report() const {
     constexpr qint64 MaxNormalPauseMs = 1'000;  // A longer pause means that the trigger's owner has been suspended.
     ServersReport out{m_set.protocol, advertisedHost(m_set.listenAddress), {}};
-    bool hasChanged = false;
     for (const auto& [server, s] : m_servers) {
         ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
-        const bool isEdited = readConfig(server) != s.config;
-        hasChanged = hasChanged || isEdited;
+        status.isMember = m_membership.tracker().committed().allMembers().contains(server);
         if (!s.process->isAlive()) continue;
         status.pid = s.process->pid();
         status.role = s.process->status().role;
         status.isServing = s.process->status().serving;
         status.isFrozen = s.process->isFrozen() || (s.pausedFor.isValid() && s.pausedFor.hasExpired(MaxNormalPauseMs));
-        status.needsRestart = isEdited;
+        status.needsRestart = readConfig(server) != s.config;
         status.lastZxid = m_trace.lastZxid(server).value;
         status.connectionCount = m_trace.connectionCount(server);
         status.residentBytes = ProcessMonitor().sample(status.pid).value_or(ProcessUsage{}).residentBytes;
         status.uptimeMs = s.uptime.elapsed();
     }
-    if (!hasChanged) return out;
     const auto edited = readServerSet(m_set.directory, m_set.configPaths());
     out.needsClusterRestart = edited && !areCompatible(m_set, *edited);
     return out;
@@ -124,7 +184,11 @@ ServersReport ServerSupervisor::report() const {
 
 std::string ServerSupervisor::readConfig(NodeId server) const {
     const auto text = io::readFile(m_set.servers.at(server).configPath.toStdString(), io::MaxConfigBytes);
-    return text ? *text : std::string();
+    std::string out;
+    for (const config::Property& each : config::readProperties(text ? *text : std::string()))
+        if (!config::ServerList::isServerListKey(each.key) && each.key != "dynamicConfigFile")
+            out += each.key + '=' + each.value + '\n';
+    return out;
 }
 
 Text ServerSupervisor::checkConfig() const {
@@ -162,11 +226,13 @@ void ServerSupervisor::kill(NodeId server) {
 void ServerSupervisor::stop(NodeId server) {
     ServerProcess& child = *m_servers.at(server).process;
     m_killedAt = monotonicNow();
+    m_exitKind = trace::ExitKind::Shutdown;
     child.sendCommand(control::SetTrigger{});
     child.terminate();
     child.waitForExit(QDeadlineTimer(GracePeriodMs));
     child.kill();
     m_killedAt.reset();
+    m_exitKind = trace::ExitKind::Crash;
 }
 
 Text ServerSupervisor::wipe(NodeId server) const {
@@ -190,8 +256,8 @@ void ServerSupervisor::thaw(NodeId server) {
 }
 
 void ServerSupervisor::send(NodeId server, const control::ControlCommand& controlCommand) {
+    if (!m_servers.contains(server) || !process(server).isAlive()) return;
     ServerProcess& child = *m_servers.at(server).process;
-    if (!child.isAlive()) return;
     const std::uint64_t sequence = child.sendCommand(controlCommand);
     if (!child.isFrozen()) m_responses.expectAck(server, sequence);
 }
@@ -238,7 +304,7 @@ void ServerSupervisor::onStatus(NodeId server) {
 
 /// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
 void ServerSupervisor::onExited(NodeId server) {
-    m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()));
+    m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), m_exitKind);
     const ServerPorts& ports = m_set.servers.at(server).ports;
     m_servers.at(server).ports.reservePorts({ports.clientPort, ports.quorumPort, ports.electionPort});
 }

@@ -15,6 +15,7 @@
 #include "app/backend/local/server_set.h"
 #include "app/common/clients.h"
 #include "app/common/server_status.h"
+#include "engine/simulation/executor/membership_manager.h"
 
 namespace qs::app {
 
@@ -30,10 +31,13 @@ public:
     void shutDown();
     bool empty() const { return m_servers.empty(); }
 
-    const Membership& membership() const { return m_set.membership; }
+    /// Returns the servers that exist. See trace::MembershipTracker::servers().
+    const Membership& membership() const { return m_membership.tracker().servers(); }
+    executor::MembershipManager& membershipManager() { return m_membership; }
+    const ServerSet& serverSet() const { return m_set; }
     const ServerProcess& process(NodeId server) const { return *m_servers.at(server).process; }
-    quint16 clientPort(NodeId server) const { return m_set.servers.at(server).ports.clientPort; }
-    bool ownsData() const { return m_set.ownsData; }
+    /// Returns 0 if the server has been removed.
+    quint16 clientPort(NodeId server) const;
     /// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
     NodeId leader() const;
     /// Returns true if no leader has ever served and the live voters do not form a quorum.
@@ -44,6 +48,11 @@ public:
 
     /// Starts a server with these faults. Returns an error message, or an empty text on success.
     Text start(NodeId server, std::vector<control::ControlCommand> faults = {});
+    /// Creates the files of a new server, which is not started yet. Returns an error message, or an empty text on
+    /// success.
+    Text add(NodeId server, bool isObserver);
+    /// Takes the next step of the pending membership changes. Returns the servers that it has deleted.
+    std::vector<NodeId> advanceMembership();
     void kill(NodeId server);
     /// Sends SIGTERM and waits for the server to exit. Kills a server that is frozen or takes too long.
     void stop(NodeId server);
@@ -51,7 +60,7 @@ public:
     Text wipe(NodeId server) const;
     void freeze(NodeId server);
     void thaw(NodeId server);
-    /// Does nothing if the server is dead.
+    /// Does nothing if the server is dead or has been removed.
     void send(NodeId server, const control::ControlCommand& controlCommand);
     /// Also applies to servers that start later.
     void setReadTracing(bool on);
@@ -67,6 +76,7 @@ signals:
     void serverPaused(qs::NodeId server);
     void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
+    void messageLogged(const qs::Text& line);
     /// A server has exited unexpectedly. The receiver may call shutDown().
     void serverExited(const qs::Text& message);
 
@@ -76,11 +86,14 @@ private:
         ProcessMonitor monitor;
         PortReservation ports;        ///< Reserves the server's ports while it is down.
         bool announcedAlive = false;  ///< Whether the last endpointsChanged signal reported the server as running.
-        std::string config;           ///< The content of the configuration file when the server started.
+        std::string config;           ///< The result of readConfig() when the server started.
         QElapsedTimer pausedFor;      ///< valid while a trigger has paused the server
         QElapsedTimer uptime;
     };
 
+    void createServer(NodeId server);
+    void recordAdded(NodeId server, bool isObserver);
+    /// Returns the settings in the server's configuration file, without the server list, which the server rewrites.
     std::string readConfig(NodeId server) const;
     /// Returns an error message if the configuration files no longer allow a server to join the others.
     Text checkConfig() const;
@@ -88,7 +101,9 @@ private:
     void onExited(NodeId server);
     void measureUsage();
 
-    const ServerSet m_set;
+    ServerSet m_set;
+    executor::MembershipManager m_membership;
+    QString m_program;
     LocalTraceSource& m_trace;
     ResponseQueue& m_responses;
     control::SetTrigger m_trigger;
@@ -96,6 +111,7 @@ private:
     bool m_hasServed = false;
     bool m_tracesReads = false;
     std::optional<VirtualTime> m_killedAt;  ///< Monotonic time of the signal. Set only during kill() and stop().
+    trace::ExitKind m_exitKind = trace::ExitKind::Crash;  ///< Shutdown only during stop().
     QTimer m_logTimer{this};
     QTimer m_usageTimer{this};
     std::map<NodeId, Server> m_servers;

@@ -32,9 +32,9 @@ Text localUnsupportedReason(const command::Command& given) {
                                        What::Wipe};
         return std::ranges::count(Supported, disk->kind) != 0 ? Text() : makeText<Phrase::LocalUnsupportedDiskFault>();
     }
-    const bool isSupported =
-        isOneOf<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, StartClient, ClientRequest, ExpireSession, CutClient,
-                HealClient, DelayClient, NameClient, RunRecipe, ClientAction>(given);
+    const bool isSupported = isOneOf<Kill, Stop, Restart, AddServer, RemoveServer, DropResponse, Freeze, Thaw, Cut,
+                                     Heal, HealAll, StartClient, ClientRequest, ExpireSession, CutClient, HealClient,
+                                     DelayClient, NameClient, RunRecipe, ClientAction>(given);
     return isSupported ? Text() : makeText<Phrase::LocalUnsupported>();
 }
 

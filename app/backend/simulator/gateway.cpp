@@ -55,21 +55,36 @@ PortBlockResult Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
     return out;
 }
 
+bool Gateway::openPort(std::size_t index, int number) {
+    Port& port = m_ports[index];
+    port.number = static_cast<quint16>(number);
+    port.server = std::make_unique<QTcpServer>();
+    connect(port.server.get(), &QTcpServer::newConnection, this, [this, node = nodeAt(index)] { accept(node); });
+    return port.server->listen(m_address, port.number);
+}
+
 quint16 Gateway::openBlock(quint16 first) {
     for (std::size_t i = 0; i < m_ports.size(); ++i) {
-        Port& port = m_ports[i];
-        port.number = static_cast<quint16>(first + i);
-        port.server = std::make_unique<QTcpServer>();
-        const NodeId node = nodeAt(i);
-        connect(port.server.get(), &QTcpServer::newConnection, this, [this, node] { accept(node); });
-        if (!port.server->listen(m_address, port.number)) {
-            const quint16 busy = port.number;
-            for (Port& opened : m_ports)
-                opened.server.reset();
-            return busy;
-        }
+        if (openPort(i, first + static_cast<int>(i))) continue;
+        for (Port& opened : m_ports)
+            opened.server.reset();
+        return m_ports[i].number;
     }
     return 0;
+}
+
+void Gateway::addReplica() {
+    const bool isListening = m_ports.back().server != nullptr;
+    const int number = m_ports.back().number + 1;
+    m_ports.emplace_back();
+    if (isListening && number <= MaxPort) openPort(m_ports.size() - 1, number);
+    emit endpointsChanged(endpoints());
+}
+
+void Gateway::removeReplica(NodeId node) {
+    if (std::exchange(portOf(node).isRemoved, true)) return;
+    setNodeState(node, false, false);
+    emit endpointsChanged(endpoints());
 }
 
 void Gateway::reopenPorts() {
@@ -107,7 +122,7 @@ QList<ReplicaEndpoint> Gateway::endpoints() const {
     for (std::size_t i = 0; i < m_ports.size(); ++i) {
         const Port& port = m_ports[i];
         const bool open = port.server && port.server->isListening();
-        out.append(ReplicaEndpoint{nodeAt(i), open ? port.number : quint16{0}});
+        if (!port.isRemoved) out.append(ReplicaEndpoint{nodeAt(i), open ? port.number : quint16{0}});
     }
     return out;
 }

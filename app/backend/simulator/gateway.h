@@ -52,6 +52,11 @@ public:
     /// Returns the longest real time that any client has been waiting for a response, or 0 if none is waiting.
     WallMs longestWaitMs() const;
 
+    /// Adds the port of the next replica. If it is in use, tick() retries it.
+    void addReplica();
+    /// Closes the replica's port permanently, and omits it from endpoints().
+    void removeReplica(NodeId node);
+    int replicaCount() const { return static_cast<int>(m_ports.size()); }
     /// Opens the port of a live replica, or closes the port of a crashed replica and resets its connections. `silent`
     /// means that the replica is frozen or powered off, so its clients' pings go unanswered. The connections of a
     /// powered-off replica are reset only when it is powered on again.
@@ -83,6 +88,7 @@ private:
         quint16 number = 0;
         bool alive = true;
         bool silent = false;
+        bool isRemoved = false;
     };
     struct Client {
         ExternalConnection logic;
@@ -96,6 +102,7 @@ private:
     /// Opens the ports of all replicas. Returns 0 on success. On failure, closes all ports and returns the first one
     /// that could not be opened.
     quint16 openBlock(quint16 first);
+    bool openPort(std::size_t index, int number);
     void reopenPorts();
     void accept(NodeId node);
     int countAt(NodeId node) const;

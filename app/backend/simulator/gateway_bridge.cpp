@@ -62,9 +62,18 @@ void GatewayBridge::updateGateway() {
         m_programs.rename(m_programs.reusableName(m_gateway.programOf(named.connection).processKey, statusOf),
                           named.name);
     }
-    for (const NodeId node : m_run.simulator().membership().allMembers().nodes())
-        m_gateway.setNodeState(node, m_run.simulator().isAlive(node),
-                               m_run.simulator().isFrozen(node) || m_run.simulator().isPoweredOff(node));
+    const sim::Simulator& simulator = m_run.simulator();
+    const NodeSet nodes = simulator.membership().allMembers();
+    while (m_gateway.replicaCount() < nodes.nodes().back().value)
+        m_gateway.addReplica();
+    for (NodeId node{1}; node.value <= m_gateway.replicaCount(); ++node.value) {
+        if (nodes.contains(node)) {
+            m_gateway.setNodeState(node, simulator.isAlive(node),
+                                   simulator.isFrozen(node) || simulator.isPoweredOff(node));
+        } else {
+            m_gateway.removeReplica(node);
+        }
+    }
     m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isClientPartitioned(client); });
     const auto outputs = m_run.simulator().takeClientOutput();
     if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());

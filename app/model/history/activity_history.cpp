@@ -50,6 +50,7 @@ ActivityHistory::ActivityHistory(const Membership& membership, const RecordStore
 void ActivityHistory::apply(const trace::Record& r) {
     if (trace::establishesLeader(r)) ++ensureBucket(r.at).electionCount;
     if (trace::as<trace::Committed>(r) && r.seq >= m_records.firstSeq()) ++ensureBucket(r.at).commitCount;
+    applyToNodes(r);
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
@@ -58,6 +59,27 @@ void ActivityHistory::apply(const trace::Record& r) {
     const auto request = m_clients.pendingRequests().find({response->connection, response->xid});
     if (request != m_clients.pendingRequests().end() && request->second.isWrite)
         ensureBucket(r.at).writeLatency.add((r.at - request->second.receivedAt).us);
+}
+
+void ActivityHistory::applyToNodes(const trace::Record& r) {
+    if (trace::as<trace::ServerAdded>(r) && std::ranges::count(m_nodes, r.node) == 0) {
+        m_indexOf[r.node] = m_nodes.size();
+        m_nodes.push_back(r.node);
+        m_applied.emplace_back();
+        m_levels.emplace_back();
+        std::ranges::for_each(m_old, [](ActivityBucket& bucket) { bucket.nodes.emplace_back(); });
+        std::ranges::for_each(m_recent, [](ActivityBucket& bucket) { bucket.nodes.emplace_back(); });
+        m_outages.open({ServiceState::Absent, r.node, {}}, {});
+        m_outages.close({ServiceState::Absent, r.node, {}}, r.at);
+        m_outages.open({ServiceState::Down, r.node, {}}, r.at);
+    } else if (trace::as<trace::ServerRemoved>(r) && m_indexOf.contains(r.node)) {
+        for (const auto& [seq, flight] : m_before.inFlightMessages())
+            if (flight.from == r.node && !trace::isHeartbeat(flight.message.kind))
+                adjustInFlight(r.at, flight.message.to, -1);
+        m_levels[m_indexOf.extract(r.node).mapped()] = {};
+        m_outages.close({ServiceState::Down, r.node, {}}, r.at);
+        m_outages.open({ServiceState::Absent, r.node, {}}, r.at);
+    }
 }
 
 void ActivityHistory::applyToBands(const trace::Record& r) {
@@ -220,8 +242,9 @@ void ActivityHistory::applyToLags(const trace::Record& r) {
 
 void ActivityHistory::restore(const trace::Checkpoint& checkpoint) {
     for (const auto& [node, log] : checkpoint.logs) {
-        m_applied[m_indexOf.at(node)] =
-            m_records.positionOf(log.lastAppliedTxn ? log.lastAppliedTxn : log.lastCommittedTxn);
+        if (m_indexOf.contains(node))
+            m_applied[m_indexOf.at(node)] =
+                m_records.positionOf(log.lastAppliedTxn ? log.lastAppliedTxn : log.lastCommittedTxn);
         m_decided = std::max(m_decided, m_records.positionOf(log.lastCommittedTxn));
     }
     m_recent.clear();  // The retained records have distorted the peaks of the first bucket.
@@ -231,7 +254,7 @@ void ActivityHistory::restore(const trace::Checkpoint& checkpoint) {
 
 void ActivityHistory::setLags(VirtualTime at) {
     ActivityBucket& bucket = ensureBucket(at);
-    for (std::size_t i = 0; i < m_nodes.size(); ++i) {
+    for (const auto& [node, i] : m_indexOf) {
         // The difference can be negative, because a replica may have applied transactions from its log that no leader
         // has committed yet.
         const std::int64_t missing = m_decided - m_applied[i];

@@ -16,8 +16,9 @@ namespace qs::app {
 
 inline constexpr VirtualTime BucketWidth = VirtualTime::ofMs(250);
 
-/// A node's availability to clients. Serving means leading, following or observing in an established epoch.
-enum class ServiceState : std::uint8_t { Serving, ReadOnly, NotServing, Frozen, Down };
+/// A node's availability to clients. Serving means leading, following or observing in an established epoch. A node is
+/// Absent before it is added and after it is deleted.
+enum class ServiceState : std::uint8_t { Serving, ReadOnly, NotServing, Frozen, Down, Absent };
 
 struct NodeActivity {
     std::int32_t lagTxnCount = 0;           ///< The number of committed transactions that the node has not applied.
@@ -70,6 +71,7 @@ public:
     static constexpr std::size_t MaxOldBuckets = 1200;
 
 private:
+    void applyToNodes(const trace::Record& r);
     ActivityBucket& ensureBucket(VirtualTime at);
     void archiveOldestBucket();
     void applyToBands(const trace::Record& r);
@@ -85,7 +87,7 @@ private:
     const ClientIndex& m_clients;
     const ClusterState& m_before;
     std::vector<NodeId> m_nodes;
-    std::map<NodeId, std::size_t> m_indexOf;
+    std::map<NodeId, std::size_t> m_indexOf;  ///< The positions in m_nodes of the nodes that still exist.
     BandList<FaultKind> m_faults;
     BandList<ServiceState> m_outages;
     /// The position of each node's last applied transaction in the history, in the order of m_nodes.

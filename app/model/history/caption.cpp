@@ -28,6 +28,13 @@ StepDownReason reasonForTimeout(trace::TimerKind timer, Role previousRole) {
     }
 }
 
+/// Returns whether the node activated a configuration in the step that produced the record.
+bool followsReconfiguration(const trace::Record& r, const RecordStore& records) {
+    for (std::uint64_t seq = r.seq - 1; records.contains(seq) && records.at(seq).at == r.at; --seq)
+        if (records.at(seq).node == r.node && trace::as<trace::ConfigurationChanged>(records.at(seq))) return true;
+    return false;
+}
+
 }  // namespace
 
 StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, const RecordStore& records) {
@@ -37,6 +44,7 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
         return closed && earlier.node == r.node && closed->channel == trace::Channel::Quorum &&
                closed->peer == before.zab.leader;
     };
+    if (before.isServing && followsReconfiguration(r, records)) return StepDownReason::Reconfigured;
     if (cause && closesLeaderConnection(*cause)) return StepDownReason::ConnectionLost;
     // The simulator has no connections between Multi-Paxos nodes, and reports the crash instead.
     if (cause && trace::as<trace::NodeKilled>(*cause) && cause->node == before.zab.leader)
@@ -179,6 +187,8 @@ private:
                 [&](const trace::DiskLost&) { return make(CaptionKind::DiskAltered); },
                 [&](const trace::DiskDamaged&) { return make(CaptionKind::DiskAltered); },
                 [&](const trace::ReadOnlyChanged& e) { return e.on ? make(CaptionKind::ReadOnly) : none(); },
+                [&](const trace::ConfigurationChanged& e) { return configuration(e); },
+                [&](const trace::InFamily<trace::MembershipEvents> auto&) { return make(CaptionKind::MembershipStep); },
                 [&](const trace::MessageReceived& e) { return rejected(e); },
                 [&](const trace::MessageDropped& e) {
                     return e.reason == trace::DropReason::DroppedByCommand ? message(CaptionKind::MessageLost, e.sent)
@@ -265,7 +275,7 @@ private:
         const std::string& label = m_context.records.tables().text(e.label);
         if (label == "createSession" || label == "resumeSession" || label == "sync") return none();
         const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cutLinks());
-        const bool hasQuorum = m_context.membership.isQuorum(linked);
+        const bool hasQuorum = m_before.membership().isQuorum(linked);
         std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
         out->nodes = linked;
         constexpr int MaxExamined = 8;
@@ -327,6 +337,23 @@ private:
             out->expiryCause = ExpiryCause::NodePartitioned;
         }
         return out;
+    }
+
+    /// Returns a caption if a leader proposes other members, or for the first server that activates them.
+    std::optional<Caption> configuration(const trace::ConfigurationChanged& e) const {
+        const trace::MembershipTracker& before = m_before.membershipTracker();
+        const std::uint64_t changed = (e.voters | e.observers) ^ before.committed().allMembers().bits();
+        const bool isActivated = e.version > before.committedVersion() && changed != 0;
+        const bool isProposed = e.proposedVersion != Zxid{} && m_before.node(m_r.node).zab.role == Role::Leading &&
+                                (e.proposedVoters != e.voters || e.proposedObservers != e.observers);
+        std::optional<Caption> out = isActivated || isProposed ? make(CaptionKind::MembershipStep) : none();
+        if (out) out->nodes = NodeSet{isActivated ? changed : 0};
+        return out;
+    }
+
+    /// A reconfiguration is captioned by its ConfigurationChanged records.
+    bool isReconfig(trace::TxnRef txn) const {
+        return std::holds_alternative<tree::ReconfigTxn>(m_context.records.tables().txn(txn)->body);
     }
 
     std::optional<Caption> paxosStep() const {
@@ -489,9 +516,9 @@ private:
     std::optional<Caption> elected() const {
         std::optional<Caption> out = make(CaptionKind::LeaderElected);
         for (const auto& [peer, peerVote] : m_before.node(m_r.node).zab.peerVotes) {
-            if (peerVote.leader == m_r.node && m_context.membership.voters.contains(peer)) out->nodes.insert(peer);
+            if (peerVote.leader == m_r.node && m_before.membership().voters.contains(peer)) out->nodes.insert(peer);
         }
-        out->hasQuorum = m_context.membership.isQuorum(out->nodes);
+        out->hasQuorum = m_before.membership().isQuorum(out->nodes);
         return out;
     }
 
@@ -508,7 +535,7 @@ private:
     std::optional<Caption> established(const trace::EpochEstablished& e) const {
         std::optional<Caption> out = make(CaptionKind::EpochEstablished);
         out->nodes = NodeSet{e.acks};
-        out->hasQuorum = m_context.membership.isQuorum(out->nodes);
+        out->hasQuorum = m_before.membership().isQuorum(out->nodes);
         const auto fate = m_context.undecidedProposals.outcomeInEpoch(e.epoch, e.txn, m_context.records.tables());
         out->uncommittedProposalCount = fate.keptCount;
         out->droppedProposalCount = fate.droppedCount;
@@ -530,9 +557,9 @@ private:
     }
 
     std::optional<Caption> proposed(const trace::Proposed& e) const {
-        if (opensSession(e.txn, m_context.records.tables()) || isErrorTxn(e.txn)) return none();
+        if (opensSession(e.txn, m_context.records.tables()) || isErrorTxn(e.txn) || isReconfig(e.txn)) return none();
         const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cutLinks());
-        const bool hasQuorum = m_context.membership.isQuorum(linked);
+        const bool hasQuorum = m_before.membership().isQuorum(linked);
         if (hasQuorum && isFromRecipe(e.txn)) return none();
         std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
         out->nodes = linked;
@@ -542,7 +569,7 @@ private:
     }
 
     std::optional<Caption> committed(const trace::Committed& e) const {
-        if (opensSession(e.txn, m_context.records.tables())) return none();
+        if (opensSession(e.txn, m_context.records.tables()) || isReconfig(e.txn)) return none();
         const tree::Txn& txn = *m_context.records.tables().txn(e.txn);
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         if (!closed && isFromRecipe(e.txn)) return none();
@@ -555,7 +582,7 @@ private:
                 ? expired(CaptionKind::SessionClosed, txn.session, sessionState ? sessionState->expiryCauseSeq : 0)
                 : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
         out->nodes = NodeSet{e.acks};
-        out->hasQuorum = m_context.membership.isQuorum(out->nodes);
+        out->hasQuorum = m_before.membership().isQuorum(out->nodes);
         out->isBuiltInWrite = isFromBuiltInClient(e.txn);
         return out;
     }

@@ -52,6 +52,9 @@ enum class CaptionKind : std::uint8_t {
     SlotStep,     ///< A step of Multi-Paxos. The event in Caption::record specifies which step.
     RecipeStep,   ///< A step of a ZooKeeper recipe, or a client fault. The event in Caption::record specifies which.
     ClientAdded,  ///< A client started by the user connected to `node` and is still idle.
+    /// A server was added or deleted, or a leader proposed or activated a configuration. The event in Caption::record
+    /// specifies which. For an activated configuration, `nodes` holds the servers that joined or left.
+    MembershipStep,
     ClientReset,  ///< The user reset a client's connection to `node`.
 };
 
@@ -64,6 +67,7 @@ enum class StepDownReason : std::uint8_t {
     NoFollowers,        ///< The prospective leader did not sync with a quorum within initLimit.
     SyncTimeout,        ///< A learner did not finish synchronizing within initLimit.
     ConnectionRefused,  ///< The prospective leader refused the connection.
+    Reconfigured,       ///< A new configuration changed the leader or the role of the node.
     ZxidRollover,       ///< The leader ran out of zxids in its epoch.
 };
 
@@ -160,8 +164,7 @@ struct Caption {
 };
 
 struct CaptionContext {
-    const ClusterState& stateBefore;  ///< The cluster state before the captioned record.
-    const Membership& membership;
+    const ClusterState& stateBefore;               ///< The cluster state before the captioned record.
     const RecordStore& records;                    ///< All records up to the captioned one, and possibly later ones.
     const UndecidedProposals& undecidedProposals;  ///< The undecided proposals before the record.
     const ClientIndex& clients;                    ///< The sessions and pending requests before the record.

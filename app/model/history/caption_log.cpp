@@ -100,6 +100,8 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
         case CaptionKind::TimingFault:
         case CaptionKind::FaultCleared:
             return !a.links.empty();
+        case CaptionKind::MembershipStep:
+            return false;
         default:
             return true;
     }
@@ -166,7 +168,8 @@ bool CaptionLog::isNotable(const Caption& caption) const {
     if (caption.kind == CaptionKind::ElectionStarted && caption.previousRole == trace::Role::Down &&
         !m_captions.empty()) {
         const Caption& last = m_captions.back();
-        if (last.kind == CaptionKind::Restarted && last.node == caption.node) return false;
+        const bool isStart = last.kind == CaptionKind::Restarted || last.kind == CaptionKind::MembershipStep;
+        if (isStart && last.node == caption.node) return false;
     }
     // A process that exits on a disk error already has a caption from the DiskFailed record.
     return caption.kind != CaptionKind::Killed || m_lastDiskFailure == 0 || caption.record.cause != m_lastDiskFailure;
@@ -175,7 +178,7 @@ bool CaptionLog::isNotable(const Caption& caption) const {
 void CaptionLog::apply(const trace::Record& r) {
     // The state before a retained record is incomplete, so its caption could be wrong.
     if (r.seq < m_records.firstSeq()) return m_undecided.apply(r);
-    std::optional<Caption> found = captionOf(r, {m_before, m_membership, m_records, m_undecided, m_clients});
+    std::optional<Caption> found = captionOf(r, {m_before, m_records, m_undecided, m_clients});
     const bool shouldAdd = found && isNotable(*found);
     m_undecided.apply(r);
     const auto* issued = trace::as<trace::CommandIssued>(r);

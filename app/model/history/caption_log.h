@@ -14,9 +14,8 @@ namespace qs::app {
 class CaptionLog final : public Projection {
 public:
     /// Requires: `clients` and `before` must apply each trace record after this object does.
-    CaptionLog(const Membership& membership, const RecordStore& records, const ClientIndex& clients,
-               const ClusterState& before)
-        : m_membership(membership), m_records(records), m_clients(clients), m_before(before) {}
+    CaptionLog(const RecordStore& records, const ClientIndex& clients, const ClusterState& before)
+        : m_records(records), m_clients(clients), m_before(before) {}
 
     void apply(const trace::Record& r) override;
 
@@ -63,7 +62,6 @@ private:
     /// Returns the last position with a caption or narration at or before record `seq`.
     std::optional<Cursor> lastStop(std::uint64_t seq) const;
 
-    Membership m_membership;
     const RecordStore& m_records;
     const ClientIndex& m_clients;
     const ClusterState& m_before;

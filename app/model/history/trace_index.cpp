@@ -24,7 +24,7 @@ TraceIndex::TraceIndex(const trace::EnsembleSettings& settings, QObject* parent)
       m_intervals(m_records, settings.membership),
       m_clients(tables()),
       m_activity(settings.membership, m_records, m_intervals, m_clients, m_live),
-      m_captions(settings.membership, m_records, m_clients, m_live) {}
+      m_captions(m_records, m_clients, m_live) {}
 
 void TraceIndex::applyBatch(const trace::Batch& batch) {
     m_records.append(batch);
@@ -47,7 +47,14 @@ void TraceIndex::applyUpdate(const HistoryUpdate& update) {
     emit restarted();
 }
 
+void TraceIndex::notifyMembership() {
+    if (m_notifiedMembership == membership()) return;
+    m_notifiedMembership = membership();
+    emit membershipChanged();
+}
+
 void TraceIndex::notifyUpdated() {
+    notifyMembership();
     emit updated();
     if (std::exchange(m_hasJumped, false)) emit cursorChanged();
 }
@@ -60,7 +67,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
     reconstruct(m_live, m_settings, tables(), m_histories);
     reconstruct(m_intervals, m_records, members);
     reconstruct(m_clients, tables());
-    reconstruct(m_captions, members, m_records, m_clients, m_live);
+    reconstruct(m_captions, m_records, m_clients, m_live);
     const bool isContinuous = checkpoint.lastSeq >= m_appliedAfter && checkpoint.lastSeq <= m_appliedUpTo;
     if (!isContinuous) {
         reconstruct(m_activity, members, m_records, m_intervals, m_clients, m_live);
@@ -122,12 +129,14 @@ void TraceIndex::seekTo(const Cursor& cursor) {
     if (cursor.recordSeq == 0 && cursor.time >= std::max(m_live.now(), m_extent.endTime)) return goLive();
     m_cursor = cursor;
     seek();
+    notifyMembership();
     emit cursorChanged();
 }
 
 void TraceIndex::goLive() {
     if (!m_past) return;
     m_past.reset();
+    notifyMembership();
     emit cursorChanged();
 }
 

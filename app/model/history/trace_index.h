@@ -50,7 +50,8 @@ public:
     bool isLive() const { return !m_past; }
 
     const trace::EnsembleSettings& settings() const { return m_settings; }
-    const Membership& membership() const { return m_settings.membership; }
+    /// Returns the nodes that exist at the cursor. It is valid until the next batch or seek.
+    const Membership& membership() const { return shownState().membership(); }
     const RecordStore& records() const { return m_records; }
     const trace::Tables& tables() const { return m_records.tables(); }
     /// Returns the state at the cursor. It is valid until the next batch or seek.
@@ -72,7 +73,6 @@ public:
     bool isLinkCut(NodeId from, NodeId to) const { return shownState().cutLinks().contains({from, to}); }
     const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return shownState().cutLinks(); }
     const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return shownState().inFlightMessages(); }
-    const std::deque<ProposalState>& proposals() const { return shownState().zab().proposals(); }
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return shownState().clients(); }
     NodeId leader() const { return shownState().leader(); }
     /// Returns the data tree after transaction `txn`.
@@ -95,6 +95,8 @@ signals:
     /// Emitted after a restart. All references to texts and transactions, and all indexes built from the records, are
     /// invalid. A receiver must drop them, and must not query other views.
     void restarted();
+    /// Emitted if membership() has changed, before updated() or cursorChanged().
+    void membershipChanged();
     /// Emitted after a batch has been applied.
     void updated();
     /// Emitted when the cursor jumps. Views must refresh completely.
@@ -102,12 +104,14 @@ signals:
 
 private:
     void restart(const trace::Checkpoint& checkpoint, const trace::Batch& batch);
+    void notifyMembership();
     void apply(const trace::Record& record);
     void applyRecordsOf(const trace::Batch& batch);
     /// Updates m_past to match m_cursor. Replays from the nearest keyframe or from the previous position.
     void seek();
 
     trace::EnsembleSettings m_settings;
+    Membership m_notifiedMembership = m_settings.membership;
     RecordStore m_records;
     /// Caches reconstructed data trees. It is mutable because caching has no observable effect.
     mutable DataTreeCache m_histories;

@@ -22,6 +22,7 @@ ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace:
                            DataTreeCache& histories)
     : m_tables(&tables),
       m_histories(&histories),
+      m_membership(settings.membership),
       m_paxos(settings.paxosRules),
       m_isLeaderless(settings.protocol == Protocol::Eventual),
       m_store(settings.storeRules) {
@@ -40,6 +41,40 @@ void ClusterState::advance(VirtualTime time) {
 }
 
 // --- Nodes ---------------------------------------------------------------------------------------------------------
+
+const NodeState& ClusterState::node(NodeId id) const {
+    static const NodeState future;
+    static const NodeState deleted = [] {
+        NodeState out;
+        out.standing = NodeState::Standing::Removed;
+        return out;
+    }();
+    const auto found = m_nodes.find(id);
+    return found != m_nodes.end() ? found->second : id && m_membership.allServers().contains(id) ? deleted : future;
+}
+
+void ClusterState::changeMembership(const trace::Record& r) {
+    m_membership.apply(r);
+    const NodeSet existing = membership().allMembers();
+    for (const NodeId id : existing.nodes()) {
+        using enum NodeState::Standing;
+        NodeState& node = m_nodes[id];
+        node.id = id;
+        node.isVoter = membership().voters.contains(id);
+        node.standing = m_membership.committed().allMembers().contains(id) ? Member
+                        : m_membership.joining().contains(id)              ? Joining
+                                                                           : Removed;
+    }
+    if (!r.node || existing.contains(r.node) || m_nodes.erase(r.node) == 0) return;
+    const auto touchesIt = [&](const auto& link) { return link.first == r.node || link.second == r.node; };
+    std::erase_if(m_cuts, touchesIt);
+    std::erase_if(m_delays, [&](const auto& each) { return touchesIt(each.first); });
+    std::erase_if(m_clogs, [&](const auto& each) { return touchesIt(each.first); });
+    std::erase_if(m_holds, [&](const ActiveHold& each) { return touchesIt(std::pair(each.from, each.to)); });
+    std::erase_if(m_inFlightMessages,
+                  [&](const auto& each) { return touchesIt(std::pair(each.second.from, each.second.message.to)); });
+    std::erase_if(m_clients, [&](const auto& each) { return each.second.node == r.node; });
+}
 
 NodeSet ClusterState::runningVoters() const {
     NodeSet out;
@@ -60,13 +95,15 @@ std::string ClusterState::statusLine(NodeId id) const {
                : trace::formatNodeStatus(id, n.zab.role, n.zab.epoch, n.lastLoggedZxid, n.isServing, n.isFrozen);
 }
 
-void ClusterState::endProcess(NodeState& node) {
+void ClusterState::endProcess(NodeState& node, trace::ExitKind how) {
     m_paxos.onNodeKilled(node.id);
     m_zab.endLeadership(node.id);
     NodeState dead;
     static_cast<trace::LogPosition&>(dead) = node;
     dead.id = node.id;
     dead.isVoter = node.isVoter;
+    dead.standing = node.standing;
+    dead.wasShutDown = how == trace::ExitKind::Shutdown;
     dead.hasStarted = node.hasStarted;
     dead.diskFaults = node.diskFaults;  // Disk faults persist after the process dies.
     dead.processingDelay = node.processingDelay;
@@ -159,6 +196,7 @@ void ClusterState::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;
     m_now = r.at;
     m_seq = r.seq;
+    if (trace::MembershipTracker::isRelevant(r)) return changeMembership(r);
     const auto found = m_nodes.find(r.node);
     NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
     std::visit(
@@ -166,9 +204,10 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::CommandIssued& e) { m_staged = e.source == trace::CommandSource::Scenario ? r.seq : 0; },
             [&](const trace::NodeStarted&) {
                 node.hasStarted = node.isAlive = true;
+                node.wasShutDown = false;
                 m_paxos.onNodeStarted(node.id);
             },
-            [&](const trace::NodeKilled&) { endProcess(node); },
+            [&](const trace::NodeKilled& e) { endProcess(node, e.how); },
             [&](const trace::NodeFrozen&) { node.isFrozen = true; },
             [&](const trace::NodeThawed&) { node.isFrozen = false; },
             [&](const trace::LinkChanged& e) {
@@ -180,6 +219,7 @@ void ClusterState::apply(const trace::Record& r) {
                 }
             },
             [&](const trace::MessageSent& e) {
+                if (!m_nodes.contains(e.to) || !m_nodes.contains(r.node)) return;  // One end has been deleted.
                 // A message that is held from the start is drawn slightly away from its sender.
                 const bool held = e.expectedAt.isNever();
                 const VirtualTime due = held ? r.at : e.expectedAt;
@@ -255,6 +295,7 @@ void ClusterState::apply(const trace::Record& r) {
                 if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
             },
             [&](const trace::TimersHeld& e) { node.hasManualTimers = e.on; },
+            [](const trace::InFamily<trace::MembershipEvents> auto&) {},
             [](const trace::InFamily<IgnoredEvents> auto&) {},
         },
         r.event);
@@ -268,6 +309,7 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
     m_paxos.markBallotsIncomplete();
     trace::TxnRef newest;
     for (const auto& [id, log] : checkpoint.logs) {
+        if (!m_nodes.contains(id)) continue;
         NodeState& node = m_nodes.at(id);
         static_cast<trace::LogPosition&>(node) = log;
         if (node.isAlive) node.tree = m_histories->treeAfter(log.lastAppliedTxn, *m_tables);

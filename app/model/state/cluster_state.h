@@ -17,6 +17,7 @@
 #include "engine/base/persistent_map.h"
 #include "engine/trace/record/disk_faults.h"
 #include "engine/trace/record/ensemble_settings.h"
+#include "engine/trace/record/membership_tracker.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
@@ -37,7 +38,10 @@ struct StoredVersion {
 struct NodeState : trace::LogPosition {
     NodeId id;
     bool isVoter = true;
-    bool hasStarted = false;  ///< Whether the replica has ever been started.
+    /// Whether the node is in the committed configuration. Otherwise, it has not joined yet or has left.
+    enum class Standing : std::uint8_t { Member, Joining, Removed } standing = Standing::Member;
+    bool wasShutDown = false;  ///< Whether the node is down after a graceful stop.
+    bool hasStarted = false;   ///< Whether the replica has ever been started.
     bool isAlive = false;
     bool isFrozen = false;
     ZabNodeState zab;  ///< The ZAB state. It keeps its default value if the node runs another protocol.
@@ -101,8 +105,13 @@ public:
     VirtualTime now() const { return m_now; }
     /// Returns the sequence number of the last applied record, or 0.
     std::uint64_t seq() const { return m_seq; }
+    /// Returns the nodes that exist.
     const std::map<NodeId, NodeState>& nodes() const { return m_nodes; }
-    const NodeState& node(NodeId id) const { return m_nodes.at(id); }
+    /// Returns a node that is down and has no ID if `id` has been deleted or has not been added yet.
+    const NodeState& node(NodeId id) const;
+    /// Returns the nodes that exist. See trace::MembershipTracker::servers().
+    const Membership& membership() const { return m_membership.servers(); }
+    const trace::MembershipTracker& membershipTracker() const { return m_membership; }
     const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_cuts; }
     /// Returns the time of the most recent link cut, even if it has since been healed.
     VirtualTime lastCutTime() const { return m_cutAt; }
@@ -140,7 +149,8 @@ public:
     NodeId leader() const { return leaderOf(m_nodes); }
 
 private:
-    void endProcess(NodeState& node);
+    void changeMembership(const trace::Record& r);
+    void endProcess(NodeState& node, trace::ExitKind how);
     void loseDisk(NodeState& node);
     void replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored);
     void noteWrite(trace::TxnRef txn);
@@ -153,6 +163,7 @@ private:
     DataTreeCache* m_histories;
     VirtualTime m_now;
     std::uint64_t m_seq = 0;
+    trace::MembershipTracker m_membership;
     std::map<NodeId, NodeState> m_nodes;
     NodeState m_nullNode;  ///< A placeholder for records that have no node.
     std::set<std::pair<NodeId, NodeId>> m_cuts;

@@ -35,6 +35,12 @@ IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membe
 }
 
 void IntervalIndex::apply(const trace::Record& r) {
+    if (trace::as<trace::ServerAdded>(r)) m_nodes.try_emplace(r.node, 1);
+    if (trace::as<trace::ServerRemoved>(r)) {
+        for (const auto& [location, history] : m_byLocation)
+            if (const auto [kind, from, to] = location; from == r.node || to == r.node)
+                setFault(r, kind, from, to, false);
+    }
     if (const auto node = m_nodes.find(r.node); node != m_nodes.end()) applyToNode(r, node->second);
     applyToLinks(r);
 }

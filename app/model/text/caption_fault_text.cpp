@@ -5,7 +5,6 @@
 #include <iterator>
 #include <utility>
 
-#include "app/common/server_status.h"
 #include "app/model/store/text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
@@ -71,6 +70,8 @@ public:
                 return {tr("Node %1 is read-only").arg(node()),
                         tr("It has no leader and serves reads from local data."),
                         tr("Reads may return uncommitted data or miss committed writes.")};
+            case CaptionKind::MembershipStep:
+                return membershipStep();
             default:
                 break;  // CaptionFormatter handles these caption kinds.
         }
@@ -96,18 +97,43 @@ private:
     int linkCount() const { return countLinks(m_c.links); }
     QString linkText() const { return linkListText(m_c.links, m_index.tables()); }
 
+    CaptionText membershipStep() const {
+        if (trace::as<trace::ServerAdded>(m_c.record))
+            return {tr("Node %1 was started").arg(node()),
+                    tr("It is not a member yet, so it does not count toward a quorum."),
+                    tr("It copies the leader's data first, so that writes do not have to wait for it.")};
+        const auto* e = trace::as<trace::ConfigurationChanged>(m_c.record);
+        if (!e)
+            return {tr("Node %1 was deleted").arg(node()), tr("The ensemble no longer needs it for any quorum."),
+                    status()};
+        const auto quorumText = [](std::uint64_t bits) {
+            const NodeSet voters{bits};
+            return tr("%1 of the voters %2").arg(voters.size() / 2 + 1).arg(nodeListText(voters));
+        };
+        if (!m_c.nodes.empty()) {
+            const bool single = m_c.nodes.size() == 1;
+            const bool haveJoined = (m_c.nodes.bits() & (e->voters | e->observers)) != 0;
+            const QString title =
+                haveJoined ? (single ? tr("Node %1 joined the ensemble") : tr("Nodes %1 joined the ensemble"))
+                           : (single ? tr("Node %1 left the ensemble") : tr("Nodes %1 left the ensemble"));
+            return {title.arg(nodeListPhrase(m_c.nodes)), tr("The new configuration is committed."),
+                    tr("A quorum is now %1.").arg(quorumText(e->voters))};
+        }
+        return {tr("New configuration proposed"),
+                e->voters == e->proposedVoters
+                    ? tr("Only the observers change, so it needs %1.").arg(quorumText(e->voters))
+                    : tr("It needs %1, and also %2.").arg(quorumText(e->voters), quorumText(e->proposedVoters)),
+                tr("A change needs a quorum of both configurations, so they can never decide separately.")};
+    }
+
     // --- Node faults -----------------------------------------------------------------------------------------------
 
     CaptionText killed() const {
-        const bool power = m_c.event<trace::NodeKilled>().powerFailure;
+        const trace::ExitKind how = m_c.event<trace::NodeKilled>().how;
+        const bool power = how == trace::ExitKind::PowerFailure;
         QString title = m_c.previousRole == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
         if (power) title = tr("Node %1 lost power");
-        const auto& records = m_index.records();
-        const auto* issued = records.contains(m_c.record.cause)
-                                 ? trace::as<trace::CommandIssued>(records.at(m_c.record.cause))
-                                 : nullptr;
-        if (issued && m_index.tables().text(issued->text).starts_with(StopCommandPrefix))
-            title = tr("Node %1 was shut down");
+        if (how == trace::ExitKind::Shutdown) title = tr("Node %1 was shut down");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
         if (m_c.previousRole == Role::Leading && m_c.uncommittedProposalCount > 0)
             what = uncommittedProposalsText(m_c, m_index);

@@ -93,6 +93,7 @@ public:
             case CaptionKind::DiskCrash:
             case CaptionKind::DiskAltered:
             case CaptionKind::ReadOnly:
+            case CaptionKind::MembershipStep:
             case CaptionKind::PaxosStep:  // handled by paxosCaptionText()
             case CaptionKind::SlotStep:   // handled by slotCaptionText()
                 return faultCaptionText(m_c, m_index);
@@ -133,6 +134,8 @@ private:
                 return tr("Syncing with node %1 timed out after %2 s.").arg(otherNode(), seconds(limits.initTimeout()));
             case StepDownReason::ConnectionRefused:
                 return tr("Node %1 was elected but is not accepting connections.").arg(otherNode());
+            case StepDownReason::Reconfigured:
+                return tr("The new configuration changes the leader or a role.");
             case StepDownReason::QuorumLost:
             case StepDownReason::NoFollowers:
             case StepDownReason::ZxidRollover:
@@ -152,6 +155,7 @@ private:
         if (m_c.reason == StepDownReason::QuorumLost) what = tr("It lost contact with a quorum.");
         if (m_c.reason == StepDownReason::NoFollowers)
             what = tr("It failed to sync with a quorum within %1 s.").arg(seconds(limits.initTimeout()));
+        if (m_c.reason == StepDownReason::Reconfigured) what = tr("The new configuration does not include it.");
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
                 m_c.uncommittedProposalCount == 0 ? status() : uncommittedProposalsText(m_c, m_index)};
@@ -305,7 +309,7 @@ private:
     /// describes the voters whose ACKs formed the commit quorum.
     QString ackSummary(const trace::Committed& e) const {
         NodeSet acked = m_c.nodes;
-        for (const ProposalState& p : m_index.proposals())
+        for (const ProposalState& p : m_index.shownState().zab().proposals())
             if (p.txn == e.txn) acked = p.durablyAckedBy().intersect(m_membership.voters);
         if (acked.size() > 1 && acked == m_membership.allMembers())
             return tr("all %1 nodes acknowledged it").arg(acked.size());

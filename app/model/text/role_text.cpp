@@ -10,8 +10,11 @@ class RoleText {
     Q_DECLARE_TR_FUNCTIONS(Role)
 public:
     static QString text(const NodeState& node, const StoreRules& store) {
-        if (!node.isAlive) return node.hasStarted ? tr("Crashed") : tr("Not started");
+        if (node.standing == NodeState::Standing::Removed) return tr("Removed");
+        if (!node.isAlive)
+            return node.wasShutDown ? tr("Stopped") : node.hasStarted ? tr("Crashed") : tr("Not started");
         if (node.isFrozen) return tr("Frozen");
+        if (node.standing == NodeState::Standing::Joining) return tr("Joining");
         switch (node.zab.role) {
             case trace::Role::Looking:
                 if (node.zab.ballot() && node.zab.leader == node.id) return tr("Candidate");

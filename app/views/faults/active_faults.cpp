@@ -224,8 +224,10 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
     const bool mayNotHaveStarted = !index.isLive() || index.shownState().seq() == 0;
     for (const auto& [id, node] : index.nodes()) {
         if (node.isAlive || (mayNotHaveStarted && !node.hasStarted)) continue;
-        faults.append({ActiveFaultList::tr("Node %1 crashed").arg(nodeDisplayName(id, index.tables())),
-                       ActiveFaultList::tr("Restart"), command::Restart{command::selectNode(id)}});
+        faults.append(
+            {(node.wasShutDown ? ActiveFaultList::tr("Node %1 is stopped") : ActiveFaultList::tr("Node %1 crashed"))
+                 .arg(nodeDisplayName(id, index.tables())),
+             ActiveFaultList::tr("Restart"), command::Restart{command::selectNode(id)}});
     }
     for (const auto& [id, node] : index.nodes()) {
         if (!node.isAlive || !node.isFrozen) continue;

@@ -90,7 +90,8 @@ void FaultHistory::revertLast(std::deque<Entry>& entries, Kind kind) {
 /// state.
 bool FaultHistory::wouldKillNode(const std::deque<Entry>& entries) const {
     const auto killsNode = [](const command::Command& each) {
-        return std::holds_alternative<command::Kill>(each) || std::holds_alternative<command::PowerOff>(each);
+        return std::holds_alternative<command::Kill>(each) || std::holds_alternative<command::PowerOff>(each) ||
+               std::holds_alternative<command::Stop>(each);
     };
     FaultStateTracker state = m_state;
     for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry)
@@ -147,6 +148,11 @@ void FaultHistory::beginCommand(const trace::Record& record, const std::string& 
 
 void FaultHistory::recordChanges(const trace::Record& record) {
     const auto changes = m_state.apply(record, m_records.tables());
+    // A membership change cannot be undone, and earlier entries may refer to a node that no longer exists.
+    if (trace::as<trace::ServerRemoved>(record)) {
+        m_undoStack.clear();
+        m_redoStack.clear();
+    }
     const auto isDiskCrash = [](const FaultSnapshot& change) {
         return change.target.kind == FaultTarget::Kind::DiskCrash;
     };

@@ -153,8 +153,15 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
         box->addItem(tr("majority"), u"majority"_s);
     }
     box->addItem(tr("all"), u"all"_s);
-    for (const auto& [id, node] : m_index.nodes())
-        box->addItem(nodeDisplayName(id, m_index.tables()), nodeDisplayName(id, m_index.tables()));
+    const auto listNodes = [this, box, roleCount = box->count()] {
+        const QString text = box->currentText();
+        box->model()->removeRows(roleCount, box->count() - roleCount);
+        for (const auto& [id, node] : m_index.nodes())
+            box->addItem(nodeDisplayName(id, m_index.tables()), nodeDisplayName(id, m_index.tables()));
+        box->setCurrentText(text);
+    };
+    listNodes();
+    connect(&m_index, &TraceIndex::membershipChanged, box, listNodes);
     const QString firstNode = nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
     setNodes(box, !isPaxos ? first : first == u"leader" ? firstNode : u"all"_s);
     connect(box, &QComboBox::currentTextChanged, this, &FaultPalette::refresh);

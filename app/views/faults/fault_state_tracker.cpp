@@ -113,7 +113,9 @@ void FaultStateTracker::onNode(const trace::Record& r, Changes& out) const {
     };
     const auto clearDiskCrash = [&] { out.push_back({{Kind::DiskCrash, r.node}, {diskOk, diskOk}}); };
     if (const auto* killed = trace::as<trace::NodeKilled>(r)) {
-        process(killed->powerFailure ? command::Command(command::PowerOff{node}) : command::Kill{node});
+        process(killed->how == trace::ExitKind::PowerFailure ? command::Command(command::PowerOff{node})
+                : killed->how == trace::ExitKind::Shutdown   ? command::Command(command::Stop{node})
+                                                             : command::Kill{node});
         clearDiskCrash();
     } else if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) {
         process(command::Restart{node});

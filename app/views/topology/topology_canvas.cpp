@@ -62,7 +62,7 @@ const ProposalState* proposalAt(const TopologyScene& scene, const TopologyLayout
                                 QPointF point) {
     for (const ProposalItem& tally : scene.proposals) {
         if (!quorumTallyBox(layout, tally.leader).contains(point)) continue;
-        for (const ProposalState& p : index.proposals())
+        for (const ProposalState& p : index.shownState().zab().proposals())
             if (p.txn == tally.txn) return &p;
     }
     return nullptr;
@@ -99,6 +99,10 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
         repaintChanges(true);
     });
     connect(&index, &TraceIndex::restarted, this, &TopologyCanvas::invalidateScene);
+    connect(&index, &TraceIndex::membershipChanged, this, [this] {
+        invalidateScene();
+        refreshScene(isVisible() && m_index.isLive());
+    });
     connect(&index, &TraceIndex::cursorChanged, this, [this] {
         m_time = m_index.now();
         invalidateScene();
@@ -218,7 +222,7 @@ void TopologyCanvas::placeNodes(bool animate) {
     const QSizeF area = QSizeF(size()) / m_fitScale;
     const trace::EnsembleSettings& setting = m_index.settings();
     m_to = setting.protocol == Protocol::Paxos ? computePaxosLayout(setting.paxosRules, area, fontScale())
-                                               : computeCardLayout(setting.membership, m_sides, area, fontScale());
+                                               : computeCardLayout(m_members, m_sides, area, fontScale());
     m_from = animate ? m_layout : m_to;
     m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
     m_cards.reset();
@@ -256,7 +260,8 @@ void TopologyCanvas::invalidateScene() {
     update();
 }
 
-/// Recomputes the scene if it is stale. If `animate` is true, the nodes move smoothly when a partition forms or heals.
+/// Recomputes the scene if it is stale. If `animate` is true, the nodes move smoothly when a partition forms or heals
+/// or the membership changes.
 void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
     const SceneInteractionState focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(),
@@ -266,7 +271,8 @@ void TopologyCanvas::refreshScene(bool animate) {
     std::vector<NodeSet> sides;
     for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
-    if (sides != m_sides) {
+    if (sides != m_sides || m_members != m_index.membership()) {
+        m_members = m_index.membership();
         m_sides = std::move(sides);
         placeNodes(animate && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
     }

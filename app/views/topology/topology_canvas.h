@@ -131,6 +131,7 @@ private:
     bool m_reducedMotion = false;
     bool m_spotlight = false;
 
+    Membership m_members = m_index.membership();  ///< The nodes of the current layout.
     std::vector<NodeSet> m_sides;  ///< The partition sides for which the target layout, m_to, was computed.
     TopologyLayout m_from;
     TopologyLayout m_to;

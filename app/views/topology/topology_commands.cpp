@@ -96,6 +96,16 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
         });
     }
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
+    if (m_index.settings().protocol != Protocol::Zab) return;
+    addCommand(menu, tr("Remove from ensemble"), command::RemoveServer{command::selectNode(node.id)}, true);
+}
+
+void TopologyCommands::fillBackgroundMenu(QMenu& menu) const {
+    if (m_index.settings().protocol != Protocol::Zab) return;
+    menu.setToolTipsVisible(true);
+    addCommand(menu, tr("Add voter"), command::AddServer{false}, true);
+    addCommand(menu, tr("Add observer"), command::AddServer{true}, true);
+    menu.addSeparator();
 }
 
 void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& message) const {
@@ -112,6 +122,7 @@ void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& messa
 void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const {
     menu.setToolTipsVisible(true);
     const command::NodeSelection it = command::selectNode(node.id);
+    addCommand(menu, tr("Shut down"), command::Stop{it}, node.isAlive);
     addCommand(menu, tr("Power off"), command::PowerOff{it}, node.isAlive);
     fillDiskMenu(*menu.addMenu(tr("Disk")), node);
     menu.addSeparator();

@@ -28,6 +28,7 @@ public:
     void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
     void fillItemMenu(QMenu& menu, DirectedLink item) const;
     /// Fills a message's context menu. Used only for Paxos, which tolerates the loss or duplication of any message.
+    void fillBackgroundMenu(QMenu& menu) const;
     void fillMessageMenu(QMenu& menu, const InFlightMessage& message) const;
     /// Fills a client's context menu. `clientMenuCallback` must be set.
     void fillClientMenu(QMenu& menu, const SelectedClient& client) const;

@@ -27,11 +27,18 @@ TopologyInputHandler::TopologyInputHandler(TopologyCanvas& canvas, const TraceIn
       m_commands(commands),
       m_focused(index.nodes().begin()->first, NodeId{}) {
     canvas.installEventFilter(this);
+    connect(&index, &TraceIndex::membershipChanged, this, [this] {
+        const auto isGone = [this](NodeId node) { return node && !m_index.nodes().contains(node); };
+        if (isGone(m_focused.first) || isGone(m_focused.second)) m_focused = {m_index.nodes().begin()->first, {}};
+        m_hovered = {};
+        if (isGone(m_state.selectedNode())) m_state.selectNode({});
+    });
     commands.addShortcuts(canvas, [this] { return m_focused; });
     connect(&m_tipTimer, &QTimer::timeout, this, &TopologyInputHandler::refreshTip);
     // When another view selects a node, make that node the target of keyboard commands.
     connect(&state, &ViewState::selectionChanged, this, [this] {
-        if (const NodeId selected = m_state.selectedNode()) m_focused = {selected, {}};
+        if (const NodeId selected = m_state.selectedNode(); m_index.nodes().contains(selected))
+            m_focused = {selected, {}};
         emit changed();
     });
 }
@@ -199,6 +206,7 @@ void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
         if (item) setFocused(*item);
         m_commands.fillItemMenu(*menu, m_focused);
     } else {
+        m_commands.fillBackgroundMenu(*menu);
         menu->addActions(m_canvas.viewActions());
     }
     menu->popup(byKey ? m_canvas.mapToGlobal(m_canvas.nodePosition(m_focused.first).toPoint()) : event.globalPos());

@@ -300,7 +300,7 @@ TopologyLayout computeLayout(const Membership& membership, const std::vector<Nod
 TopologyLayout interpolateLayouts(const TopologyLayout& from, const TopologyLayout& to, qreal progress) {
     TopologyLayout out = to;
     for (auto& [id, center] : out.nodeCenters)
-        center = from.nodeCenters.at(id) * (1 - progress) + center * progress;
+        if (from.nodeCenters.contains(id)) center = from.nodeCenters.at(id) * (1 - progress) + center * progress;
     out.nodeRadius = from.nodeRadius * (1 - progress) + to.nodeRadius * progress;
     return out;
 }

@@ -121,10 +121,13 @@ bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index) {
 }
 
 ProposalItem tallyOf(const ProposalState& p, const TraceIndex& index) {
-    ProposalItem item{
-        p.txn, p.leader,     TopologyText::proposalTitle(p), TopologyText::ackCountLabel(p, index.membership()),
-        {},    p.isCommitted};
-    for (const NodeId voter : index.membership().voters.nodes())
+    // From a reconfiguration on, proposals need both quorums until the reconfiguration is committed.
+    const trace::ServerConfiguration& own = index.shownState().membershipTracker().configurationOf(p.leader);
+    const bool needsBoth = own.latest().voters != own.active.voters && p.zxid >= own.proposedVersion;
+    const QString count =
+        needsBoth ? TopologyText::jointAckCountLabel(p, own) : TopologyText::ackCountLabel(p, index.membership());
+    ProposalItem item{p.txn, p.leader, TopologyText::proposalTitle(p), count, {}, p.isCommitted};
+    for (const NodeId voter : (needsBoth ? own.voters() : index.membership().voters).nodes())
         item.voters.push_back({voter, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter),
                                isUnreachable(voter, p.leader, index)});
     return item;
@@ -159,7 +162,7 @@ void addSlotTally(TopologyScene& s, NodeSet nodes, bool canCommit, const TraceIn
 void addTally(TopologyScene& s, NodeSet nodes, bool canCommit, const TraceIndex& index) {
     if (index.shownState().slotLog()) return addSlotTally(s, nodes, canCommit, index);
     const ProposalState* shown = nullptr;
-    for (const ProposalState& p : index.proposals())
+    for (const ProposalState& p : index.shownState().zab().proposals())
         if (nodes.contains(p.leader) && (!shown || shown->isCommitted || p.zxid.epoch() > shown->zxid.epoch()))
             shown = &p;
     // Once a leader can no longer commit, the user could mistake its earlier commit for a new one.

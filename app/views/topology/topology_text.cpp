@@ -53,6 +53,13 @@ QString TopologyText::ackCountLabel(const ProposalState& p, const Membership& me
     return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
 }
 
+QString TopologyText::jointAckCountLabel(const ProposalState& p, const trace::ServerConfiguration& configuration) {
+    const auto share = [&p](NodeSet voters) {
+        return tr("%1 of %2").arg(p.durablyAckedBy().intersect(voters).size()).arg(voters.size());
+    };
+    return tr("old: %1, new: %2").arg(share(configuration.active.voters), share(configuration.latest().voters));
+}
+
 QString TopologyText::slotTitle(std::uint64_t slot, bool isChosen) {
     return (isChosen ? tr("slot %1 chosen") : tr("slot %1 proposed")).arg(slot);
 }
@@ -376,7 +383,7 @@ QString TopologyText::describeTopology(const TraceIndex& index, const RequestTra
             const DirectedLink link{from, to};
             if (index.isLinkCut(from, to) || !linkFaultLabels(link, index).empty()) parts << toolTip(link, index);
         }
-    for (const ProposalState& proposal : index.proposals())
+    for (const ProposalState& proposal : index.shownState().zab().proposals())
         parts << toolTip(proposal, index);
     for (const auto& [sent, flight] : index.inFlightMessages())
         if (!trace::isHeartbeat(flight.message.kind)) parts << toolTip(flight, index, index.now());

@@ -6,6 +6,7 @@
 #include <QDateTime>
 #include <QDesktopServices>
 #include <QListWidget>
+#include <QMenu>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QTabWidget>
@@ -34,6 +35,7 @@ ClusterPage::ClusterPage(QWidget* parent)
       m_summary(named(new ElidedLabel, u"clusterSummary"_s)),
       m_startStop(named(new PageButton({}), u"startStopCluster"_s)),
       m_rolling(named(new PageButton(tr("Rolling restart")), u"rollingRestart"_s)),
+      m_add(named(new PageButton(tr("Add server...")), u"addServer"_s)),
       m_remove(named(new PageButton(tr("Remove...")), u"removeCluster"_s)),
       m_open(named(new PageButton(tr("Open in Explore")), u"openCluster"_s)),
       m_address(named(new CodeSnippetBox, u"clusterAddress"_s)),
@@ -49,7 +51,7 @@ ClusterPage::ClusterPage(QWidget* parent)
       m_recordings(named(new QListWidget, u"clusterRecordings"_s)),
       m_record(named(new PageButton(tr("Save recording")), u"recordCluster"_s)) {
     m_address->setAccessibleName(tr("Connect string"));
-    for (PageButton* button : {m_startStop, m_rolling, m_remove, m_open, m_bannerButton, m_record})
+    for (PageButton* button : {m_startStop, m_rolling, m_add, m_remove, m_open, m_bannerButton, m_record})
         button->setCompact(true);
     QLayout* header = createHeader();
     QLayout* address = hbox({new Label(m_address->accessibleName()),
@@ -58,6 +60,13 @@ ClusterPage::ClusterPage(QWidget* parent)
                              m_background});
     vbox(this, {20, 12, 20, 8}, {header, address, createBanner(), m_servers, {createTabs(), 1}})->setSpacing(10);
     connect(m_servers, &ClusterServerTable::commandRequested, this, &ClusterPage::commandRequested);
+    connect(m_servers, &ClusterServerTable::removalRequested, this, [this](NodeId server) {
+        confirm(tr("Remove server"),
+                tr("Server %1 will leave the cluster, and its copy of the data will be deleted. Its clients must "
+                   "connect to another server.")
+                    .arg(server.value),
+                {u"remove-server"_s, m_details.status.name, QString::number(server.value)});
+    });
     connect(m_background, &QCheckBox::clicked, this, &ClusterPage::setRunsInBackground);
     reset({});
 }
@@ -72,9 +81,14 @@ QLayout* ClusterPage::createHeader() {
         m_details.status.state == Cluster::State::Running ? request(u"stop"_s) : emit startRequested(m_details.status);
     });
     connect(m_rolling, &QPushButton::clicked, this, [this] { request(u"restart"_s, {u"--rolling"_s}); });
+    auto* roles = named(new QMenu(m_add), u"addServerMenu"_s);
+    roles->addAction(tr("Add a &voter"), this, [this] { request(u"add-server"_s); });
+    roles->addAction(tr("Add an &observer"), this, [this] { request(u"add-server"_s, {u"--observer"_s}); });
+    connect(m_add, &QPushButton::clicked, this,
+            [this, roles] { roles->popup(m_add->mapToGlobal(m_add->rect().bottomLeft())); });
     connect(m_remove, &QPushButton::clicked, this, &ClusterPage::confirmRemove);
     connect(m_open, &QPushButton::clicked, this, [this] { emit openRequested(m_details.status.name); });
-    QLayout* out = hbox({m_title, {m_summary, 1}, m_startStop, m_rolling, m_remove, m_open});
+    QLayout* out = hbox({m_title, {m_summary, 1}, m_startStop, m_rolling, m_add, m_remove, m_open});
     out->setSpacing(10);
     return out;
 }
@@ -151,12 +165,15 @@ void ClusterPage::confirmRemove() {
             ? tr("The cluster %1 will stop. Its logs, its recordings and the data in its directory will be deleted.")
             : tr("The cluster %1 will stop. Its logs and recordings will be deleted. Your own configuration files and "
                  "data directories will be kept.");
-    auto* box = new QMessageBox(QMessageBox::Warning, tr("Remove cluster"), text.arg(name), QMessageBox::Cancel, this);
+    confirm(tr("Remove cluster"), text.arg(name), {u"remove"_s, name});
+}
+
+void ClusterPage::confirm(const QString& title, const QString& text, const QStringList& command) {
+    auto* box = new QMessageBox(QMessageBox::Warning, title, text, QMessageBox::Cancel, this);
     box->setObjectName(u"confirmRemoveCluster"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    connect(box->addButton(tr("&Remove"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, [this, name] {
-        emit commandRequested({u"remove"_s, name});
-    });
+    connect(box->addButton(tr("&Remove"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
+            [this, command] { emit commandRequested(command); });
     box->setDefaultButton(QMessageBox::Cancel);
     box->open();
 }
@@ -193,7 +210,11 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     if (m_address->toPlainText() != report.address()) m_address->setPlainText(report.address());
     m_background->setChecked(isRunning ? details.ownerPid != QCoreApplication::applicationPid()
                                        : keepsClustersRunning());
-    m_servers->setStatus(details.status, isBusy);
+    const QString fixedReason =
+        isRunning ? translated(details.servers.fixedMembershipReason()) : tr("The cluster is not running.");
+    m_add->setEnabled(!isBusy && fixedReason.isEmpty());
+    m_add->setToolTip(fixedReason);
+    m_servers->setStatus(details.status, isBusy, fixedReason);
     m_logs->setServers(report.servers);
     m_logs->append(details.newLogEntries);
     m_config->setSettings(details.settings);

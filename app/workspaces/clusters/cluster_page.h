@@ -45,6 +45,8 @@ private:
     bool canRestartRolling() const;
     void setRunsInBackground(bool on);
     void confirmRemove();
+    /// Requests the command after the user has confirmed `text`.
+    void confirm(const QString& title, const QString& text, const QStringList& command);
     void updateBanner();
     void updateMetrics();
 
@@ -53,6 +55,7 @@ private:
     Label* m_summary;
     PageButton* m_startStop;
     PageButton* m_rolling;
+    PageButton* m_add;
     PageButton* m_remove;
     PageButton* m_open;
     CodeSnippetBox* m_address;

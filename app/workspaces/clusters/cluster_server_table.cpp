@@ -22,7 +22,7 @@ ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Action
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     // The widths are fixed, so that the buttons do not move when a value changes.
     int column = 0;
-    for (const int width : {36, 96, 104, 60, 76, 88, 100, 84, 92})
+    for (const int width : {32, 104, 96, 56, 68, 76, 96, 68, 76})
         setColumnWidth(column++, scaled(width));
     verticalHeader()->hide();
     verticalHeader()->setDefaultSectionSize(scaled(38));
@@ -56,6 +56,7 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
     const qint64 minutes = server.uptimeMs / 60'000;
     return {id,
             server.isFrozen    ? tr("Frozen")
+            : !server.isMember ? tr("Not a member")
             : server.isServing ? tr("Serving")
                                : tr("Not serving"),
             toQString(trace::toString(server.role)),
@@ -87,11 +88,16 @@ QWidget* ClusterServerTable::createButtons(int row) {
     add(u"restartServer"_s, {}, tr("Start the server, after a graceful shutdown if it is running"), {u"restart"_s});
     add(u"stopServer"_s, tr("Stop"), tr("Shut the server down gracefully (SIGTERM)"), {u"stop"_s});
     add(u"killServer"_s, tr("Kill"), tr("Crash the server (SIGKILL)"), {u"exec"_s, u"kill"_s});
+    QToolButton* remove = makeToolButton(u"removeServer"_s + QString::number(row + 1), tr("Remove..."), {}, out);
+    remove->setAutoRaise(false);
+    layout->addWidget(remove);
+    connect(remove, &QToolButton::clicked, this,
+            [this, row] { emit removalRequested(m_status.report.servers.value(row).id); });
     layout->addStretch();
     return out;
 }
 
-void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy) {
+void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, const QString& fixedReason) {
     m_status = status;
     const Theme theme = themeOf(palette());
     const int oldCount = rowCount();
@@ -115,6 +121,9 @@ void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy) {
         buttons[0]->setEnabled(status.state == Cluster::State::Running && !isBusy);
         buttons[1]->setEnabled(server.pid != 0 && !isBusy);
         buttons[2]->setEnabled(server.pid != 0);
+        buttons[3]->setEnabled(fixedReason.isEmpty() && !isBusy);
+        buttons[3]->setToolTip(fixedReason.isEmpty() ? tr("Remove the server from the cluster, and delete its data")
+                                                     : fixedReason);
     }
     updateGeometry();
 }

@@ -1,4 +1,4 @@
-// The table of a local cluster's servers, with the buttons that stop, kill and restart each one.
+// The table of a local cluster's servers, with the buttons that restart, stop, kill and remove each one.
 #pragma once
 
 #include <QTableWidget>
@@ -15,13 +15,15 @@ public:
     explicit ClusterServerTable(QWidget* parent = nullptr);
 
     /// While `isBusy` is set, another command is changing the cluster, and only faults can be injected.
-    void setStatus(const ClusterStatus& status, bool isBusy);
+    /// `fixedReason` says why no server can be removed, and is empty if one can.
+    void setStatus(const ClusterStatus& status, bool isBusy, const QString& fixedReason);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 signals:
     /// Requests a `quorumscope cluster` command.
     void commandRequested(const QStringList& arguments);
+    void removalRequested(qs::NodeId server);
 
 private:
     QStringList cellTexts(const ServerStatus& server) const;

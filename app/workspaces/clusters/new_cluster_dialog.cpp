@@ -99,7 +99,7 @@ void NewClusterDialog::createForm() {
     form->addRow(tr("First client &port"), m_port);
     form->addRow(tr("Extra &zoo.cfg lines"), m_settings);
     form->addRow({}, m_production);
-    form->addRow(tr("&Existing files"), existing);
+    form->addRow(tr("&Existing zoo.cfg files"), existing);
     form->addRow({}, m_background);
     qobject_cast<QLabel*>(form->labelForField(existing))->setBuddy(m_existing);
     m_existing->setAccessibleName(m_existing->placeholderText());

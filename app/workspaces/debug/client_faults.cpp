@@ -33,8 +33,8 @@ ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
     auto* head = hbox({{m_title, 1}, m_location});
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
-    for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,
-                                u"faultCrash"_s, u"faultHeal"_s}) {
+    for (const QString& name : {u"faultBreak"_s, u"faultDropResponse"_s, u"faultExpire"_s, u"faultDelay"_s,
+                                u"faultCut"_s, u"faultCutAll"_s, u"faultCrash"_s, u"faultHeal"_s}) {
         auto* button = named(new PageButton({}, this), name);
         button->setFocusPolicy(Qt::TabFocus);  // clicking does not take focus
         const auto id = static_cast<ButtonId>(m_buttons.size());
@@ -117,6 +117,9 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
             configureButton(ResetConnection, action, disabledReason(action.command, disconnectedReason));
         }
     }
+    const command::DropResponse drop{name};
+    configureButton(DropResponse, {Icon::Write, tr("Commit the next write, then drop the response"), drop, {}},
+                    disabledReason(drop, isUnnamed ? unnamedReason : disconnectedReason));
     const NodeId node = client ? client->node : now.nodes().begin()->first;
     const ClientMenuItem cut = cutClientMenuItem(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);

@@ -28,7 +28,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum ButtonId { ResetConnection, Expire, Delay, Cut, Isolate, Crash, Heal, ButtonCount };
+    enum ButtonId { ResetConnection, DropResponse, Expire, Delay, Cut, Isolate, Crash, Heal, ButtonCount };
 
     void configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason);
     void updateClientButtons(const PlacedClient* client);

@@ -69,6 +69,7 @@ EnsembleOverview::EnsembleOverview(const ViewContext& context, QWidget* parent) 
     setObjectName(QStringLiteral("ensembleSketch"));
     setAccessibleName(tr("Ensemble"));
     connect(&context.run.viewState, &ViewState::selectionChanged, this, &EnsembleOverview::refresh);
+    connect(&context.run.index, &TraceIndex::membershipChanged, this, &EnsembleOverview::refresh);
     // Repaints the selection highlight.
     connect(&context.run.viewState, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
     refresh();
@@ -84,7 +85,9 @@ void EnsembleOverview::refresh() {
     for (const PlacedClient& client : clientsAt(index.shownState(), m_context.run.clients.requests))
         if (!client.name.empty() && client.connection) clients[client.node].push_back(client.name);
     const auto sameSides = [](const PartitionSideItem& a, const PartitionSideItem& b) { return a.nodes == b.nodes; };
-    const bool isLayoutUnchanged = std::ranges::equal(scene.sides, m_scene.sides, sameSides) && clients == m_clients;
+    const auto sameNode = [](const NodeItem& a, const NodeItem& b) { return a.id == b.id && a.isVoter == b.isVoter; };
+    const bool isLayoutUnchanged = std::ranges::equal(scene.sides, m_scene.sides, sameSides) &&
+                                   std::ranges::equal(scene.nodes, m_scene.nodes, sameNode) && clients == m_clients;
     if (isLayoutUnchanged && scene == m_scene) return;
     m_scene = std::move(scene);
     m_clients = std::move(clients);

@@ -30,6 +30,7 @@ QString menuItemFor(const command::Command& command, const trace::Tables& tables
     if (std::holds_alternative<command::Thaw>(command)) return TopologyCanvas::tr("Thaw");
     if (std::holds_alternative<command::Cut>(command)) return TopologyCanvas::tr("Isolate");
     if (std::holds_alternative<command::Heal>(command)) return TopologyCanvas::tr("Reconnect");
+    if (std::holds_alternative<command::RemoveServer>(command)) return TopologyCanvas::tr("Remove from ensemble");
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
         return request->verb == command::ClientVerb::Get ? QuickWriteController::tr("Read here")
                                                          : QuickWriteController::tr("Write here");

@@ -112,7 +112,7 @@ tree::Tree Core::baseTree() const {
 /// Writes the active configuration to /zookeeper/config. If reconfiguration is enabled, a stored configuration that is
 /// at least as new is kept.
 void Core::writeConfigZnode(tree::Tree& tree) const {
-    if (!m_active) return;
+    if (!m_active || !config.publishesEnsemble) return;
     const tree::Znode* znode = tree.find(tree::ConfigZnodePath);
     const EnsemblePtr stored = canReconfigure() && znode && znode->data ? parseEnsemble(*znode->data) : nullptr;
     if (!stored || stored->version() < m_active->version())

@@ -29,6 +29,9 @@ struct Config {
     EnsemblePtr ensemble;            ///< initial configuration; if null, /zookeeper/config is left unchanged
     std::int64_t configMtimeMs = 0;  ///< mtime of /zookeeper/config, in ms since 1970
     bool reconfigEnabled = false;    ///< allow dynamic reconfiguration; ignored if `ensemble` is null
+    /// Keep the active configuration in /zookeeper/config. If false, only reconfiguration transactions write that
+    /// znode. Only the simulator, whose servers have no real addresses, clears it.
+    bool publishesEnsemble = true;
     bool acksBeforeFsync = QS_MUTANT(AckBeforeFsync);  ///< see ProtocolVariant::EarlyAck; only the simulator sets it
 
     /// Back off before the next election after several consecutive failed rounds. Real servers enable this to avoid

@@ -106,6 +106,8 @@ struct RestartReplica {
 struct EnsembleChanged {
     EnsemblePtr activeEnsemble;
     EnsemblePtr proposedEnsemble;  ///< null if no configuration is proposed
+
+    trace::ConfigurationChanged toEvent() const;
 };
 /// A quorum packet that the peer passes up to the replica. A leader passes REQUEST, REVALIDATE and PING packets. A
 /// learner passes SYNC, REVALIDATE and PING packets.

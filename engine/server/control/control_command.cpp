@@ -89,6 +89,7 @@ ControlCommand read(CommandReader& reader) {
     if (verb == "reset") return ResetLink{reader.peer()};
     if (verb == "expire") return ExpireSession{reader.session()};
     if (verb == "drop") return DropClient{reader.session()};
+    if (verb == "drop-response") return DropResponse{reader.session()};
     if (verb == "client")
         return SetClientFault{reader.session(), reader.either("open", "cut") == "cut", reader.delay()};
     if (verb == "disk") return reader.disk();
@@ -97,6 +98,8 @@ ControlCommand read(CommandReader& reader) {
         return SetTrigger{reader.optionalWord(), reader.optionalWord(), reader.hexBytes(),
                           reader.either("before", "after") == "after"};
     if (verb == "resume") return Resume{};
+    if (verb == "reconfig")
+        return Reconfigure{static_cast<std::uint64_t>(reader.number("a version", 0, INT64_MAX)), reader.word()};
     reader.fail("a control command", verb);
     return {};
 }
@@ -122,6 +125,7 @@ std::string toLine(const ControlCommand& command) {
                           [](const ResetLink& o) { return "reset " + toString(o.peer); },
                           [](const ExpireSession& o) { return "expire " + toString(o.session); },
                           [](const DropClient& o) { return "drop " + toString(o.session); },
+                          [](const DropResponse& o) { return "drop-response " + toString(o.session); },
                           [](const SetClientFault& o) {
                               return fmt::format("client {} {} {}", o.session, o.isCut ? "cut" : "open", o.delay.us);
                           },
@@ -133,6 +137,7 @@ std::string toLine(const ControlCommand& command) {
                           [](const SetReadTracing& o) { return std::string(o.isOn ? "trace full" : "trace protocol"); },
                           [](const SetTrigger& o) { return triggerLine(o); },
                           [](const Resume&) { return std::string("resume"); },
+                          [](const Reconfigure& o) { return fmt::format("reconfig {} {}", o.fromVersion, o.members); },
                       },
                       command);
 }

@@ -4,6 +4,7 @@
 //         | "expire" SESSION | "drop" SESSION | "client" SESSION ("open" | "cut") MICROSECONDS
 //         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR) | "trace" ("protocol" | "full")
 //         | "trigger" (EVENTS | "-") (KIND | "-") (HEX_PATH | "-") ("before" | "after") | "resume"
+//         | "reconfig" VERSION MEMBERS | "drop-response" SESSION
 // "in" is the direction from peer SID to the replica. To cut one direction, send the command to both ends.
 #pragma once
 
@@ -43,6 +44,11 @@ struct DropClient {
     SessionId session;
     bool operator==(const DropClient&) const = default;
 };
+/// See node::DropResponse.
+struct DropResponse {
+    SessionId session;
+    bool operator==(const DropResponse&) const = default;
+};
 /// Sets a fault on the link between a session's client and the replica. The fault also applies to the session's later
 /// connections.
 struct SetClientFault {
@@ -78,8 +84,14 @@ struct SetTrigger {
 struct Resume {
     bool operator==(const Resume&) const = default;
 };
+/// See node::Reconfigure. `members` must not contain whitespace.
+struct Reconfigure {
+    std::uint64_t fromVersion = 0;
+    std::string members;
+    bool operator==(const Reconfigure&) const = default;
+};
 using ControlCommand = std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault,
-                                    SetDiskFault, SetReadTracing, SetTrigger, Resume>;
+                                    SetDiskFault, SetReadTracing, SetTrigger, Resume, Reconfigure, DropResponse>;
 
 /// Environment variable with the commands that a replica applies at startup, separated by ';'.
 inline constexpr const char* CommandsEnvVar = "QUORUMSCOPE_ORDERS";

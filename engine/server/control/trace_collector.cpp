@@ -51,6 +51,7 @@ std::optional<Error> TraceCollector::feed(NodeId server, const std::string& sect
         auto reader = trace::StreamReader::open(run.pieces);
         if (!reader) return reader.error();
         run.reader = std::move(reader).value();
+        if (m_knownServers) run.reader->allowAnyNode();
         return readInto(run);
     }
     const auto current = m_current.find(server);
@@ -123,7 +124,7 @@ void TraceCollector::onProcessStarting(VirtualTime at, NodeId server, std::uint6
     if (!m_begun) m_expected.insert(server);
 }
 
-void TraceCollector::onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause) {
+void TraceCollector::onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause, trace::ExitKind how) {
     m_expected.erase(server);
     m_starting.erase(server);
     const auto current = m_current.find(server);
@@ -132,7 +133,7 @@ void TraceCollector::onProcessExited(VirtualTime at, NodeId server, std::uint64_
     run.ended = true;
     if (!run.waiting.empty()) at = std::max(at, run.waiting.back().at + VirtualTime{1});
     m_current.erase(current);
-    addEvent(at, server, {Event{trace::NodeKilled{}}}, cause);
+    addEvent(at, server, {Event{trace::NodeKilled{0, how}}}, cause);
 }
 
 // --- Record ordering ---
@@ -216,8 +217,11 @@ void TraceCollector::writeNextRecord(Run& run) {
     run.waiting.pop_front();
     m_journal.setTime(std::max(m_journal.now(), record.at - m_origin));
     m_journal.setCause(seqOf(run, record.cause));
+    bool isAboutUnknownServer = false;
     const auto rename = [&](const char*, auto& field) {
         using Field = std::remove_reference_t<decltype(field)>;
+        if constexpr (std::is_same_v<Field, NodeId>)
+            if (field && m_knownServers && !m_knownServers->contains(field)) isAboutUnknownServer = true;
         if constexpr (std::is_same_v<Field, trace::TextRef>) field = mergedText(run, field);
         if constexpr (std::is_same_v<Field, trace::TxnRef>) field = mergedTxn(run, field);
         if constexpr (std::is_same_v<Field, ConnectionId>) {
@@ -243,7 +247,7 @@ void TraceCollector::writeNextRecord(Run& run) {
         if (ordered && m_journal.cause() == 0) m_journal.setCause(seqOf(m_runs.at(ExternalRun), ordered.mapped()));
     }
     trace::visitFields(record.event, rename);
-    run.seqs.push_back(write(run, record));
+    run.seqs.push_back(isAboutUnknownServer ? 0 : write(run, record));
     if (recipient) recipient->lastReceivedSeq = run.seqs.back();
 }
 
@@ -323,7 +327,7 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
     }
     const NodeId node = record.node;
     if (trace::as<trace::NodeStarted>(record)) return onStarted(run.node);
-    if (trace::as<trace::NodeKilled>(record)) return onKilled(node);
+    if (const auto* e = trace::as<trace::NodeKilled>(record)) return onKilled(node, e->how);
     if (const auto* e = trace::as<trace::ConnectionOpened>(record)) {
         if (e->channel == Channel::Quorum) return onOpened(node, *e);
         onVoteLink(node, *e);
@@ -389,9 +393,9 @@ std::optional<std::pair<NodeId, std::uint16_t>> TraceCollector::clientEndpoint(C
 }
 
 /// Records that a process was killed. Its connections close, and its inbound messages and queued votes are dropped.
-std::uint64_t TraceCollector::onKilled(NodeId node) {
+std::uint64_t TraceCollector::onKilled(NodeId node, trace::ExitKind how) {
     if (m_alive.erase(node) == 0) return 0;
-    const std::uint64_t killed = writeEvent(node, Event{trace::NodeKilled{m_incarnations.at(node)}});
+    const std::uint64_t killed = writeEvent(node, Event{trace::NodeKilled{m_incarnations.at(node), how}});
     m_journal.setCause(killed);
     std::vector<trace::ConnectionClosed> ends;
     for (const auto& [key, link] : m_links) {

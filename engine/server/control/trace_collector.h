@@ -39,6 +39,9 @@ public:
     /// process reports that it is running. The trace begins only after all initial processes have reported their disk
     /// contents, because one server's log may contain transactions that another has only in a snapshot.
     void onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause);
+    /// Omits the records that refer to any other node, such as a vote for a server that an outdated configuration
+    /// lists. Call this before adding an event about a new server.
+    void setKnownServers(NodeSet servers) { m_knownServers = servers; }
     /// Registers an internal client (one in the collecting program) that is about to connect to `server` from `port`.
     /// Replaces any earlier registration for `name`. Unregistered connections are recorded as external clients.
     void registerClient(const std::string& name, NodeId server, std::uint16_t port) {
@@ -60,7 +63,8 @@ public:
     void expectSessionExpiry(SessionId session, std::uint64_t cause) { m_ending[session] = cause; }
     /// Call this when a server process has exited and all its output has been fed. `at` is the monotonic time of the
     /// exit. If the process wrote records shortly after `at`, the exit is placed after those records.
-    void onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause);
+    void onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause,
+                         trace::ExitKind how = trace::ExitKind::Crash);
 
     /// Removes and returns the records up to monotonic time `upTo`. Stops early at the receipt of a message that the
     /// sender has not reported yet. An unresponsive process can delay records for at most a few hundred calls. Pass
@@ -149,7 +153,7 @@ private:
     trace::TxnRef mergedTxn(Run& run, trace::TxnRef txn);
     std::uint64_t write(Run& run, trace::Record record);
     std::uint64_t onStarted(NodeId node);
-    std::uint64_t onKilled(NodeId node);
+    std::uint64_t onKilled(NodeId node, trace::ExitKind how = trace::ExitKind::Crash);
     void finishDiskReport(Run& run);
     std::uint64_t onOpened(NodeId node, trace::ConnectionOpened e);
     std::uint64_t onClosed(NodeId node, trace::ConnectionClosed e);
@@ -167,6 +171,7 @@ private:
 
     const VirtualTime m_origin;
     trace::Journal m_journal;
+    std::optional<NodeSet> m_knownServers;
     trace::TxnRef m_committed;  ///< The newest committed transaction that takeRecords() has returned.
     std::map<RunId, Run> m_runs;
     RunId m_lastRun = 0;

@@ -19,7 +19,7 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::size_t MaxLineBytes = 1024;
+constexpr std::size_t MaxLineBytes = 4096;
 
 }  // namespace
 

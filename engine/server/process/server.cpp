@@ -49,8 +49,6 @@ trace::EnsembleSettings settingOf(Protocol protocol, const zab::Config& config) 
 Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::ZooConfig config, NodeId self,
                                               HistoryScope scope, SupervisorHooks supervisor) {
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
-        if (config.reconfigEnabled) logLine(LogLevel::Warn, "reconfigEnabled is ignored while tracing is on");
-        config.reconfigEnabled = false;
         for (const auto& [id, line] : config.ensemble.servers)
             if (!id.canBeTraced())
                 return Error{config.filePath, fmt::format("server IDs must be between 1 and {} when tracing is on",
@@ -64,6 +62,7 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     DataDirectory files = std::move(directory).value();
     node::ReplicaConfig replica = makeReplicaConfig(config, self, wallMs());
     replica.traceLevel = supervisor.traceLevel;
+    replica.acceptsClientReconfig = supervisor.traceLevel == trace::TraceLevel::Off;
     replica.sliceBudget = ClientConnectionManager::SliceBudget;
     std::unique_ptr<TraceRecorder> recorder;
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
@@ -134,6 +133,7 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    [&](const control::ResetLink& o) { resetConnections(o.peer); },
                    [&](const control::ExpireSession& o) { feed(node::ExpireSession{o.session}); },
                    [&](const control::DropClient& o) { m_clients.dropConnection(o.session); },
+                   [&](const control::DropResponse& o) { feed(node::DropResponse{o.session}); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
                    [&](const control::SetDiskFault& o) { disk().setFault(o.diskChange); },
                    [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
@@ -142,6 +142,9 @@ void Server::executeCommand(const control::ControlCommand& command) {
                        if (o.events.empty()) m_isPaused = false;
                    },
                    [&](const control::Resume&) { m_isPaused = false; },
+                   [&](const control::Reconfigure& o) {
+                       if (!m_isPaused) feed(node::Reconfigure{o.members, o.fromVersion});
+                   },
                },
                command);
 }

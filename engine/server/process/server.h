@@ -46,8 +46,8 @@ public:
     enum class HistoryScope : std::uint8_t { Recent, Whole };
 
     /// Reads the data directory, opens the ports and starts the replica. `self` is this server's ID, or 1 in standalone
-    /// mode. With tracing, IDs must be between 1 and NodeId::MaxTraceableId, and reconfiguration is disabled, because a
-    /// trace describes a fixed ensemble. Errors identify the offending file, address or setting.
+    /// mode. With tracing, IDs must be between 1 and NodeId::MaxTraceableId, and only the supervisor can change the
+    /// membership. Errors identify the offending file, address or setting.
     static Result<std::unique_ptr<Server>> start(asio::io_context& loop, config::ZooConfig config, NodeId self,
                                                  HistoryScope scope, SupervisorHooks supervisor);
     virtual ~Server();

@@ -54,6 +54,8 @@ ZabServer::ZabServer(Startup& startup, const storage::RecoveryResult& found)
     if (const zab::EnsemblePtr& active = core.ensemble()) {
         const zab::EnsemblePtr& proposed = core.proposedEnsemble();
         m_members.update(active->serverList, proposed ? &proposed->serverList : nullptr);
+        if (m_recorder && core.canReconfigure())
+            m_recorder->onEventEmitted({zab::EnsembleChanged{active, proposed}.toEvent()});
     }
     if (!m_config.isEnsemble()) return;
     ElectionConnectionManager::Callbacks votes;
@@ -123,11 +125,16 @@ void ZabServer::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
     const config::HostPort client = clientAddress();
     if (client.port != 0 && client != clientBefore)
         logFailure("cannot listen on the new client port", m_clients.listen(client));
-    if (const std::string problem = saveEnsemble(m_config, m_sender.self, ensemble); !problem.empty()) {
+    // A server cannot start from a configuration that excludes it. A supervisor must be able to restart a server that
+    // is joining or leaving, so that server keeps its previous file.
+    const bool keepsFile = m_recorder && !ensemble.activeEnsemble->serverList.servers.contains(m_sender.self);
+    if (const std::string problem = keepsFile ? "" : saveEnsemble(m_config, m_sender.self, ensemble);
+        !problem.empty()) {
         const std::string fallbackError = saveEnsembleFallback(m_config, *ensemble.activeEnsemble);
         if (!fallbackError.empty()) return fail("cannot save the configuration: " + fallbackError);
         logLine(LogLevel::Warn, "saved the configuration in dataDir because zoo.cfg could not be updated: " + problem);
     }
+    if (m_recorder) m_recorder->onEventEmitted({ensemble.toEvent()});
     std::string line = fmt::format("configuration {:#x} is active", ensemble.activeEnsemble->version());
     if (ensemble.proposedEnsemble) line += fmt::format(", {:#x} is proposed", ensemble.proposedEnsemble->version());
     logLine(LogLevel::Info, line);

@@ -19,7 +19,7 @@ using codec::JuteWriter;
 
 namespace {
 
-constexpr std::string_view Magic = "quorumscope inputs 7";
+constexpr std::string_view Magic = "quorumscope inputs 8";
 constexpr std::size_t MaxPacketBytes = std::numeric_limits<std::int32_t>::max();
 
 enum class Kind : std::int32_t {
@@ -37,6 +37,8 @@ enum class Kind : std::int32_t {
     ClientClosed,
     ClientSlice,
     ExpireSession,
+    Reconfigure,
+    DropResponse,
 };
 
 // --- Configuration -------------------------------------------------------------------------------------------------
@@ -45,9 +47,10 @@ enum class Kind : std::int32_t {
 /// changes the format, and needs a new version in Magic.
 template <class Config, class Visit>
 void forEachSetting(Config& config, Visit visit) {
-    // These two settings are not logged, because only the simulator sets them. The trace level is not logged either,
+    // These three settings are not logged, because only the simulator sets them. The trace level is not logged either,
     // because a replay writes no trace.
-    const std::set<const void*> omitted{&config.peer.acksBeforeFsync, &config.acceptsHashedAuth};
+    const std::set<const void*> omitted{&config.peer.publishesEnsemble, &config.peer.acksBeforeFsync,
+                                        &config.acceptsHashedAuth};
     const auto visitSetting = [&]<class T>(T& setting) {
         if constexpr (std::is_same_v<const T, const Membership> ||
                       std::is_same_v<const T, const tree::ValidationOptions>) {
@@ -310,6 +313,15 @@ void put(JuteWriter& w, const node::Input& input) {
                        client(Kind::ExpireSession, {});
                        w.writeInt64(e.session.value);
                    },
+                   [&](const node::DropResponse& e) {
+                       client(Kind::DropResponse, {});
+                       w.writeInt64(e.session.value);
+                   },
+                   [&](const node::Reconfigure& e) {
+                       client(Kind::Reconfigure, {});
+                       w.writeString(e.members);
+                       w.writeInt64(static_cast<std::int64_t>(e.fromVersion));
+                   },
                },
                input);
 }
@@ -357,6 +369,10 @@ Result<node::Input> readInput(JuteReader& r) {
             return node::Input{node::ClientSlice{ConnectionId{number}}};
         case Kind::ExpireSession:
             return node::Input{node::ExpireSession{SessionId{r.readInt64()}}};
+        case Kind::DropResponse:
+            return node::Input{node::DropResponse{SessionId{r.readInt64()}}};
+        case Kind::Reconfigure:
+            return node::Input{node::Reconfigure{r.readString(), static_cast<std::uint64_t>(r.readInt64())}};
     }
     return Error{{}, "unknown input type"};
 }

@@ -43,6 +43,10 @@ std::string toText(const node::Input& input) {
             return e.connection ? on("a time slice", e.connection) : "a time slice for deferred work";
         },
         [](const node::ExpireSession& e) { return fmt::format("a command to expire session {}", e.session); },
+        [](const node::DropResponse& e) {
+            return fmt::format("a command to drop a response to session {}", e.session);
+        },
+        [](const node::Reconfigure& e) { return "a command to reconfigure to " + e.members; },
     };
     return std::visit(describe, input);
 }

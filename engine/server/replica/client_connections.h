@@ -69,6 +69,7 @@ struct ClientConnection {
     /// Writes and syncs that wait for earlier reads; see ClientConnections::processQueue()
     std::list<machine::Request> heldRequests;
     bool hasWritten = false;
+    bool dropsNextResponse = false;  ///< see DropResponse
     /// Writes from the session's earlier connections may still be in flight; see WritePath.
     bool awaitsSyncBarrier = false;
     bool hasYielded = false;  ///< the connection is paused until its next time slice (ClientSlice)

@@ -7,6 +7,7 @@
 #include "engine/server/replica/write_path.h"
 #include "engine/server/replica/zab_replication.h"
 #include "engine/zookeeper/codec/txn_record.h"
+#include "engine/zookeeper/tree/acl.h"
 
 namespace qs::node {
 
@@ -103,11 +104,26 @@ void LeaderProcessor::process(NodeId from, zab::Request&& request, ZabContext& c
 tree::TxnBody LeaderProcessor::prepare(const zab::Request& request, const tree::WriteRequest& write,
                                        const ZabContext& ctx) const {
     const auto* reconfig = std::get_if<tree::ReconfigRequest>(&write);
-    if (reconfig && ctx.config.peer.reconfigEnabled)
+    if (reconfig && ctx.config.peer.reconfigEnabled && ctx.config.acceptsClientReconfig)
         return prepareReconfig(*reconfig, request.identities, m_speculative, ctx.zab.peer(), ctx.config);
     if (std::holds_alternative<tree::CloseSessionRequest>(write))
         return prepareClose(request.session, ctx.config.maxTxnBytes());
     return tree::prepareTxn(m_speculative, {request.session, request.identities}, write, ctx.config.validationOptions);
+}
+
+void LeaderProcessor::reconfigure(const Reconfigure& change, ZabContext& ctx) {
+    const zab::Peer& peer = ctx.zab.peer();
+    if (!peer.canPropose() || !peer.core().canReconfigure() || hasLongWrite()) return;
+    tree::ReconfigRequest request;
+    request.newMembers = tree::Data(change.members);
+    request.fromVersion = static_cast<std::int64_t>(change.fromVersion);
+    const tree::Identities superuser{{std::string(tree::SuperuserScheme), {}}};
+    tree::TxnBody body = prepareReconfig(request, superuser, m_speculative, peer, ctx.config);
+    const auto* txn = std::get_if<tree::ReconfigTxn>(&body);
+    if (!txn) return;
+    const NodeSet members = zab::parseEnsemble(*txn->configText)->membership.allMembers();
+    const NodeSet joining = members.without(peer.core().membership().allMembers());
+    if (joining.without(peer.asLeader()->syncedLearners()).empty()) propose({}, 0, std::move(body), ctx);
 }
 
 /// Builds a closeSession transaction. If the list of ephemeral znodes is too long to propose, it is omitted, and each

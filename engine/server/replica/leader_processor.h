@@ -32,6 +32,7 @@ public:
     void dropQueuedWrites(NodeId from, SessionId session) { m_queue.dropWrites(from, session); }
     /// Proposes closeSession for each of the expired sessions, now or as deferred work.
     void closeSessions(const std::vector<SessionId>& expired, ZabContext& ctx);
+    void reconfigure(const Reconfigure& change, ZabContext& ctx);
     void onContainerTick(ZabContext& ctx);
     bool hasDeferredWork() const { return mustQueueRequests() || !m_expired.empty() || m_scan; }
     void runDeferredWork(ZabContext& ctx);

@@ -53,6 +53,12 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
                 m.connection ? m_connections.resume(m.connection, ctx) : runDeferredWork(ctx);
             },
             [&](const ExpireSession& m) { m_sessions.expire(m.session, ctx); },
+            [&](const DropResponse& m) {
+                if (ClientConnection* c = m_connections.find(connectionOf(m.session))) c->dropsNextResponse = true;
+            },
+            [&](const Reconfigure& m) {
+                if (auto* zab = std::get_if<ZabReplication>(&m_replication)) zab->reconfigure(m, ctx);
+            },
         },
         input);
 }

@@ -35,7 +35,10 @@ struct ReplicaConfig {
     std::optional<std::set<std::string, std::less<>>> fourLetterWordWhitelist;
     /// How much client activity to trace; with Off, only peer events are traced.
     trace::TraceLevel traceLevel = trace::TraceLevel::Full;
-    int minVoters = 1;          ///< minimum number of voters after a reconfiguration
+    int minVoters = 1;  ///< minimum number of voters after a reconfiguration
+    /// If false, only a Reconfigure input changes the membership. A traced ensemble needs this, because its driver must
+    /// know every server.
+    bool acceptsClientReconfig = true;
     bool isStandalone = false;  ///< a server without an ensemble; four-letter words report it as such
     std::string superDigest;    ///< the superuser's digest identity, "super:hash"; empty if there is none
     std::string sessionSecret;  ///< secret from which session passwords are derived; see codec::sessionPassword()

@@ -25,9 +25,21 @@ struct ClientSlice {
 struct ExpireSession {
     SessionId session;
 };
+/// Makes the replica close the session's connection instead of responding to its next successful write. The input has
+/// no effect on later connections, or if the session is not connected to this replica.
+struct DropResponse {
+    SessionId session;
+};
+/// Makes a ZAB leader propose a new configuration. The replica ignores this input unless it is the leader, its active
+/// configuration has the version `fromVersion`, and all new members and a quorum of the new voters are synchronized.
+/// The driver therefore repeats it until the configuration changes.
+struct Reconfigure {
+    std::string members;  ///< comma-separated "server.N=..." entries
+    std::uint64_t fromVersion = 0;
+};
 /// A replica accepts the inputs of its own protocol only.
-using Input =
-    std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession, multipaxos::Input>;
+using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession,
+                           multipaxos::Input, Reconfigure, DropResponse>;
 
 using machine::ClientClose;
 using machine::ClientSend;

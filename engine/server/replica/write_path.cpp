@@ -172,6 +172,9 @@ void WritePath::onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree
     const auto write = std::ranges::find_if(c->queue, [](const PendingRequest& r) { return r.isWrite() && !r.isDone; });
     if (write == c->queue.end() || write->frame.xid != txn->cxid) return;
     if (outcome.code == ErrorCode::SessionMoved) return probe(*c, *write, ctx);
+    if (c->dropsNextResponse && outcome.code == ErrorCode::Ok &&
+        !std::holds_alternative<tree::CloseSessionTxn>(txn->body))
+        return ctx.connections.close(id, makeText<Phrase::ResponseDropped>(), ctx);
     codec::ReplyBody body;
     body.path = outcome.path;
     body.stat = outcome.stat;

@@ -23,7 +23,7 @@ ReplicationStatus ZabReplication::status() const {
     return {m_peer.role(),
             m_peer.phase(),
             core.membership(),
-            core.ensemble() ? core.ensemble()->text : "",
+            core.ensemble() && core.config.publishesEnsemble ? core.ensemble()->text : "",
             leader ? leader->syncedLearners() : NodeSet(),
             m_leader.pendingSyncCount(),
             m_leader.startedAt()};
@@ -70,6 +70,11 @@ void ZabReplication::receive(const zab::Input& input, StepContext& ctx) {
 
 void ZabReplication::commitInformed(StepContext& ctx) {
     feed(*std::exchange(m_informed, std::nullopt), ctx);
+}
+
+void ZabReplication::reconfigure(const Reconfigure& change, StepContext& ctx) {
+    ZabContext zabContext{ctx, *this};
+    m_leader.reconfigure(change, zabContext);
 }
 
 void ZabReplication::send(NodeId to, zab::QuorumPacket packet, StepContext& ctx) {

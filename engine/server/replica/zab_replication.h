@@ -19,6 +19,7 @@ public:
     void step(const zab::Input& input, StepContext& ctx);
     /// Steps the peer and handles its effects.
     void feed(const zab::Input& input, StepContext& ctx);
+    void reconfigure(const Reconfigure& change, StepContext& ctx);
     void send(NodeId to, zab::QuorumPacket packet, StepContext& ctx);
 
     const zab::Peer& peer() const { return m_peer; }

@@ -32,7 +32,7 @@ public:
         for (const SystemPlan& system : m_out.systems)
             if (system.config.membership().allMembers() != m_out.systems.front().config.membership().allMembers())
                 return Error{m_file, "all systems must have the same number of nodes"};
-        const auto parsed = scenario::parse(steps, m_file, {}, true);
+        const auto parsed = scenario::parse(steps, m_file, {}, scenario::EnsembleCheck::None);
         if (!parsed) return parsed.error();
         m_out.name = parsed->name;
         m_out.question = parsed->question;
@@ -91,6 +91,8 @@ private:
                 return fail(step, "a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
             m_out.endTime = next;
         } else if (const auto* command = std::get_if<scenario::RunCommand>(&step.action)) {
+            if (command->text.starts_with("add-server") || command->text.starts_with("remove-server"))
+                return fail(step, "a comparison cannot change the membership, because all systems have the same nodes");
             for (int i = 0; i < command->repeatCount; ++i)
                 m_out.script.push_back({m_out.endTime, command->text});
         } else if (!std::holds_alternative<scenario::ShowCaption>(step.action)) {

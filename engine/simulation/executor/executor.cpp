@@ -69,6 +69,11 @@ Response CommandExecutor::run(const command::Kill& c) {
                        [&](NodeId n) { m_target.kill(n); });
 }
 
+Response CommandExecutor::run(const command::Stop& c) {
+    return forEachNode(c.nodes, alivePredicate(), Phrase::IsAlreadyDown, Phrase::Stopped,
+                       [&](NodeId n) { m_target.stop(n); });
+}
+
 Response CommandExecutor::run(const command::Restart& c) {
     const auto problem = [&](NodeId n) { return m_target.startBlockedReason(n); };
     return forEachDeadNode(c.nodes, problem, Phrase::CannotStart, Phrase::IsRunningOrCannotStart, Phrase::Restarted,
@@ -129,6 +134,37 @@ Response CommandExecutor::run(const command::DiskFault& c) {
             break;  // The simulator's subclass handles the remaining disk faults.
     }
     return reject(makeText<Phrase::NoSuchFault>());
+}
+
+// --- Membership ----------------------------------------------------------------------------------------------------
+
+Response CommandExecutor::run(const command::AddServer& c) {
+    Text problem = m_target.fixedMembershipReason();
+    if (problem.empty()) problem = m_target.membership().checkAdd(c.isObserver);
+    if (problem.empty() && !m_target.nodeRoles().leader) problem = makeText<Phrase::ChangeNeedsLeader>();
+    if (!problem.empty()) return reject(problem);
+    recordCommand();
+    const NodeId server = m_target.membership().nextId();
+    problem = m_target.addServer(server, c.isObserver);
+    return problem.empty() ? Response(makeText<Phrase::AddingServer>(server)) : reject(problem);
+}
+
+Response CommandExecutor::run(const command::RemoveServer& c) {
+    if (Text reason = m_target.fixedMembershipReason(); !reason.empty()) return reject(std::move(reason));
+    const command::NodeRoles roles = m_target.nodeRoles();
+    const auto selected = command::selectEligible(roles, c.nodes, anyNode, Phrase::None);
+    if (!selected) return selected.error();
+    if (selected->size() > 1) return reject(makeText<Phrase::RemoveOneServer>());
+    NodeSet running;
+    for (const NodeId n : roles.membership.allMembers().nodes())
+        if (m_target.node(n).alive && !m_target.node(n).frozen) running.insert(n);
+    const NodeId server = selected->front();
+    if (Text reason = m_target.membership().checkRemove(server, running); !reason.empty())
+        return reject(std::move(reason));
+    if (!roles.leader) return reject(makeText<Phrase::ChangeNeedsLeader>());
+    recordCommand();
+    m_target.membership().remove(server);
+    return makeText<Phrase::RemovingServer>(server);
 }
 
 // --- Links ---------------------------------------------------------------------------------------------------------
@@ -240,6 +276,15 @@ Response CommandExecutor::run(const command::ResetClient& c) {
     recordCommand();
     m_target.resetClient(c);
     return c.afterBytes == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
+}
+
+Response CommandExecutor::run(const command::DropResponse& c) {
+    const ClientInfo client = m_target.client(c.client);
+    if (!client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (!client.connected || !client.session) return reject(makeText<Phrase::ClientNotConnected>(c.client));
+    recordCommand();
+    m_target.dropResponse(client.session);
+    return makeText<Phrase::WillDropResponse>(c.client);
 }
 
 /// Cuts or heals the links between a client and the selected nodes. An empty selection means all nodes. Healing is

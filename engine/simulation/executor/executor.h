@@ -24,7 +24,10 @@ protected:
     using NodePredicate = std::function<bool(NodeId)>;
 
     Response run(const command::Kill& c);
+    Response run(const command::Stop& c);
     Response run(const command::Restart& c);
+    Response run(const command::AddServer& c);
+    Response run(const command::RemoveServer& c);
     Response run(const command::Freeze& c);
     Response run(const command::Thaw& c);
     Response run(const command::DiskFault& c);
@@ -38,6 +41,7 @@ protected:
     Response run(const command::RunRecipe& c);
     Response run(const command::ClientAction& c);
     Response run(const command::ResetClient& c);
+    Response run(const command::DropResponse& c);
     Response run(const command::CutClient& c) { return setClientCuts(c.client, c.nodes, true); }
     Response run(const command::HealClient& c) { return setClientCuts(c.client, c.nodes, false); }
     Response run(const command::DelayClient& c);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/client/recipes/recipe_clients.h"
+#include "engine/simulation/executor/membership_manager.h"
 #include "engine/trace/command/client_fault.h"
 #include "engine/trace/command/select.h"
 #include "engine/trace/record/record.h"
@@ -53,8 +54,16 @@ public:
     /// Starts the node. Returns an error message, or an empty text on success.
     virtual Text start(NodeId id) = 0;
     virtual void kill(NodeId id) = 0;
+    virtual void stop(NodeId id) = 0;
     virtual void freeze(NodeId id) = 0;
     virtual void thaw(NodeId id) = 0;
+
+    virtual MembershipManager& membership() = 0;
+    /// Returns why this cluster never allows a membership change, or an empty text if it does.
+    virtual Text fixedMembershipReason() const { return {}; }
+    /// Creates and starts a server, and passes it to membership(). Returns an error message, or an empty text on
+    /// success.
+    virtual Text addServer(NodeId id, bool isObserver) = 0;
 
     virtual void changeDisk(NodeId id, trace::DiskChanged change) = 0;
     /// Damages the files of a dead node. Returns an error message, or an empty text on success.
@@ -92,6 +101,8 @@ public:
     virtual Text runRecipe(const command::RunRecipe& recipe) = 0;
     virtual void applyClientAction(const std::string& name, command::ClientAction::Kind action) = 0;
     virtual void resetClient(const command::ResetClient& reset) = 0;
+    /// Tells every running server to drop the response to the session's next write.
+    virtual void dropResponse(SessionId session) = 0;
     virtual void setClientFault(const std::string& name, const command::ClientFault& fault) = 0;
     virtual void nameClient(ConnectionId connection, const std::string& name) = 0;
     virtual void expire(SessionId session) = 0;

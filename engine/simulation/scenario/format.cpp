@@ -108,6 +108,7 @@ std::string text(const StepAction& action, const std::string& indent) {
                 return fmt::format("expect fired{} {}{}", path(s.path), s.count, within(s.timeout));
             },
             [](const ExpectConverged& s) { return "expect converged" + within(s.timeout); },
+            [](const ExpectVoterCount& s) { return "expect voters " + std::to_string(s.count) + within(s.timeout); },
             [](const ExpectEpoch& s) { return "expect epoch " + std::to_string(s.epoch) + within(s.timeout); },
             [](const ExpectChosen& s) {
                 return s.value.empty() ? "expect nothing chosen"

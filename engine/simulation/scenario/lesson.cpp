@@ -13,7 +13,7 @@ constexpr std::size_t MaxChoices = 4;
 bool isExpectation(const StepAction& action) {
     return isOneOf<ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses, ExpectRole, ExpectZnode,
                    ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned,
-                   ExpectBallotCount, ExpectViolation>(action);
+                   ExpectBallotCount, ExpectViolation, ExpectVoterCount>(action);
 }
 
 /// Validates steps one at a time. problem() returns an error message, or null if the step is valid.

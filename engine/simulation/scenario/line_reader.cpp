@@ -218,7 +218,8 @@ std::string LineReader::readNodes() {
         failExpected(first, "nodes (1 to 63, leader, followers, all, any or a bound name)");
     } else if (m_ensemble) {
         expectSupported(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), from);
-        if (const std::string problem = missingNode(*m_ensemble, *parsed); !problem.empty()) fail(first, problem);
+        if (const std::string problem = m_allowsAnyNode ? "" : missingNode(*m_ensemble, *parsed); !problem.empty())
+            fail(first, problem);
     }
     return selector;
 }
@@ -276,6 +277,7 @@ std::string LineReader::readCommandText() {
         failAt(beyond ? m_endColumn : m_tokens[first + word].column, parsed.error().text.english);
     } else if (m_ensemble) {
         expectSupported(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), first);
+        m_hasAddedServer = std::holds_alternative<command::AddServer>(*parsed);
     }
     return text;
 }

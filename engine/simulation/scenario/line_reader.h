@@ -31,6 +31,11 @@ public:
                const std::vector<ScenarioParameter>& parameters, const sim::SimulatorConfig* ensemble = nullptr,
                std::size_t expansion = 0);
 
+    /// Accepts nodes that the ensemble does not start with.
+    void allowAnyNode() { m_allowsAnyNode = true; }
+    /// Whether readCommandText() has read an add-server command.
+    bool hasAddedServer() const { return m_hasAddedServer; }
+
     /// Adds `bytes` to expansionBytes(). If that would exceed MaxExpansionBytes, reports an error at token `at` and
     /// returns false.
     bool tryAddExpansionBytes(const command::Token& at, std::uint64_t bytes);
@@ -106,6 +111,8 @@ private:
     int m_number;
     const command::NodeBindings& m_names;
     const sim::SimulatorConfig* m_ensemble;
+    bool m_allowsAnyNode = false;
+    bool m_hasAddedServer = false;
     std::vector<command::Token> m_tokens;
     std::size_t m_at = 0;
     int m_endColumn = 1;

@@ -27,8 +27,8 @@ constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 class IncrementalParser::Parser {
 public:
-    Parser(std::string_view text, std::string file, ParameterOverrides settings, bool anyProtocol)
-        : m_text(text), m_settings(std::move(settings)), m_anyProtocol(anyProtocol) {
+    Parser(std::string_view text, std::string file, ParameterOverrides settings, EnsembleCheck check)
+        : m_text(text), m_settings(std::move(settings)), m_check(check) {
         m_out.file = std::move(file);
         if (text.size() > MaxScenarioBytes) {
             m_error = Error{m_out.file, makeText<Phrase::ScenarioTooLong>(MaxScenarioBytes >> 20U)};
@@ -42,14 +42,16 @@ public:
         while (!m_error && m_text.size() > rest) {
             const auto end = m_text.find('\n');
             const std::string_view text = m_text.substr(0, end);
-            LineReader line(text, ++m_line, m_names, m_out.parameters, m_anyProtocol ? nullptr : &m_out.config,
-                            m_expansion);
+            LineReader line(text, ++m_line, m_names, m_out.parameters,
+                            m_check == EnsembleCheck::None ? nullptr : &m_out.config, m_expansion);
+            if (m_check != EnsembleCheck::KeywordsAndNodes) line.allowAnyNode();
             m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
             // Branches count toward the size limit, because expandBranches() copies the whole scenario once per branch.
             const std::size_t size = text.size() + (line.expansionBytes() - m_expansion);
             m_size += size;
             line.tryAddExpansionBytes(line.peekToken(), size * m_out.branchNames.size());
             parseLine(line);
+            if (line.hasAddedServer() && m_check == EnsembleCheck::KeywordsAndNodes) m_check = EnsembleCheck::Keywords;
             m_expansion = line.expansionBytes();
             if (line.error()) m_error = inFile(*line.error());
         }
@@ -328,6 +330,10 @@ private:
             return add(in, ExpectAllResponses{in.readClientName(), in.readExpectedResult(), within(in)});
         if (what.text == "sync") return add(in, ExpectSync{in.readNodes(), in.readKeyword(SyncKeywords), within(in)});
         if (what.text == "converged") return add(in, ExpectConverged{within(in)});
+        if (what.text == "voters")
+            return add(
+                in, ExpectVoterCount{static_cast<int>(in.readNumber("a number of voters", 1, NodeId::MaxTraceableId)),
+                                     within(in)});
         if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
         if (what.text == "role") {
             const std::string node = in.readNodes();
@@ -341,7 +347,7 @@ private:
         } else {
             in.failExpected(what,
                             "leader, no leader, committed, response, responses, role, present, absent, sync, fired, "
-                            "converged, epoch, chosen, nothing chosen, learned, ballots or violation");
+                            "converged, epoch, voters, chosen, nothing chosen, learned, ballots or violation");
         }
     }
 
@@ -396,7 +402,7 @@ private:
 
     std::string_view m_text;  ///< The remaining input.
     const ParameterOverrides m_settings;
-    const bool m_anyProtocol;
+    EnsembleCheck m_check;
     std::optional<Error> m_error;
     int m_line = 0;               ///< The number of the last line read.
     std::size_t m_size = 0;       ///< Bytes read so far, including the values of parameters.
@@ -410,8 +416,8 @@ private:
 };
 
 IncrementalParser::IncrementalParser(std::string_view text, std::string file, ParameterOverrides settings,
-                                     bool anyProtocol)
-    : m_parser(std::make_unique<Parser>(text, std::move(file), std::move(settings), anyProtocol)) {}
+                                     EnsembleCheck check)
+    : m_parser(std::make_unique<Parser>(text, std::move(file), std::move(settings), check)) {}
 IncrementalParser::~IncrementalParser() = default;
 bool IncrementalParser::parseMore(std::size_t bytes) {
     return m_parser->parseMore(bytes);
@@ -421,8 +427,8 @@ Result<Scenario> IncrementalParser::finish() {
 }
 
 Result<Scenario> parse(std::string_view text, const std::string& file, const ParameterOverrides& settings,
-                       bool anyProtocol) {
-    IncrementalParser incremental(text, file, settings, anyProtocol);
+                       EnsembleCheck check) {
+    IncrementalParser incremental(text, file, settings, check);
     incremental.parseMore(text.size());
     return incremental.finish();
 }

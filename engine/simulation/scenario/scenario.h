@@ -169,6 +169,12 @@ struct ExpectConverged {
     VirtualTime timeout;
     bool operator==(const ExpectConverged&) const = default;
 };
+/// Waits until the committed configuration has this number of voters.
+struct ExpectVoterCount {
+    int count = 0;
+    VirtualTime timeout;
+    bool operator==(const ExpectVoterCount&) const = default;
+};
 /// Waits until the leader of this epoch is serving.
 struct ExpectEpoch {
     std::uint32_t epoch = 0;
@@ -219,7 +225,7 @@ using StepAction =
     std::variant<DelayStep, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion, AssignTask,
                  ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses,
                  ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
-                 ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient>;
+                 ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient, ExpectVoterCount>;
 template <class... Kinds>
 bool isOneOf(const StepAction& action) {
     return (std::holds_alternative<Kinds>(action) || ...);
@@ -284,17 +290,22 @@ struct Scenario {
 /// everything that external clients sent. The limit allows one day at 15 writes per second.
 inline constexpr std::size_t MaxScenarioBytes = std::size_t{1} << 28U;
 
+/// What the parser checks against the `ensemble` line.
+enum class EnsembleCheck : std::uint8_t {
+    KeywordsAndNodes,  ///< Node numbers are checked up to the first add-server command.
+    Keywords,          ///< For steps that continue a run whose membership may have changed.
+    None,              ///< For text that several ensembles share.
+};
 /// Parses a scenario. An error states what was expected. Its location is "file:line:column", or "file" if no single
-/// line is responsible. If `anyProtocol` is set, the keywords of every protocol are accepted, which is useful for text
-/// that several ensembles share.
+/// line is responsible.
 Result<Scenario> parse(std::string_view text, const std::string& file, const ParameterOverrides& settings = {},
-                       bool anyProtocol = false);
+                       EnsembleCheck check = EnsembleCheck::KeywordsAndNodes);
 /// An incremental version of parse(), for callers that show progress or may cancel.
 class IncrementalParser {
 public:
     /// Requires: `text` outlives this object.
     IncrementalParser(std::string_view text, std::string file, ParameterOverrides settings = {},
-                      bool anyProtocol = false);
+                      EnsembleCheck check = EnsembleCheck::KeywordsAndNodes);
     ~IncrementalParser();
     /// Parses about `bytes` of input, in whole lines. Returns true if more input remains.
     bool parseMore(std::size_t bytes);

@@ -252,6 +252,8 @@ public:
 
     Result<bool> operator()(const ExpectConverged&) { return m_probe.converged(); }
 
+    Result<bool> operator()(const ExpectVoterCount& s) { return m_probe.voters().size() == s.count; }
+
     Result<bool> operator()(const ExpectEpoch& s) {
         const NodeId leader = m_probe.leader();
         return leader && m_probe.serving(leader) && m_evaluator.m_observer.servingEpoch(leader) == Epoch{s.epoch};
@@ -360,6 +362,9 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
                                s.count);
         },
         [](const ExpectConverged&) { return std::string("the ensemble has not converged"); },
+        [&](const ExpectVoterCount&) {
+            return fmt::format("the voters are {}", fmt::join(probe.voters().nodes(), ","));
+        },
         [](const ExpectEpoch& s) { return fmt::format("epoch {} has no leader", s.epoch); },
         [](const ExpectChosen& s) { return s.value + " was not chosen"; },
         [](const ExpectLearned& s) {

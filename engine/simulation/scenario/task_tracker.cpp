@@ -93,6 +93,9 @@ std::set<Change> changesOf(const command::Command& command) {
     std::visit(overload{
                    [&](const command::Kill& c) { nodes(command.index(), c.nodes); },
                    [&](const command::PowerOff& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
+                   [&](const command::Stop& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
+                   [&](const command::AddServer& c) { out.emplace(command.index(), NodeId{c.isObserver}, NodeId()); },
+                   [&](const command::RemoveServer& c) { nodes(command.index(), c.nodes); },
                    [&](const command::Restart& c) { nodes(command.index(), c.nodes); },
                    [&](const command::Freeze& c) { nodes(command.index(), c.nodes); },
                    [&](const command::Thaw& c) { nodes(command.index(), c.nodes); },

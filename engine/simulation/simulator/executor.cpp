@@ -38,8 +38,15 @@ public:
         return {};
     }
     void kill(NodeId id) override { m_sim.nodes.kill(id); }
+    void stop(NodeId id) override { m_sim.nodes.kill(id, trace::ExitKind::Shutdown); }
     void freeze(NodeId id) override { m_sim.nodes.freeze(id); }
     void thaw(NodeId id) override { m_sim.nodes.thaw(id); }
+
+    executor::MembershipManager& membership() override { return m_sim.nodes.membershipManager(); }
+    Text addServer(NodeId id, bool isObserver) override {
+        m_sim.nodes.add(id, isObserver);
+        return {};
+    }
 
     void changeDisk(NodeId id, trace::DiskChanged change) override { m_sim.nodes.changeDisk(id, change); }
     Text damageDisk(NodeId id, const command::DiskFault& damage) override {
@@ -116,6 +123,10 @@ public:
     void resetClient(const command::ResetClient& reset) override {
         m_sim.clientNetwork.reset(connectionOf(reset.client), reset.afterBytes);
     }
+    void dropResponse(SessionId session) override {
+        for (const auto& [id, node] : m_sim.nodes.all())
+            m_sim.nodes.feed(id, DropResponse{session});
+    }
     void setClientFault(const std::string& name, const command::ClientFault& fault) override {
         m_sim.clientNetwork.setFault(name, fault);
     }
@@ -148,7 +159,7 @@ public:
 
     Response run(const command::PowerOff& c) {
         return forEachNode(c.nodes, alivePredicate(), Phrase::IsAlreadyDown, Phrase::PoweredOff,
-                           [&](NodeId n) { m_nodes.kill(n, true); });
+                           [&](NodeId n) { m_nodes.kill(n, trace::ExitKind::PowerFailure); });
     }
     Response run(const command::Slow& c) {
         const bool ends = c.timePerEvent.us == 0;

@@ -12,12 +12,12 @@ namespace qs::sim {
 
 NodeManager::NodeManager(const SimulatorConfig& config)
     : m_config(config),
-      m_membership(config.membership()),
+      m_membership(config.membership(), InitialConfigurationVersion),
       m_chosenValueDetector(config),
       m_rng(config.seed ^ 0x5eedULL),
       m_diskRng(config.seed ^ 0xd15cULL) {
-    m_nodes.reserve(static_cast<std::size_t>(m_membership.allMembers().size()));
-    for (const NodeId id : m_membership.allMembers().nodes())
+    m_nodes.reserve(static_cast<std::size_t>(membership().allMembers().size()));
+    for (const NodeId id : membership().allMembers().nodes())
         m_nodes.emplace_back(id, SimNode(config.protocol));
 }
 
@@ -47,7 +47,7 @@ NodeId NodeManager::leader() const {
 }
 
 command::NodeRoles NodeManager::nodeRoles() const {
-    command::NodeRoles out{m_membership, leader(), {}, {}};
+    command::NodeRoles out{membership(), leader(), {}, {}};
     if (m_config.protocol == Protocol::Paxos) out.paxos = m_config.paxosSettings.rules;
     for (const auto& [id, node] : m_nodes)
         if (node.process && node.process->status().role == trace::Role::Following) out.followers.insert(id);
@@ -71,16 +71,19 @@ void NodeManager::start(NodeId id) {
     const auto durable = node.disk.start(id, tree::Tree(m_config.initialSequenceNumber), *m_journal);
     m_chosenValueDetector.observe(before, *m_journal);
     if (!durable) return onDiskFailure(id);
-    node.process.emplace(m_config, id, node.wallClockOffset, *durable, node.monotonicTime(m_journal->now()));
+    node.process.emplace(m_config, id, node.wallClockOffset, *durable, node.configuration,
+                         node.monotonicTime(m_journal->now()));
+    if (m_hasMembershipChanged) m_journal->write(id, node.process->configuration().toEvent());
     if (node.incarnation > 1) m_peers->onNodeRestarted(id);
     EffectList effects;
     node.process->start(effects);
     apply(id, node, effects);
 }
 
-void NodeManager::kill(NodeId id, bool powerFailure) {
+void NodeManager::kill(NodeId id, trace::ExitKind how) {
+    const bool powerFailure = how == trace::ExitKind::PowerFailure;
     SimNode& node = mutableNode(id);
-    m_journal->setCause(m_journal->write(id, trace::NodeKilled{node.incarnation, powerFailure}));
+    m_journal->setCause(m_journal->write(id, trace::NodeKilled{node.incarnation, how}));
     node.process.reset();
     node.isFrozen = false;
     node.poweredOff = powerFailure;
@@ -168,12 +171,44 @@ void NodeManager::apply(NodeId id, SimNode& node, EffectList& effects) {
         },
         [&](machine::ClientSend& e) { m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, e.bytes); },
         [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
+        [&](ConfigurationChange& e) {
+            node.configuration = e.activeEnsemble;
+            m_journal->write(id, e.toEvent());
+            m_membership.observe(id, e.toEvent());
+        },
         [&](EnvironmentRequest& e) {
             const std::string text = node.process->describe(e, node.disk.sizeBytes());
             if (!text.empty()) m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, text);
         },
     });
     advanceDisk(id, node);
+}
+
+// --- Membership ----------------------------------------------------------------------------------------------------
+
+void NodeManager::add(NodeId id, bool isObserver) {
+    m_hasMembershipChanged = true;
+    m_nodes.emplace_back(id, SimNode(m_config.protocol));
+    mutableNode(id).configuration = configurationForJoining(m_membership.tracker().committed(), id);
+    m_membership.add(id, isObserver);
+    m_journal->setCause(m_journal->write(id, trace::ServerAdded{isObserver}));
+    start(id);
+}
+
+void NodeManager::advanceMembership() {
+    if (!m_membership.isBusy()) return;
+    m_hasMembershipChanged = true;
+    for (const NodeId id : m_membership.takeRemovedServers()) {
+        if ((*this)[id].process) kill(id, trace::ExitKind::Shutdown);
+        mutableNode(id).poweredOff = false;
+        m_journal->write(id, trace::ServerRemoved{});
+    }
+    NodeSet running;
+    for (const auto& [id, node] : m_nodes)
+        if (node.isRunning()) running.insert(id);
+    const NodeId id = leader();
+    const auto next = m_membership.nextConfiguration(running);
+    if (next && id && running.contains(id)) feed(id, reconfigureTo(*next, m_membership.tracker().committedVersion()));
 }
 
 // --- Clocks and timers ---------------------------------------------------------------------------------------------
@@ -274,7 +309,7 @@ void NodeManager::onDiskFailure(NodeId id) {
     }
     const trace::DiskFailed failed{m_journal->internText(failure.text), failure.isUnreadable};
     m_journal->setCause(m_journal->write(id, failed));
-    kill(id, failure.isPowerFailure);
+    kill(id, failure.isPowerFailure ? trace::ExitKind::PowerFailure : trace::ExitKind::Crash);
 }
 
 void NodeManager::changeDisk(NodeId id, trace::DiskChanged what) {

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "engine/protocols/common/outbox.h"
+#include "engine/simulation/executor/membership_manager.h"
 #include "engine/simulation/simulator/process.h"
 #include "engine/simulation/simulator/scheduler.h"
 #include "engine/simulation/simulator/simulated_disk.h"
@@ -21,6 +22,7 @@ struct SimNode {
     std::uint32_t incarnation = 0;            ///< The number of the current or last process, starting at 1.
     bool isFrozen = false;
     SimulatedDisk disk;
+    SavedConfiguration configuration;  ///< Disk faults do not affect it.
     /// True if an fsync is blocked by a `hold` fault until NodeManager::finishSync() is called.
     bool hasHeldSync = false;
     struct Timer {
@@ -60,8 +62,10 @@ public:
                 ClientNetwork& clientNetwork);
 
     const SimulatorConfig& config() const { return m_config; }
-    const Membership& membership() const { return m_membership; }
-    /// Returns all nodes, sorted by ID.
+    /// Returns the nodes that exist. See trace::MembershipTracker::servers().
+    const Membership& membership() const { return m_membership.tracker().servers(); }
+    executor::MembershipManager& membershipManager() { return m_membership; }
+    /// Returns all nodes, including the removed ones, sorted by ID.
     const std::vector<std::pair<NodeId, SimNode>>& all() const { return m_nodes; }
     /// Throws std::out_of_range if the node does not exist.
     const SimNode& operator[](NodeId id) const;
@@ -72,9 +76,13 @@ public:
 
     /// Starts a process on the node, which must be down.
     void start(NodeId id);
-    /// Kills the node's process. If `powerFailure` is set, peers and clients are not notified and unsynced writes may
-    /// be lost.
-    void kill(NodeId id, bool powerFailure = false);
+    /// Ends the node's process. After a power failure, peers and clients are not notified and unsynced writes may be
+    /// lost.
+    void kill(NodeId id, trace::ExitKind how = trace::ExitKind::Crash);
+    /// Creates and starts a node that will join the ensemble.
+    void add(NodeId id, bool isObserver);
+    /// Takes the next step of the pending membership changes, if there are any. Call this between events.
+    void advanceMembership();
     void freeze(NodeId id);
     void thaw(NodeId id);
     void setProcessingTime(NodeId id, VirtualTime cost);
@@ -137,7 +145,8 @@ private:
     PeerConnections* m_peers = nullptr;
     ClientNetwork* m_clientNetwork = nullptr;
     SimulatorConfig m_config;
-    Membership m_membership;
+    executor::MembershipManager m_membership;
+    bool m_hasMembershipChanged = false;
     std::vector<std::pair<NodeId, SimNode>> m_nodes;
     ChosenValueDetector m_chosenValueDetector;
     EffectList m_effects;       ///< A buffer that feed() reuses. It is empty between calls.

@@ -1,5 +1,7 @@
 #include "engine/simulation/simulator/process.h"
 
+#include <algorithm>
+
 #include "engine/base/format.h"
 
 namespace qs::sim {
@@ -10,10 +12,32 @@ std::int64_t clockOrigin(const SimulatorConfig& config, VirtualTime wallClockOff
     return config.clockOriginMs + wallClockOffset.ms();
 }
 
-node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset) {
+/// The addresses are placeholders. There are no client addresses, which some client libraries would connect to.
+config::ServerList serverListOf(const Membership& members, Zxid version) {
+    config::ServerList out;
+    out.version = version.value;
+    for (const NodeId id : members.allMembers().nodes()) {
+        const std::string host = "node" + toString(id);
+        out.servers[id] = {id, {host, 2888}, {host, 3888}, members.observers.contains(id), {}};
+    }
+    return out;
+}
+
+node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
+                             const SavedConfiguration& saved) {
     node::ReplicaConfig out;
     out.peer.self = self;
     out.peer.membership = config.membership();
+    if (config.protocol == Protocol::Zab && config.weights.empty() && config.groups.empty()) {
+        out.peer.ensemble =
+            saved
+                ? saved
+                : std::make_shared<const zab::Ensemble>(serverListOf(config.membership(), InitialConfigurationVersion));
+        out.peer.membership = out.peer.ensemble->membership;
+        out.peer.reconfigEnabled = true;
+    }
+    out.peer.publishesEnsemble = false;
+    out.acceptsClientReconfig = false;
     out.peer.tickTime = config.tickTime;
     out.peer.initLimit = config.initLimit;
     out.peer.syncLimit = config.syncLimit;
@@ -42,7 +66,7 @@ eventual::Config storeConfigOf(const SimulatorConfig& config, NodeId self, Virtu
 }
 
 ProtocolStateMachine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
-                                 const StartupState& durable, VirtualTime now) {
+                                 const StartupState& durable, const SavedConfiguration& saved, VirtualTime now) {
     if (config.protocol == Protocol::Paxos) {
         const paxos::Config own{self, config.paxosSettings.rules, config.paxosSettings.backoff,
                                 config.paxosSettings.retryInterval, config.seed};
@@ -51,8 +75,9 @@ ProtocolStateMachine makeMachine(const SimulatorConfig& config, NodeId self, Vir
     if (config.protocol == Protocol::Eventual)
         return eventual::Store(storeConfigOf(config, self, wallClockOffset), std::get<eventual::Durable>(durable), now);
     if (config.protocol == Protocol::MultiPaxos)
-        return node::Replica(configOf(config, self, wallClockOffset), std::get<multipaxos::DurableState>(durable), now);
-    return node::Replica(configOf(config, self, wallClockOffset), std::get<zab::DurableState>(durable), now);
+        return node::Replica(configOf(config, self, wallClockOffset, saved),
+                             std::get<multipaxos::DurableState>(durable), now);
+    return node::Replica(configOf(config, self, wallClockOffset, saved), std::get<zab::DurableState>(durable), now);
 }
 
 std::string describePaxos(const paxos::Node& node) {
@@ -71,6 +96,18 @@ std::string describePaxos(const paxos::Node& node) {
 }
 
 }  // namespace
+
+/// The new server is listed as an observer, so that it cannot help to form a quorum by mistake.
+SavedConfiguration configurationForJoining(Membership members, NodeId server) {
+    members.observers.insert(server);
+    return std::make_shared<const zab::Ensemble>(serverListOf(members, {}));
+}
+
+node::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion) {
+    std::string text = serverListOf(members, {}).text();
+    std::ranges::replace(text, '\n', ',');
+    return {text, fromVersion.value};
+}
 
 Send EffectList::wrap(zab::Send& send) {
     trace::EmittedEvent record = zab::describe(send.message);
@@ -100,8 +137,8 @@ Send EffectList::wrap(eventual::Send& send) {
 }
 
 SimulatedProcess::SimulatedProcess(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
-                                   const StartupState& durable, VirtualTime now)
-    : m_machine(makeMachine(config, self, wallClockOffset, durable, now)), m_isRestart(now.us > 0) {}
+                                   const StartupState& durable, const SavedConfiguration& saved, VirtualTime now)
+    : m_machine(makeMachine(config, self, wallClockOffset, durable, saved, now)), m_isRestart(now.us > 0) {}
 
 void SimulatedProcess::start(EffectList& out) {
     std::visit(overload{

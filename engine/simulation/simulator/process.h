@@ -29,16 +29,28 @@ struct Message {
     MessageContent content;
 };
 using Send = machine::Send<Message>;
+using node::DropResponse;
 using node::EnvironmentRequest;
 using node::ExpireSession;
 using paxos::Propose;
+
+/// The version of the configuration with which a simulated ensemble starts. It is not 0, because ZAB would replace such
+/// a configuration in the first epoch.
+inline constexpr Zxid InitialConfigurationVersion{1};
+/// The configuration in a node's files. Null means the initial one.
+using SavedConfiguration = zab::EnsemblePtr;
+using ConfigurationChange = zab::EnsembleChanged;
+/// Returns the configuration file of a server that is about to join `members`.
+SavedConfiguration configurationForJoining(Membership members, NodeId server);
+/// Returns the input that makes a leader replace the configuration `fromVersion`.
+node::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion);
 
 /// The effects produced by one step of a protocol state machine, in order.
 class EffectList {
 public:
     /// Calls `handler` with each effect. The handler may move from the effect. An effect is a Send, an
-    /// EnvironmentRequest, or a type from engine/protocols/common/step.h. A Persist carries the protocol's own
-    /// operation type.
+    /// EnvironmentRequest, a ConfigurationChange, or a type from engine/protocols/common/step.h. A Persist carries the
+    /// protocol's own operation type.
     template <class Handler>
     void forEach(const Handler& handler) {
         const auto pass = [&](auto& e) { handler(e); };
@@ -50,7 +62,6 @@ public:
             std::visit(overload{
                            [&](zab::Send& e) { send(e); },
                            [&](multipaxos::Send& e) { send(e); },
-                           [](zab::EnsembleChanged&) {},  // Simulated ensembles are never reconfigured.
                            // This effect never occurs, because a simulated replica always starts with its full history.
                            [](zab::RestartReplica&) {},
                            pass,
@@ -101,7 +112,7 @@ public:
     /// `wallClockOffset` is how far the node's wall clock is ahead of true time. `now` is measured on the node's own
     /// clock.
     SimulatedProcess(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
-                     const StartupState& durable, VirtualTime now);
+                     const StartupState& durable, const SavedConfiguration& saved, VirtualTime now);
 
     void start(EffectList& out);
     void step(machine::Received<Message>&& received, VirtualTime now, EffectList& out);
@@ -145,6 +156,10 @@ public:
     /// Returns a snapshot of the applied transactions, or null if the process is not serving or has applied a
     /// transaction after `zxid`. Requires ZAB.
     zab::SnapshotPtr snapshotUpTo(Zxid zxid) const;
+    /// Returns the configurations that the process uses. Requires ZAB without weights or groups.
+    ConfigurationChange configuration() const {
+        return {replica()->peer().core().ensemble(), replica()->peer().core().proposedEnsemble()};
+    }
     /// Returns null unless the process runs Multi-Paxos.
     const multipaxos::Peer* multiPaxosPeer() const { return replica() ? replica()->multiPaxosPeer() : nullptr; }
 

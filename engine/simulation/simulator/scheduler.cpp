@@ -19,6 +19,7 @@ bool Scheduler::step() {
     m_journal->setTime(std::max(m_journal->now(), m_queue.nextEventTime()));
     ++m_handled;
     deliver(m_queue.pop());
+    m_nodes->advanceMembership();
     return true;
 }
 
@@ -29,6 +30,7 @@ bool Scheduler::settle() {
         const auto next = m_queue.takeFirstMatching([this](const ScheduledEvent& event) { return needsNoTime(event); });
         if (!next) break;
         deliver(*next);
+        m_nodes->advanceMembership();
     }
     return done > 0;
 }

@@ -46,9 +46,8 @@ TimeLimits Simulator::timeLimits() const {
     return timeLimitsOf(config());
 }
 trace::EnsembleSettings Simulator::ensembleSettings() const {
-    trace::EnsembleSettings out{
-        membership(),      timeLimits(),    config().zxidCounterAtEpochStart, config().initialSequenceNumber,
-        config().protocol, config().variant};
+    trace::EnsembleSettings out{config().membership(),          timeLimits(),      config().zxidCounterAtEpochStart,
+                                config().initialSequenceNumber, config().protocol, config().variant};
     if (out.protocol == Protocol::Paxos) out.paxosRules = config().paxosSettings.rules;
     if (out.protocol == Protocol::Eventual) out.storeRules = config().eventualSettings.rules;
     return out;
@@ -208,6 +207,7 @@ std::string Simulator::lockHolder() const {
 std::string Simulator::status() const {
     std::string out;
     for (const auto& [id, state] : m_simulation->nodes.all()) {
+        if (!membership().allMembers().contains(id)) continue;
         if (!out.empty()) out += "; ";
         out += state.process ? state.process->describe(state.isFrozen) : tables().nameOf(id) + " down";
     }
@@ -215,7 +215,9 @@ std::string Simulator::status() const {
 }
 
 Result<Text> Simulator::execute(const command::Command& command, trace::CommandSource source) {
-    return executeCommand(*m_simulation, command, source);
+    Result<Text> response = executeCommand(*m_simulation, command, source);
+    if (response) m_simulation->nodes.advanceMembership();
+    return response;
 }
 
 }  // namespace qs::sim

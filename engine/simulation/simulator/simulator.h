@@ -117,6 +117,7 @@ public:
     ~Simulator();
 
     const SimulatorConfig& config() const;
+    /// Returns the nodes that exist now. See trace::MembershipTracker::servers().
     const Membership& membership() const;
     /// Returns the election and sync time limits that the checkers use.
     TimeLimits timeLimits() const;

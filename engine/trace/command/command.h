@@ -185,6 +185,21 @@ struct Kill {
     NodeSelection nodes;
     bool operator==(const Kill&) const = default;
 };
+/// Shuts servers down gracefully.
+struct Stop {
+    NodeSelection nodes;
+    bool operator==(const Stop&) const = default;
+};
+/// Starts a new server with an unused ID, and makes it a member once it has synchronized with the leader.
+struct AddServer {
+    bool isObserver = false;
+    bool operator==(const AddServer&) const = default;
+};
+/// Removes one server from the configuration, and then stops it and deletes its data.
+struct RemoveServer {
+    NodeSelection nodes;
+    bool operator==(const RemoveServer&) const = default;
+};
 struct Restart {
     NodeSelection nodes;
     bool operator==(const Restart&) const = default;
@@ -309,6 +324,12 @@ struct ResetClient {
     std::string client;
     std::uint32_t afterBytes = 0;  ///< The number of bytes, in both directions combined, transferred before the reset.
     bool operator==(const ResetClient&) const = default;
+};
+/// Makes the server close the client's current connection instead of responding to its next successful write. The write
+/// is committed, but the client gets ConnectionLoss.
+struct DropResponse {
+    std::string client;
+    bool operator==(const DropResponse&) const = default;
 };
 /// Blocks traffic between the named client and the given nodes. The client may be built-in or external.
 struct CutClient {
@@ -462,11 +483,12 @@ struct ClientAction {
     bool operator==(const ClientAction&) const = default;
 };
 
-using CommandVariant = std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, OpenClientConnection,
-                                    SendClientBytes, CloseClientConnection, StartClient, ClientRequest, DiskFault, Hold,
-                                    Release, ReleaseAll, Deliver, Drop, Delay, Clog, Reset, ResetClient, ExpireSession,
-                                    PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers, ReleaseTimers, Duplicate,
-                                    NameClient, Propose, RunRecipe, ClientAction, CutClient, HealClient, DelayClient>;
+using CommandVariant =
+    std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, OpenClientConnection, SendClientBytes,
+                 CloseClientConnection, StartClient, ClientRequest, DiskFault, Hold, Release, ReleaseAll, Deliver, Drop,
+                 Delay, Clog, Reset, ResetClient, ExpireSession, PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers,
+                 ReleaseTimers, Duplicate, NameClient, Propose, RunRecipe, ClientAction, CutClient, HealClient,
+                 DelayClient, Stop, AddServer, RemoveServer, DropResponse>;
 
 template <class T, class Variant>
 inline constexpr bool IsAlternative = false;

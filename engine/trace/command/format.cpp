@@ -175,6 +175,9 @@ std::string format(const Command& command) {
     return std::visit(
         overload{
             [](const Kill& c) { return "kill " + text(c.nodes); },
+            [](const Stop& c) { return "stop " + text(c.nodes); },
+            [](const AddServer& c) { return std::string(c.isObserver ? "add-server observer" : "add-server"); },
+            [](const RemoveServer& c) { return "remove-server " + text(c.nodes); },
             [](const Restart& c) { return "restart " + text(c.nodes); },
             [](const Freeze& c) { return "freeze " + text(c.nodes); },
             [](const Thaw& c) { return "thaw " + text(c.nodes); },
@@ -199,6 +202,7 @@ std::string format(const Command& command) {
             [](const Clog& c) { return fmt::format("clog {} {}", linkText(c), formatDuration(c.duration)); },
             [](const Reset& c) { return "reset " + linkText(c) + afterText(c.afterMessages); },
             [](const ResetClient& c) { return "reset client " + c.client + afterText(c.afterBytes); },
+            [](const DropResponse& c) { return "drop response client " + c.client; },
             [](const CutClient& c) { return "cut client " + c.client + atText(c.nodes); },
             [](const HealClient& c) { return "heal client " + c.client + atText(c.nodes); },
             [](const DelayClient& c) { return fmt::format("delay client {} {}", c.client, durationOrOk(c.latency)); },

@@ -32,6 +32,9 @@ Command Parser::dispatch(const Token& verb) {
     const std::string_view word = verb.text;
     if (const auto act = clientAction(verb.text)) return *act;
     if (word == "kill") return Kill{nodes()};
+    if (word == "stop") return Stop{nodes()};
+    if (word == "add-server") return AddServer{consume("observer") || consume("--observer")};
+    if (word == "remove-server") return RemoveServer{nodes()};
     if (word == "restart") return Restart{nodes()};
     if (word == "freeze") return Freeze{nodes()};
     if (word == "thaw") return Thaw{nodes()};

@@ -65,6 +65,10 @@ MessageSelector Parser::messages(std::string_view verb) {
 
 Command Parser::hold(std::string_view verb) {
     if (verb == "drop" && consume("client")) return ResetClient{clientName(), 0};
+    if (verb == "drop" && consume("response")) {
+        if (const Token word = keyword("client"); word.text != "client") fail(word, "client");
+        return DropResponse{clientName()};
+    }
     if (verb == "release" && consume("all")) return ReleaseAll{};
     if (verb == "hold" && consume("timers")) return HoldTimers{nodes()};
     if (verb == "release" && consume("timers")) return ReleaseTimers{nodes()};

@@ -21,8 +21,8 @@ struct Row {
 };
 
 constexpr Row Table[] = {
-    {Zab, KeywordKind::CommandVerb, "reset"},
-    {Zab | Multi, KeywordKind::CommandVerb, "recipe lock holder expire"},
+    {Zab, KeywordKind::CommandVerb, "reset add-server remove-server"},
+    {Zab | Multi, KeywordKind::CommandVerb, "recipe lock holder expire response"},
     {Zab | Multi | Store, KeywordKind::CommandVerb, "client conn name skew"},
     {Paxos, KeywordKind::CommandVerb, "propose"},
     {Zab | Multi, KeywordKind::NodeRoleSelector, "observers"},
@@ -47,7 +47,7 @@ constexpr Row Table[] = {
     {Zab | Multi | Store, KeywordKind::Event, "serving snapshot"},
     {Paxos, KeywordKind::Event, "accepted chosen learned"},
     {Paxos | Multi, KeywordKind::Event, "promised"},
-    {Zab, KeywordKind::Expectation, "epoch sync"},
+    {Zab, KeywordKind::Expectation, "epoch sync voters"},
     {Zab | Multi, KeywordKind::Expectation, "leader committed fired"},
     {Zab | Multi | Store, KeywordKind::Expectation, "response responses present absent converged"},
     {Paxos, KeywordKind::Expectation, "chosen learned"},
@@ -117,17 +117,27 @@ public:
     void verb(const Command& command) {
         const std::string_view keyword = std::visit(
             overload{
-                [](const Propose&) { return "propose"; }, [](const Reset&) { return "reset"; },
-                [](const ExpireSession&) { return "expire"; }, [](const Skew&) { return "skew"; },
+                [](const Propose&) { return "propose"; },
+                [](const Reset&) { return "reset"; },
+                [](const ExpireSession&) { return "expire"; },
+                [](const Skew&) { return "skew"; },
+                [](const AddServer&) { return "add-server"; },
+                [](const RemoveServer&) { return "remove-server"; },
                 [](const RunRecipe&) { return "recipe"; },
+                [](const DropResponse&) { return "response"; },
                 [](const ClientAction& c) {
                     return c.kind == ClientAction::Kind::Release ? "lock" : c.client.empty() ? "holder" : "client";
                 },
-                [](const StartClient&) { return "client"; }, [](const ClientRequest&) { return "client"; },
-                [](const ResetClient&) { return "client"; }, [](const NameClient&) { return "name"; },
-                [](const CutClient&) { return "client"; }, [](const HealClient&) { return "client"; },
-                [](const DelayClient&) { return "client"; }, [](const OpenClientConnection&) { return "conn"; },
-                [](const SendClientBytes&) { return "conn"; }, [](const CloseClientConnection&) { return "conn"; },
+                [](const StartClient&) { return "client"; },
+                [](const ClientRequest&) { return "client"; },
+                [](const ResetClient&) { return "client"; },
+                [](const NameClient&) { return "name"; },
+                [](const CutClient&) { return "client"; },
+                [](const HealClient&) { return "client"; },
+                [](const DelayClient&) { return "client"; },
+                [](const OpenClientConnection&) { return "conn"; },
+                [](const SendClientBytes&) { return "conn"; },
+                [](const CloseClientConnection&) { return "conn"; },
                 [](const auto&) { return ""; },  // The remaining commands apply to every protocol.
             },
             command);

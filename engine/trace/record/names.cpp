@@ -10,6 +10,11 @@ std::string_view toString(Channel v) {
     return enumName(v, Names);
 }
 
+std::string_view toString(ExitKind v) {
+    static constexpr std::string_view Names[] = {"crash", "power failure", "shutdown"};
+    return enumName(v, Names);
+}
+
 std::string_view toString(Role v) {
     static constexpr std::string_view Names[] = {"DOWN", "LOOKING", "FOLLOWING", "LEADING", "OBSERVING"};
     return enumName(v, Names);

@@ -94,11 +94,25 @@ struct NodeStarted {
     std::uint32_t incarnation;
 };
 QS_FIELDS(NodeStarted, incarnation);
+enum class ExitKind : std::uint8_t {
+    Crash,
+    PowerFailure,  ///< The machine lost power, so peers and clients do not see their connections close.
+    Shutdown,      ///< The process was stopped gracefully.
+};
 struct NodeKilled {
     std::uint32_t incarnation;
-    bool powerFailure = false;  ///< The machine lost power, so peers and clients do not see their connections close.
+    ExitKind how = ExitKind::Crash;
 };
-QS_FIELDS(NodeKilled, incarnation, powerFailure);
+QS_FIELDS(NodeKilled, incarnation, how);
+/// The node is a new server with an empty disk. It is not a member until a reconfiguration makes it a voter or, if
+/// `isObserver` is set, an observer. A trace never reuses a node ID.
+struct ServerAdded {
+    bool isObserver;
+};
+QS_FIELDS(ServerAdded, isObserver);
+/// The node, which is down and not a member, was deleted together with its disk.
+struct ServerRemoved {};
+QS_FIELDS(ServerRemoved);
 struct NodeFrozen {};
 QS_FIELDS(NodeFrozen);
 struct NodeThawed {};
@@ -520,6 +534,19 @@ struct ReadOnlyChanged {
     Zxid zxid;
 };
 QS_FIELDS(ReadOnlyChanged, on, zxid);
+/// The configurations that a replica uses, after a change or at startup. The sets are NodeSet bits, and a version is
+/// the zxid that introduced the configuration. The first three fields describe the active configuration, which is
+/// committed. While `proposedVersion` is not 0, the replica also needs a quorum of the proposed configuration. A record
+/// without a node gives the version of the initial configuration.
+struct ConfigurationChanged {
+    std::uint64_t voters;
+    std::uint64_t observers;
+    Zxid version;
+    std::uint64_t proposedVoters = 0;
+    std::uint64_t proposedObservers = 0;
+    Zxid proposedVersion = {};
+};
+QS_FIELDS(ConfigurationChanged, voters, observers, version, proposedVoters, proposedObservers, proposedVersion);
 /// A command corrupted the files of a stopped node. `readable` is true if the node can still start from them.
 struct DiskDamaged {
     TextRef what;
@@ -642,14 +669,17 @@ using RecipeEvents =
 using StoreEvents = EventFamily<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
 /// Events for client network faults.
 using ClientFaultEvents = EventFamily<ClientLinkChanged>;
+/// Dynamic reconfiguration. See MembershipTracker.
+using MembershipEvents = EventFamily<ServerAdded, ServerRemoved, ConfigurationChanged>;
 
 template <class... A, class... B>
 EventFamily<A..., B...> operator+(EventFamily<A...>, EventFamily<B...>);
 template <class... E>
 std::variant<E...> variantOf(EventFamily<E...>);
 /// Any event. To add one, also give it a number in engine/trace/stream/event_numbers.def.
-using Event = decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
-                                 RecipeEvents() + StoreEvents() + ClientFaultEvents() + SlotEvents()));
+using Event =
+    decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() + RecipeEvents() +
+                       StoreEvents() + ClientFaultEvents() + SlotEvents() + MembershipEvents()));
 
 /// Matches any event type in the family F. A visitor overload that takes `const InFamily<F> auto&` serves as the
 /// default for that family. An event that matches no overload is still a compile error.
@@ -677,6 +707,7 @@ const E* as(const Record& r) {
 std::string_view toString(Channel v);
 std::string_view toString(Role v);  ///< Returns the uppercase name, such as "LOOKING" or "DOWN".
 std::string_view toString(Phase v);
+std::string_view toString(ExitKind v);
 using qs::toString;  // Keeps the overloads for IDs, MessageKind and TimerKind visible in this namespace.
 std::string_view toString(EntryKind v);
 std::string_view toString(PersistedKind v);

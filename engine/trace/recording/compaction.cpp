@@ -16,7 +16,7 @@ using Records = std::vector<const Record*>;
 using NodeStateEvents =
     EventFamily<NodeStarted, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, TimersHeld, DiskLost, DiskDamaged,
                 VoteChanged, ReadOnlyChanged, ServingStarted, ServingStopped, BallotStarted, ValueProposed,
-                BallotAbandoned, BallotPromised, ValueAccepted, ValueLearned, VotesRead>;
+                BallotAbandoned, BallotPromised, ValueAccepted, ValueLearned, VotesRead, ServerAdded, ServerRemoved>;
 /// Events that set the state of a recipe client, so that only the latest one of each type and client matters.
 using ClientStateEvents = EventFamily<ClientLearned, ClientChanged, ClientLinkChanged>;
 /// Events that a checkpoint does not need, or whose effect is in its log positions.
@@ -151,6 +151,10 @@ void Compactor::on([[maybe_unused]] const E& e) {
     } else if constexpr (IsOneOf<E, RoleChanged>) {
         retainAs(keyOf());
         if (e.role != Role::Leading) endLeadership();
+    } else if constexpr (IsOneOf<E, ConfigurationChanged>) {
+        retainAs(keyOf());
+        // Each configuration must precede the removal of the servers that it excludes.
+        m_latest.try_emplace({m_record->event.index(), {}, 1, e.version.value, {}}, Records{m_record});
     } else if constexpr (IsOneOf<E, NodeKilled>) {
         onKilled();
     } else if constexpr (IsOneOf<E, CommandIssued>) {

@@ -156,7 +156,7 @@ Text decodeText(Decoder& in, int depth = 0) {
 class PayloadDecoder {
 public:
     PayloadDecoder(std::string_view payload, const EnsembleSettings& settings, Segment& out)
-        : m_in(payload, 0), m_members(settings.membership.allMembers()), m_protocol(settings.protocol), m_out(out) {}
+        : m_in(payload, 0), m_limits{settings.membership.allMembers(), settings.protocol}, m_out(out) {}
 
     /// Returns the first error. Its location is an offset in the payload.
     std::optional<Error> decode(const std::vector<CheckerStatus>& checkers) {
@@ -226,7 +226,7 @@ private:
             const auto causeDistance = m_in.integer<std::uint64_t>();
             if (causeDistance >= record.seq) return m_in.fail("invalid cause");
             record.cause = causeDistance == 0 ? 0 : record.seq - causeDistance;
-            m_in.event(record, {m_members, m_protocol});
+            m_in.event(record, m_limits);
             visitFields(record.event, [this](const char*, const auto& field) { checkDefined(field); });
             out.push_back(record);
         });
@@ -235,7 +235,8 @@ private:
 
     void readLogPosition() {
         const NodeId node = NodeId::fromByte(m_in.integer<std::uint8_t>());
-        if (!node.canBeTraced() || !m_members.contains(node)) return m_in.fail("node is not a member of the ensemble");
+        if (!node.canBeTraced() || !m_limits.members.contains(node))
+            return m_in.fail("node is not a member of the ensemble");
         const auto read = overload{
             [this](const char*, bool& field) { field = m_in.boolean(); },
             [this](const char*, Zxid& field) { field.value = m_in.integer<decltype(field.value)>(); },
@@ -264,8 +265,7 @@ private:
     }
 
     Decoder m_in;
-    const NodeSet m_members;
-    const Protocol m_protocol;
+    FieldLimits m_limits;
     Segment& m_out;
 };
 

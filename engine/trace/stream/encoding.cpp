@@ -93,12 +93,22 @@ private:
     const FieldLimits& m_limits;
 };
 
-/// Whether the record may have no node. This is true for commands, link and client faults, recipe events and
-/// ResponseReceived.
+/// Whether the record may have no node. This is true for commands, link and client faults, recipe events, the initial
+/// configuration and ResponseReceived.
 bool mayOmitNode(const Record& r) {
     return as<CommandIssued>(r) || as<LinkChanged>(r) || as<HoldChanged>(r) || as<LinkDelayed>(r) ||
-           as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) ||
+           as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) || as<ConfigurationChanged>(r) ||
            std::visit([]<class E>(const E&) { return RecipeEvents::Contains<E>; }, r.event);
+}
+
+/// Returns false for a membership event in a protocol without reconfiguration, or with an impossible configuration.
+bool isValidMembershipEvent(const Event& event, Protocol protocol) {
+    const auto* e = std::get_if<ConfigurationChanged>(&event);
+    if (!e)
+        return protocol == Protocol::Zab ||
+               !(std::holds_alternative<ServerAdded>(event) || std::holds_alternative<ServerRemoved>(event));
+    const bool hasNodeZero = ((e->voters | e->observers | e->proposedVoters | e->proposedObservers) & 1U) != 0;
+    return protocol == Protocol::Zab && !hasNodeZero && e->voters != 0 && (e->voters & e->observers) == 0;
 }
 
 /// Whether the event requires a transaction but has none.
@@ -123,6 +133,7 @@ bool lacksTxn(const Event& event) {
                           [](const TombstonePurged& e) { return !e.txn; },
                           [](const InFamily<StoreEvents> auto&) { return false; },
                           [](const ClientLinkChanged&) { return false; },
+                          [](const InFamily<MembershipEvents> auto&) { return false; },
                       },
                       event);
 }
@@ -297,17 +308,21 @@ EnsembleSettings Decoder::settings() {
     return settings;
 }
 
-void Decoder::event(Record& record, const FieldLimits& limits) {
+void Decoder::event(Record& record, FieldLimits& limits) {
     FieldReader reader(*this, limits);
     const std::size_t nodeAt = m_at;
     record.node = NodeId::fromByte(integer<std::uint8_t>());
-    if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble");
-    if (!emplaceByNumber(integer<std::uint8_t>(), record.event)) fail("unknown event type");
+    const bool isKnownType = emplaceByNumber(integer<std::uint8_t>(), record.event);
+    if (isKnownType && as<ServerAdded>(record) && record.node.canBeTraced() && limits.protocol == Protocol::Zab)
+        limits.members.insert(record.node);
+    if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble", nodeAt);
+    if (!isKnownType) fail("unknown event type");
     if (!ok()) return;
     auto* message = std::get_if<MessageSent>(&record.event);
     if (message && limits.protocol == Protocol::MultiPaxos) message->content = SentSlot{};
     visitFields(record.event, reader);
     if (!record.node && !mayOmitNode(record)) fail("this event type requires a node", nodeAt);
+    if (!isValidMembershipEvent(record.event, limits.protocol)) fail("invalid membership change", nodeAt + 1);
     if (lacksTxn(record.event)) fail("this event type requires a transaction", nodeAt + 1);
 }
 

@@ -96,7 +96,8 @@ public:
     VirtualTime timestamp();
     EnsembleSettings settings();
     /// Reads the node and the event of `record`. Validates nodes, table indices and all enumerators except error codes.
-    void event(Record& record, const FieldLimits& limits);
+    /// A ServerAdded event adds its node to `limits.members`.
+    void event(Record& record, FieldLimits& limits);
     /// Returns null after an error.
     tree::TxnPtr txn();
     /// Reads the tree after transaction `zxid`. Returns null after an error.

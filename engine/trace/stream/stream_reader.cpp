@@ -36,7 +36,7 @@ TxnEntry readTxn(Decoder& c, std::uint32_t txns) {
 }
 
 /// Reads one record and validates its sequence number and time against `before`, the previous record.
-Record readRecord(Decoder& c, const FieldLimits& limits, const Record& before) {
+Record readRecord(Decoder& c, FieldLimits& limits, const Record& before) {
     Record r;
     r.seq = c.integer<std::uint64_t>();
     if (r.seq != before.seq + 1) c.fail("record numbers are not consecutive");
@@ -69,7 +69,6 @@ void StreamReader::continueWith(std::string_view bytes) {
 }
 
 Result<Batch> StreamReader::next(std::size_t limit) {
-    const NodeSet members = m_settings.membership.allMembers();
     Batch batch;
     while (m_at < m_bytes.size() && batch.records.size() < limit) {
         Decoder c(m_bytes, m_at);
@@ -91,7 +90,9 @@ Result<Batch> StreamReader::next(std::size_t limit) {
             c.verifyChecksum(m_at);
             if (c.ok()) batch.txns.back().treeAfterTxn = std::move(state);
         } else if (kind == 'R') {
-            const Record r = readRecord(c, {members, m_settings.protocol, m_texts, m_txns}, m_last);
+            FieldLimits limits{m_nodes, m_settings.protocol, m_texts, m_txns};
+            const Record r = readRecord(c, limits, m_last);
+            m_nodes = limits.members;
             c.verifyChecksum(m_at);
             if (c.ok()) batch.records.push_back(m_last = r);
         } else {

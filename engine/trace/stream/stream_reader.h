@@ -28,13 +28,16 @@ public:
     /// Continues the stream with `bytes`, which must start at a section boundary. Error offsets are then relative to
     /// `bytes`. Requires: next() has consumed all earlier bytes.
     void continueWith(std::string_view bytes);
+    /// Accepts records about any node. The trace of a single server does not introduce the servers that join.
+    void allowAnyNode() { m_nodes = NodeSet{~std::uint64_t{1}}; }
 
 private:
     StreamReader(std::string_view bytes, EnsembleSettings settings, std::size_t at)
-        : m_bytes(bytes), m_settings(std::move(settings)), m_at(at) {}
+        : m_bytes(bytes), m_settings(std::move(settings)), m_nodes(m_settings.membership.allMembers()), m_at(at) {}
 
     std::string_view m_bytes;
     EnsembleSettings m_settings;
+    NodeSet m_nodes;   ///< the nodes that records may refer to
     std::size_t m_at;  ///< offset of the next section in m_bytes
     std::uint32_t m_texts = 1;
     std::uint32_t m_txns = 1;

@@ -80,7 +80,14 @@ public:
     Description operator()(const NodeStarted& e) const {
         return e.incarnation == 1 ? tr("started") : tr("restarted from disk");
     }
-    Description operator()(const NodeKilled& e) const { return e.powerFailure ? tr("lost power") : tr("crashed"); }
+    Description operator()(const NodeKilled& e) const {
+        if (e.how == ExitKind::Shutdown) return tr("was shut down");
+        return e.how == ExitKind::PowerFailure ? tr("lost power") : tr("crashed");
+    }
+    Description operator()(const ServerAdded& e) const {
+        return e.isObserver ? tr("was created to join as an observer") : tr("was created to join as a voter");
+    }
+    Description operator()(const ServerRemoved&) const { return tr("was deleted"); }
     Description operator()(const NodeFrozen&) const { return tr("was frozen"); }
     Description operator()(const NodeThawed&) const { return tr("was thawed"); }
     Description operator()(const NodeSlowed& e) const {
@@ -303,6 +310,16 @@ public:
     Description operator()(const TreeReset& e) const { return tr("reset its tree to zxid %1", e.zxid); }
     Description operator()(const ServingStarted& e) const { return tr("started serving clients at zxid %1", e.zxid); }
     Description operator()(const ServingStopped&) const { return tr("stopped serving clients"); }
+    Description operator()(const ConfigurationChanged& e) const {
+        const auto members = [this](std::uint64_t voters, std::uint64_t observers) {
+            return observers == 0 ? tr("voters %1", names(voters, ","))
+                                  : tr("voters %1; observers %2", names(voters, ","), names(observers, ","));
+        };
+        if (e.proposedVersion == Zxid{})
+            return tr("uses configuration %1 (%2)", e.version, members(e.voters, e.observers));
+        return tr("needs quorums of configuration %1 (%2) and the proposed %3 (%4)", e.version,
+                  members(e.voters, e.observers), e.proposedVersion, members(e.proposedVoters, e.proposedObservers));
+    }
     Description operator()(const ReadOnlyChanged& e) const {
         return e.on ? tr("has no leader and entered read-only mode at %1", e.zxid) : tr("left read-only mode");
     }

@@ -26,6 +26,7 @@ bool isShownByDefault(const Record& record) {
             [](const InFamily<Always> auto&) { return true; },
             [](const InFamily<PaxosEvents> auto&) { return true; },
             [](const InFamily<StoreEvents> auto&) { return true; },
+            [](const InFamily<MembershipEvents> auto&) { return true; },
             [](const InFamily<Never> auto&) { return false; },
             [](const CommandIssued& e) { return e.source != CommandSource::ExternalClient; },
             [](const Persisted& e) { return e.what == PersistedKind::Truncation || e.what == PersistedKind::Snapshot; },

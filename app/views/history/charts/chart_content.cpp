@@ -133,7 +133,8 @@ ChartContent availability(const ActivityHistory& activity, const TimeSpan& span,
         VirtualTime reached = span.from;
         const auto add = [&](VirtualTime end, ServiceState service) {
             end = std::min(end, to);
-            if (end > reached) lane.intervals.append({inSeconds(reached), inSeconds(end), service});
+            if (end > reached && service != ServiceState::Absent)
+                lane.intervals.append({inSeconds(reached), inSeconds(end), service});
             reached = std::max(reached, end);
         };
         for (const auto& outage : outages) {

@@ -71,6 +71,7 @@ QColor colorOf(ServiceState service, const Theme& theme) {
         case ServiceState::Frozen:
             return theme.frozenNode;
         case ServiceState::Down:
+        case ServiceState::Absent:
             break;
     }
     return theme.downNode;
@@ -95,6 +96,7 @@ void paintServiceState(QPainter& p, const QRectF& where, ServiceState service, c
             p.setPen(QPen(color, 2));
             break;
         case ServiceState::Down:
+        case ServiceState::Absent:
             p.setPen(QPen(color, 2, Qt::DotLine));
             break;
     }
@@ -126,6 +128,7 @@ QString legendSymbolOf(ServiceState service) {
         case ServiceState::Frozen:
             return u"▨"_s;
         case ServiceState::Down:
+        case ServiceState::Absent:
             break;
     }
     return u"┅"_s;

@@ -118,9 +118,10 @@ QString ChartText::serviceLabel(ServiceState serviceLabel) {
         case ServiceState::Frozen:
             return tr("frozen");
         case ServiceState::Down:
+        case ServiceState::Absent:
             break;
     }
-    return tr("crashed");
+    return tr("down");
 }
 
 QString ChartText::faultBandLabel(const FaultBand& band) {

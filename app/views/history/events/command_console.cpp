@@ -130,12 +130,12 @@ void CommandConsole::makeInput() {
     m_line->setPlaceholderText(tr("Command, such as kill leader"));
     m_line->setClearButtonEnabled(true);
     m_line->setToolTip(
-        tr("kill, restart, freeze, thaw NODES\n"
+        tr("kill, stop, restart, freeze, thaw NODES; add-server [observer]; remove-server NODE\n"
            "cut, heal A->B or A<->B; heal all\n"
            "hold, release, deliver, drop, duplicate [KIND] A->B; hold timers NODES; fire TIMER NODES\n"
            "disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok\n"
            "client NAME at NODES; client NAME: create PATH DATA\n"
-           "drop, expire, cut, heal client NAME; delay client NAME TIME\n"
+           "drop, drop response, expire, cut, heal client NAME; delay client NAME TIME\n"
            "NODES: a node ID, a comma-separated list, leader, or all\n"
            "Press Tab to complete a word, and Up or Down to browse the history."));
     m_line->installEventFilter(this);

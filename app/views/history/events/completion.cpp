@@ -17,10 +17,10 @@ QStringList nodeSetKeywords() {
 }
 
 QStringList verbs() {
-    return {u"kill"_s, u"restart"_s, u"freeze"_s,  u"thaw"_s,  u"cut"_s,   u"heal"_s,     u"client"_s,
-            u"hold"_s, u"release"_s, u"deliver"_s, u"drop"_s,  u"fire"_s,  u"delay"_s,    u"clog"_s,
-            u"disk"_s, u"slow"_s,    u"skew"_s,    u"drift"_s, u"reset"_s, u"poweroff"_s, u"duplicate"_s,
-            u"name"_s, u"recipe"_s,  u"propose"_s, u"expire"_s};
+    return {u"kill"_s, u"restart"_s, u"freeze"_s,  u"thaw"_s,   u"cut"_s,   u"heal"_s,       u"client"_s,
+            u"hold"_s, u"release"_s, u"deliver"_s, u"drop"_s,   u"fire"_s,  u"delay"_s,      u"clog"_s,
+            u"disk"_s, u"slow"_s,    u"skew"_s,    u"drift"_s,  u"reset"_s, u"poweroff"_s,   u"duplicate"_s,
+            u"name"_s, u"recipe"_s,  u"propose"_s, u"expire"_s, u"stop"_s,  u"add-server"_s, u"remove-server"_s};
 }
 
 QStringList messageKinds() {
@@ -56,7 +56,9 @@ public:
             return m_vocabulary.clients;
         if (isOneOf(verb, {u"kill"_s, u"freeze"_s})) return nodesThen({}) + nodesOnly({u"holder"_s, u"client"_s});
         if (verb == u"thaw") return nodesThen({}) + nodesOnly({u"client"_s});
-        if (isOneOf(verb, {u"restart"_s, u"poweroff"_s, u"propose"_s})) return nodesThen({});
+        if (verb == u"add-server") return nodesOnly({u"observer"_s});
+        if (isOneOf(verb, {u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}))
+            return nodesThen({});
         if (verb == u"slow") return nodesThen({u"ok"_s, u"5ms"_s});
         if (verb == u"skew") return nodesThen({u"3s"_s, u"-3s"_s, u"0ms"_s});
         if (verb == u"drift") return nodesThen({u"1000"_s, u"1100"_s, u"900"_s});

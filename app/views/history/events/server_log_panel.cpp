@@ -71,6 +71,10 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     showServer(currentServer());
 }
 
+void ServerLogPanel::addServer(NodeId server, const QString& log) {
+    if (m_logs.emplace(server, log).second) m_server->addItem(tr("Node %1").arg(server.value), server.value);
+}
+
 void ServerLogPanel::followSelection() {
     const NodeId selected = m_state.selectedNode();
     if (std::exchange(m_selected, selected) == selected) return;

@@ -26,6 +26,9 @@ public:
     /// `state`.
     ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state, QWidget* parent = nullptr);
 
+    /// Does nothing if the panel already has the server.
+    void addServer(NodeId server, const QString& log);
+
     void setTheme(const Theme& theme);
     void focusSearchField() override;
     /// Reads any new log output. A visible panel does this automatically twice per second.
@@ -39,7 +42,7 @@ private:
     bool matchesFilter(const QString& line) const;
     NodeId currentServer() const;
 
-    const std::map<NodeId, QString> m_logs;
+    std::map<NodeId, QString> m_logs;
     ViewState& m_state;
     NodeId m_selected;
     Theme m_theme;

@@ -33,7 +33,8 @@ void SequenceDiagram::setTheme(const Theme& theme) {
 }
 
 SequenceGeometry SequenceDiagram::sequenceGeometry() const {
-    return {m_index.settings(), viewport()->size(), static_cast<std::size_t>(verticalScrollBar()->value())};
+    return {m_index.settings().protocol, m_index.liveState().membershipTracker().allServers(), viewport()->size(),
+            static_cast<std::size_t>(verticalScrollBar()->value())};
 }
 
 void SequenceDiagram::rebuild() {

@@ -39,15 +39,15 @@ QColor colorOf(SequencePhase phase, const Theme& theme) {
 
 }  // namespace
 
-SequenceGeometry::SequenceGeometry(const trace::EnsembleSettings& settings, QSize viewport, std::size_t firstVisibleRow)
+SequenceGeometry::SequenceGeometry(Protocol protocol, NodeSet nodes, QSize viewport, std::size_t firstVisibleRow)
     : size(viewport),
       firstRow(firstVisibleRow),
       headerHeight(scaled(34)),
       rowHeight(scaled(22)),
       left(scaled(76)),
-      right(viewport.width() - (settings.protocol == Protocol::Eventual ? scaled(16) : scaled(156))) {
-    std::vector<NodeId> lanes = settings.membership.allMembers().nodes();
-    if (traitsOf(settings.protocol).hasZnodes) lanes.insert(lanes.begin(), NodeId{});
+      right(viewport.width() - (protocol == Protocol::Eventual ? scaled(16) : scaled(156))) {
+    std::vector<NodeId> lanes = nodes.nodes();
+    if (traitsOf(protocol).hasZnodes) lanes.insert(lanes.begin(), NodeId{});
     // The outer lifelines need only enough space for their headings.
     const auto count = static_cast<qreal>(lanes.size());
     const qreal margin = std::min<qreal>(scaled(90), (right - left) / count / 2);

@@ -13,7 +13,7 @@ namespace qs::app {
 
 /// The positions within the viewport, in device-independent pixels.
 struct SequenceGeometry {
-    SequenceGeometry(const trace::EnsembleSettings& settings, QSize viewport, std::size_t firstVisibleRow);
+    SequenceGeometry(Protocol protocol, NodeSet nodes, QSize viewport, std::size_t firstVisibleRow);
 
     /// Returns the number of rows that fit completely. The result is at least 1.
     std::size_t rowsPerPage() const;

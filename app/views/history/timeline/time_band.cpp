@@ -21,14 +21,14 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     : TimeStrip(parent),
       m_index(index),
       m_state(state),
-      m_band(index.records(), index.intervals(), index.membership()) {
+      m_band(index.records(), index.intervals(), index.settings().membership) {
     setObjectName(QStringLiteral("timeBand"));
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::PointingHandCursor);
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::restarted, this, [this] {
-        reconstruct(m_band, m_index.records(), m_index.intervals(), m_index.membership());
+        reconstruct(m_band, m_index.records(), m_index.intervals(), m_index.settings().membership);
         m_scrollOffset = 0;
     });
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);

@@ -51,6 +51,8 @@ TimeBandIndex::TimeBandIndex(const RecordStore& records, const IntervalIndex& in
     const trace::Checkpoint& checkpoint = records.checkpoint();
     m_read = m_events.front().firstSeq = m_events.front().lastSeq = checkpoint.lastSeq;
     m_events.front().startTime = m_events.front().endTime = checkpoint.time;
+    for (const trace::Record& record : checkpoint.retained)
+        m_membership.apply(record);
     m_leaderSpans.push_back(leaderAt(m_read));
     for (const trace::Record& record : checkpoint.retained)
         trackLockHolder(record);
@@ -63,10 +65,21 @@ bool TimeBandIndex::readNewRecords() {
     return m_changed;
 }
 
+void TimeBandIndex::trackMembership(const trace::Record& r) {
+    const NodeSet before = m_membership.committed().allMembers();
+    m_membership.apply(r);
+    const NodeSet after = m_membership.committed().allMembers();
+    if (const NodeSet left = before.without(after); !left.empty()) add(TimeBandEvent::Kind::Left, r).nodes = left;
+    if (const NodeSet joined = after.without(before); !joined.empty())
+        add(TimeBandEvent::Kind::Joined, r).nodes = joined;
+}
+
 void TimeBandIndex::apply(const trace::Record& r) {
+    if (trace::MembershipTracker::isRelevant(r)) return trackMembership(r);
     trackFaults(r);
     trackClientFault(r);
-    if (r.node && m_membership.allMembers().contains(r.node) && m_intervals.spanAt(r.node, r.seq).seq == r.seq)
+    if (r.node && m_membership.servers().allMembers().contains(r.node) &&
+        m_intervals.spanAt(r.node, r.seq).seq == r.seq)
         trackLeader(r);
     if (trace::as<trace::Committed>(r)) trackCommit(r);
     if (trace::as<trace::ValueChosen>(r)) add(TimeBandEvent::Kind::Committed, r);
@@ -169,7 +182,7 @@ void TimeBandIndex::unpinPositions() {
 /// If there are several leaders, returns the one with the highest epoch. Frozen leaders are ignored.
 LeaderSpan TimeBandIndex::leaderAt(std::uint64_t seq) const {
     LeaderSpan now{0, {}, {}};
-    for (const NodeId id : m_membership.allMembers().nodes()) {
+    for (const NodeId id : m_membership.servers().allMembers().nodes()) {
         const NodeSpan& node = m_intervals.spanAt(id, seq);
         const bool leads = node.isServing && !node.isFrozen && node.role == trace::Role::Leading;
         if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
@@ -277,10 +290,10 @@ void TimeBandIndex::trackSessionExpiry(const trace::Record& r) {
 
 bool TimeBandIndex::reachesQuorum(NodeId leader) const {
     NodeSet reached;
-    for (const NodeId voter : m_membership.voters.nodes())
+    for (const NodeId voter : m_membership.servers().voters.nodes())
         if (m_intervals.spanAt(voter, m_read).isAlive && canReach(leader, voter) && canReach(voter, leader))
             reached.insert(voter);
-    return m_membership.isQuorum(reached);
+    return m_membership.servers().isQuorum(reached);
 }
 
 // --- Faults --------------------------------------------------------------------------------------------------------
@@ -288,11 +301,15 @@ bool TimeBandIndex::reachesQuorum(NodeId leader) const {
 void TimeBandIndex::trackFaults(const trace::Record& r) {
     for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
         if (fault.injectedSeq == 0 || fault.injectedSeq > r.seq) continue;
+        const auto* killed = trace::as<trace::NodeKilled>(r);
+        const bool isShutdown = killed && killed->how == trace::ExitKind::Shutdown;
+        if (isShutdown && !m_membership.committed().allMembers().contains(r.node)) continue;  // The node has left.
         TimeBandEvent& event =
             add(fault.endSeq == r.seq ? TimeBandEvent::Kind::Recovered : TimeBandEvent::Kind::Fault, r, fault.kind);
         for (const NodeId node : {fault.from, fault.to})
             if (node) event.nodes.insert(node);
         if (fault.kind == FaultKind::Cut) event.sideSizes = sides();
+        event.isShutdown = isShutdown;
     }
 }
 
@@ -325,7 +342,7 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
 
 /// Returns the sizes of the groups of nodes that cannot reach each other in either direction, even indirectly.
 std::vector<int> TimeBandIndex::sides() const {
-    std::vector<NodeId> left = m_membership.allMembers().nodes();
+    std::vector<NodeId> left = m_membership.servers().allMembers().nodes();
     std::vector<int> out;
     while (!left.empty()) {
         std::vector<NodeId> side{left.back()};

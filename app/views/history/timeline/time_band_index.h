@@ -12,7 +12,7 @@
 
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
-#include "engine/base/membership.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace qs::app {
 
@@ -28,6 +28,8 @@ struct TimeBandEvent {
         Fault,           ///< A fault of type `fault` started.
         Recovered,       ///< A fault of type `fault` ended.
         Client,          ///< A fault affecting `client` started or ended. `clientFault` identifies the fault.
+        Joined,          ///< `nodes` became members.
+        Left,            ///< `nodes` are no longer members.
         /// A placeholder added by pinPositions(). Positions up to this placeholder do not change while the user views
         /// an earlier time.
         Pinned,
@@ -47,6 +49,7 @@ struct TimeBandEvent {
     /// True if the user issued a command since the previous event but no virtual time passed. This happens during
     /// manual stepping, or when the user injects several faults while paused.
     bool isManualStep = false;
+    bool isShutdown = false;  ///< For Dead faults, whether the nodes were stopped gracefully.
     ClientFault clientFault{};
     /// For Kind::Client, the client's name at the time of the event. Empty if the fault command specified a connection
     /// instead of a client.
@@ -116,6 +119,7 @@ private:
     void apply(const trace::Record& r) override;
     LeaderSpan leaderAt(std::uint64_t seq) const;
     void trackLeader(const trace::Record& r);
+    void trackMembership(const trace::Record& r);
     void trackFaults(const trace::Record& r);
     void trackClientFault(const trace::Record& r);
     void trackBallot(const trace::Record& r);
@@ -136,7 +140,7 @@ private:
 
     const RecordStore& m_records;
     const IntervalIndex& m_intervals;
-    const Membership m_membership;
+    trace::MembershipTracker m_membership;
     std::uint64_t m_read = 0;  ///< Sequence number of the record that is being applied or was applied last.
     std::vector<TimeBandEvent> m_events;
     std::vector<LeaderSpan> m_leaderSpans;

@@ -45,7 +45,7 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
             return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
         }
         case FaultKind::Dead:
-            return (begins ? tr("%1 crashed") : tr("%1 restarted")).arg(nodes);
+            return (!begins ? tr("%1 restarted") : event.isShutdown ? tr("%1 stopped") : tr("%1 crashed")).arg(nodes);
         case FaultKind::Frozen:
             return (begins ? tr("%1 frozen") : tr("%1 thawed")).arg(nodes);
         case FaultKind::Slow:
@@ -112,6 +112,10 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
         case TimeBandEvent::Kind::Fault:
         case TimeBandEvent::Kind::Recovered:
             return faultLabel(event, isBrief);
+        case TimeBandEvent::Kind::Joined:
+            return tr("%1 joined").arg(nodeListText(event.nodes));
+        case TimeBandEvent::Kind::Left:
+            return tr("%1 removed").arg(nodeListText(event.nodes));
         case TimeBandEvent::Kind::LeaderChanged:
         case TimeBandEvent::Kind::Pinned:
             break;

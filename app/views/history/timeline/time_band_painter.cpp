@@ -22,8 +22,12 @@ QColor fillOf(const QColor& line, const Theme& theme) {
                           : QColor::fromHslF(line.hslHueF(), 0.7F, 0.94F);
 }
 
+bool isMembershipChange(const TimeBandEvent& event) {
+    return event.kind == TimeBandEvent::Kind::Joined || event.kind == TimeBandEvent::Kind::Left;
+}
+
 bool isRecovery(const TimeBandEvent& event) {
-    return event.kind == TimeBandEvent::Kind::Recovered ||
+    return event.kind == TimeBandEvent::Kind::Recovered || isMembershipChange(event) ||
            (event.kind == TimeBandEvent::Kind::Client && event.clientFault == TimeBandEvent::ClientFault::Recovered);
 }
 
@@ -39,6 +43,7 @@ Icon iconOf(const TimeBandEvent& event) {
     if (event.kind == TimeBandEvent::Kind::NoQuorum) return Icon::Warning;
     if (event.kind == TimeBandEvent::Kind::Refused || event.kind == TimeBandEvent::Kind::OutcomeUnknown)
         return Icon::Close;
+    if (isMembershipChange(event)) return Icon::Servers;
     if (isRecovery(event)) return Icon::Heal;
     if (event.kind == TimeBandEvent::Kind::Client) return iconOf(event.clientFault);
     if (event.kind == TimeBandEvent::Kind::SessionExpired) return Icon::Clock;

@@ -47,13 +47,15 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
     m_catchUpTimer.setSingleShot(true);
     connect(&m_catchUpTimer, &QTimer::timeout, this, &LogGrid::onUpdated);
-    connect(&index, &TraceIndex::restarted, this, [this] {
+    const auto rebuild = [this] {
         m_content = makeLogContent(m_index);
-        m_content->readNewRecords();
+        if (!m_content->readNewRecords()) m_catchUpTimer.start();
         m_columnKey = 0;
         m_follow = true;
-        updateScrollBars();
-    });
+        updateMetrics();
+    };
+    connect(&index, &TraceIndex::restarted, this, rebuild);
+    connect(&index, &TraceIndex::membershipChanged, this, rebuild);
     connect(&index, &TraceIndex::updated, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
     connect(&state, &ViewState::selectionChanged, this, &LogGrid::syncSelection);

@@ -18,10 +18,9 @@ std::uint64_t ifReached(std::uint64_t eventSeq, std::uint64_t seq) {
 
 }  // namespace
 
-TxnLogIndex::TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals,
-                         const trace::EnsembleSettings& setting)
+TxnLogIndex::TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
     : m_records(records), m_intervals(intervals) {
-    for (const NodeSet& side : {setting.membership.voters, setting.membership.observers}) {
+    for (const NodeSet& side : {membership.voters, membership.observers}) {
         for (const NodeId id : side.nodes())
             m_replicas.push_back(id);
     }
@@ -49,6 +48,7 @@ void TxnLogIndex::restore(const trace::Checkpoint& checkpoint) {
     for (const trace::Record& record : checkpoint.retained)
         if (transactionOf(record)) apply(record);
     for (const auto& [node, log] : checkpoint.logs) {
+        if (!replica(node)) continue;
         Replica& row = *replica(node);
         addHistory({}, log.lastLoggedTxn, seq);
         for (TxnRef txn = log.lastLoggedTxn; txn; txn = tables.previous(txn)) {
@@ -147,6 +147,7 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
                           [](const trace::ClientLinkChanged&) { return TxnRef{}; },
                           [](const trace::MessageSent& e) { return e.txn(); },
                           [](const trace::InFamily<trace::DriverEvents> auto&) { return TxnRef{}; },
+                          [](const trace::InFamily<trace::MembershipEvents> auto&) { return TxnRef{}; },
                           [](const trace::InFamily<trace::ClientEvents> auto&) { return TxnRef{}; },
                       },
                       r.event);

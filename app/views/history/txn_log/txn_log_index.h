@@ -12,7 +12,7 @@
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
 #include "app/views/history/txn_log/history_branches.h"
-#include "engine/trace/record/ensemble_settings.h"
+#include "engine/base/membership.h"
 
 namespace qs::app {
 
@@ -48,7 +48,7 @@ struct EntryHistory {
 
 class TxnLogIndex final : private Projection {
 public:
-    TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::EnsembleSettings& setting);
+    TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
 
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();

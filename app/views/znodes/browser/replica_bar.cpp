@@ -55,17 +55,20 @@ QString ReplicaBar::replicaLabel(const NodeState& node) const {
         case trace::Role::Observing:
             return tr("Node %1 (observer)").arg(toQString(node.id));
     }
-    return tr("Node %1 (crashed)").arg(toQString(node.id));
+    return (node.wasShutDown ? tr("Node %1 (stopped)") : tr("Node %1 (crashed)")).arg(toQString(node.id));
 }
 
 void ReplicaBar::refresh() {
-    if (m_replica->count() == 0) {
-        m_replica->addItem(QString(), 0);
-        m_other->addItem(tr("Compare with…"), 0);
-        for (const auto& [id, node] : m_index.nodes()) {
-            m_replica->addItem(QString(), int(id.value));
-            m_other->addItem(QString(), int(id.value));
+    for (QComboBox* box : {m_replica, m_other}) {
+        if (box->count() == 0) box->addItem(box == m_other ? tr("Compare with…") : QString(), 0);
+        for (int i = box->count() - 1; i > 0; --i) {
+            if (m_index.nodes().contains(NodeId{static_cast<std::uint8_t>(box->itemData(i).toInt())})) continue;
+            if (box->currentIndex() == i) box->setCurrentIndex(0);
+            box->removeItem(i);
         }
+        int row = 0;
+        for (const auto& [id, node] : m_index.nodes())
+            if (box->itemData(++row).toInt() != id.value) box->insertItem(row, QString(), int(id.value));
     }
     const NodeId leader = m_index.leader();
     m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(toQString(leader)) : tr("Leader (none)"));

@@ -42,7 +42,6 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::ReportRequest{},
         ServersReport{
             Protocol::MultiPaxos, QStringLiteral("h"), {{NodeId{1}, 2181, 77, trace::Role::Leading}}, true, 1},
-        daemon_protocol::StopServer{NodeId{3}},
         control::SetTrigger{"Applied", "ACK", "/a", true},
         daemon_protocol::ResumeServer{NodeId{1}},
     };

@@ -128,26 +128,26 @@ private slots:
         b.add({}, 2, trace::TxnLogged{txn, Z1});
         b.add({}, 1, trace::ProposalAcked{NodeId{2}, Z1});
         index.append(b.take());
-        QCOMPARE(index.proposals().size(), std::size_t{1});
-        QVERIFY(index.proposals().front().ackedBy.contains(NodeId{2}));
-        QVERIFY(!index.proposals().front().isCommitted);
+        QCOMPARE(index.shownState().zab().proposals().size(), std::size_t{1});
+        QVERIFY(index.shownState().zab().proposals().front().ackedBy.contains(NodeId{2}));
+        QVERIFY(!index.shownState().zab().proposals().front().isCommitted);
         b.add(VirtualTime::ofMs(5), 1, trace::Committed{txn, Z1, 6});
         index.append(b.take());
-        QVERIFY(index.proposals().front().isCommitted);
+        QVERIFY(index.shownState().zab().proposals().front().isCommitted);
         b.add(VirtualTime::ofMs(5000), 1, trace::TimerFired{});
         index.append(b.take());
-        QCOMPARE(index.proposals().size(), std::size_t{1});  // the newest proposal stays visible
+        QCOMPARE(index.shownState().zab().proposals().size(), std::size_t{1});  // the newest proposal stays visible
         const auto next = b.create(Z2, "/b");
         b.add(VirtualTime::ofMs(5000), 1, trace::Proposed{next, Z2});
         index.append(b.take());
-        QCOMPARE(index.proposals().size(), std::size_t{1});
-        QVERIFY(index.proposals().front().txn == next);
+        QCOMPARE(index.shownState().zab().proposals().size(), std::size_t{1});
+        QVERIFY(index.shownState().zab().proposals().front().txn == next);
         b.add(VirtualTime::ofMs(5005), 1, trace::Committed{next, Z2, 6});
         b.add(VirtualTime::ofMs(5010), 1,
               trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}});
         b.add(VirtualTime::ofMs(9000), 1, trace::TimerFired{});
         index.append(b.take());
-        QVERIFY(index.proposals().empty());
+        QVERIFY(index.shownState().zab().proposals().empty());
         QCOMPARE(index.activity().bucketsBetween({}, VirtualTime::ofMs(250), {}, 10).front().commitCount, 1);
     }
 

@@ -373,10 +373,10 @@ private slots:
             f.b.message(3, trace::MessageKind::Ack, snapshot ? Zxid::of(Epoch{1}, 0) : Z1, f.at);
         f.add(3, trace::MessageReceived{f.add(2, ack), n(2), ack.kind, ack.channel});
         QVERIFY2(f.last().summary.endsWith(u"all 3 nodes acknowledged it."_s), qPrintable(f.last().summary));
-        QCOMPARE(f.index.proposals().back().persistedBy.size(), 3);
+        QCOMPARE(f.index.shownState().zab().proposals().back().persistedBy.size(), 3);
         f.add(2, trace::DiskLost{});
         f.index.append(f.b.take());
-        QCOMPARE(f.index.proposals().back().persistedBy, set({1, 3}));
+        QCOMPARE(f.index.shownState().zab().proposals().back().persistedBy, set({1, 3}));
     }
 
     void failedWriteChangesNothing() {

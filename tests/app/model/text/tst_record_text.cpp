@@ -109,8 +109,14 @@ private:
             add(trace::CommandIssued{source, text("kill 1 %1")});
         add(trace::NodeStarted{1});
         add(trace::NodeStarted{2});
-        add(trace::NodeKilled{1, false});
-        add(trace::NodeKilled{1, true});
+        add(trace::NodeKilled{1, trace::ExitKind::Crash});
+        add(trace::NodeKilled{1, trace::ExitKind::Shutdown});
+        add(trace::ServerAdded{false});
+        add(trace::ServerAdded{true});
+        add(trace::ServerRemoved{});
+        add(trace::ConfigurationChanged{0b0110, 0b1000, Zxid{5}});
+        add(trace::ConfigurationChanged{0b0110, 0, Zxid{5}, 0b1110, 0, Zxid{6}});
+        add(trace::NodeKilled{1, trace::ExitKind::PowerFailure});
         add(trace::NodeFrozen{});
         add(trace::NodeThawed{});
         add(trace::NodeSlowed{});

@@ -50,7 +50,8 @@ public:
     void observe() {
         const trace::Batch batch = simulator.takeBatch();
         for (const trace::Record& r : batch.records)
-            if (const auto* killed = trace::as<trace::NodeKilled>(r)) noPower[r.node] = killed->powerFailure;
+            if (const auto* killed = trace::as<trace::NodeKilled>(r))
+                noPower[r.node] = killed->how == trace::ExitKind::PowerFailure;
         index.append(batch);
         history.readNewRecords();
     }

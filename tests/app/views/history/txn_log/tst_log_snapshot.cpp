@@ -25,7 +25,7 @@ private slots:
     /// The old leader logs a write that no follower receives, and truncates it when it rejoins.
     void showsEveryStateOfAWrite() {
         SimulatorFixture bench(3);
-        TxnLogIndex logIndex(bench.index.records(), bench.index.intervals(), bench.index.settings());
+        TxnLogIndex logIndex(bench.index.records(), bench.index.intervals(), bench.index.membership());
         // Returns the successive states of the newest transaction of epoch 1 in a row, and that row's status texts.
         const auto play = [&](std::size_t row, std::initializer_list<const char*> commands, int millis) {
             for (const char* command : commands)

@@ -22,7 +22,7 @@ VirtualTime ms(int t) {
 /// previous one and return its seq.
 struct Run {
     test::IndexedRecords store;
-    TxnLogIndex logIndex{store, store.intervals, trace::EnsembleSettings{Membership::ofSize(3, 0)}};
+    TxnLogIndex logIndex{store, store.intervals, Membership::ofSize(3, 0)};
     test::Batches batches;
     int clock = 0;
 
