@@ -184,10 +184,13 @@ std::optional<Error> ClusterLifecycle::restartServer(NodeId server) {
 
 Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
     if (auto error = checkConfig()) return *error;
+    const auto before = report();
+    if (!before) return before.error();
     if (auto error = execute(command::AddServer{isObserver})) return *error;
     const auto now = report();
     if (!now) return now.error();
     const NodeId server = now->servers.last().id;
+    if (server <= before->servers.last().id) return plainError(tr("another command has removed the new server"));
     const auto hasJoined = [isObserver](const ServerStatus& status) {
         return status.isMember && (!isObserver || status.role == trace::Role::Observing);
     };
@@ -228,6 +231,9 @@ std::optional<Error> ClusterLifecycle::waitUntilServing(NodeSet servers,
     for (const QDeadlineTimer deadline(ServingTimeoutMs);; QThread::msleep(PollIntervalMs)) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
+        for (const NodeId server : servers.nodes())
+            if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0)
+                return plainError(tr("another command has removed server %1").arg(server.value));
         bool isDone = true;
         for (const ServerStatus& server : now->servers) {
             if (!servers.contains(server.id) || (server.isHealthy() && (!isReady || isReady(server)))) continue;

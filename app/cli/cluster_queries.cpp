@@ -124,12 +124,13 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     }
     printLine({});
     printTable(rows);
-    for (const ServerStatus& server : report.servers)
-        if (!server.isMember)
-            printLine(
-                u"\nServer %1 is not a member. If it does not join, run 'quorumscope cluster remove-server %2 %1'."_s
-                    .arg(server.id.value)
-                    .arg(status.name));
+    for (const ServerStatus& server : report.servers) {
+        if (server.isMember) continue;
+        printLine({});
+        printLine(u"Server %1 is not a member. If it does not join, run 'quorumscope cluster remove-server %2 %1'."_s
+                      .arg(server.id.value)
+                      .arg(status.name));
+    }
     if (!report.needsClusterRestart && std::ranges::none_of(report.servers, &ServerStatus::needsRestart)) return;
     printLine({});
     printLine(u"The configuration has changed. To apply it, run 'quorumscope cluster restart %1%2'."_s.arg(

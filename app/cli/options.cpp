@@ -264,7 +264,9 @@ void ArgumentParser::addEnsembleOptions(CLI::App& app, bool includesSimulator) {
         includesSimulator ? "zab (default), multipaxos, or eventual (an AP store, in the simulator only)"
                           : "zab (default) or multipaxos",
         oneOf(m_protocol, protocols));
-    add("--port,--client-port", "P", "Client port of server 1; the others use consecutive ports (default: 2181)",
+    add("--port,--client-port", "P",
+        "Client port of server 1; the others use consecutive ports (default: 2181). Local servers talk to each other "
+        "on free ports from about P+100",
         integer(out.clientPort, sim::Bounds<quint16>{1, MaxPort}));
     add("--listen", "ADDRESS",
         "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
@@ -327,7 +329,7 @@ void ArgumentParser::addRun() {
                                "scenario lets a write commit but drops its response, and then kills the leader:\n\n"
                                "  ensemble zab replicas=3\n"
                                "  on leader proposed path=/order within 60s\n"
-                               "    drop client python3\n"
+                               "    drop response client python3\n"
                                "  expect present path=/order on leader\n"
                                "  kill leader\n"
                                "  expect leader");

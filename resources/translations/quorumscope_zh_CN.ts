@@ -1966,10 +1966,6 @@
         <translation>它先复制 Leader 的数据，这样写入就不必等待它。</translation>
     </message>
     <message>
-        <source>Node %1 was deleted</source>
-        <translation>节点 %1 已删除</translation>
-    </message>
-    <message>
         <source>The ensemble no longer needs it for any quorum.</source>
         <translation>集群的任何多数派都不再需要它。</translation>
     </message>
@@ -2016,6 +2012,10 @@
     <message>
         <source>A change needs a quorum of both configurations, so they can never decide separately.</source>
         <translation>变更需要新旧两个配置各自的多数派，因此两者绝不会各自做出决定。</translation>
+    </message>
+    <message>
+        <source>Node %1 was removed</source>
+        <translation>节点 %1 已移除</translation>
     </message>
 </context>
 <context>
@@ -2472,10 +2472,6 @@
         <translation>已冻结</translation>
     </message>
     <message>
-        <source>node %1 crashed</source>
-        <translation>节点 %1 已崩溃</translation>
-    </message>
-    <message>
         <source>node %1 frozen</source>
         <translation>节点 %1 已冻结</translation>
     </message>
@@ -2530,6 +2526,10 @@
     <message>
         <source>down</source>
         <translation>停机</translation>
+    </message>
+    <message>
+        <source>node %1 down</source>
+        <translation>节点 %1 停机</translation>
     </message>
 </context>
 <context>
@@ -3265,6 +3265,14 @@
         <source>Commit the next write, then drop the response</source>
         <translation>提交下一次写入，然后丢弃响应</translation>
     </message>
+    <message>
+        <source>The client&apos;s next write will be committed, and its response will be dropped. To cancel, break its connection.</source>
+        <translation>该客户端的下一次写入将被提交，其响应将被丢弃。断开其连接即可取消。</translation>
+    </message>
+    <message>
+        <source>Drop next write response</source>
+        <translation>丢弃下一次写入的响应</translation>
+    </message>
 </context>
 <context>
     <name>ClientZnodeSource</name>
@@ -3420,6 +3428,10 @@
         <source>the setting was not saved: %1</source>
         <translation>设置未保存：%1</translation>
     </message>
+    <message>
+        <source>this server has missed a membership change; start it before you disable reconfiguration</source>
+        <translation>此服务器错过了一次成员变更；请先启动它，再禁用重配置</translation>
+    </message>
 </context>
 <context>
     <name>ClusterConfigView</name>
@@ -3514,6 +3526,14 @@
         <source>the removal of server %1 is incomplete after 60 s; it will continue when the cluster has a quorum</source>
         <translation>服务器 %1 的移除在 60 秒后仍未完成；集群恢复多数派后将继续</translation>
     </message>
+    <message>
+        <source>another command has removed the new server</source>
+        <translation>新服务器已被另一条命令移除</translation>
+    </message>
+    <message>
+        <source>another command has removed server %1</source>
+        <translation>服务器 %1 已被另一条命令移除</translation>
+    </message>
 </context>
 <context>
     <name>ClusterList</name>
@@ -3562,6 +3582,10 @@
     <message>
         <source>No quorum</source>
         <translation>无多数派</translation>
+    </message>
+    <message>
+        <source>First port %1</source>
+        <translation>起始端口 %1</translation>
     </message>
 </context>
 <context>
@@ -3754,10 +3778,6 @@
         <translation>移除服务器</translation>
     </message>
     <message>
-        <source>Server %1 will leave the cluster, and its copy of the data will be deleted. Its clients must connect to another server.</source>
-        <translation>服务器 %1 将退出集群，它的数据副本将被删除。它的客户端必须连接到其他服务器。</translation>
-    </message>
-    <message>
         <source>Add a &amp;voter</source>
         <translation>添加投票节点(&amp;V)</translation>
     </message>
@@ -3768,6 +3788,10 @@
     <message>
         <source>The cluster is not running.</source>
         <translation>集群未运行。</translation>
+    </message>
+    <message>
+        <source>Server %1 will leave the cluster, and its copy of the data will be deleted. Its clients must connect to another server. If it is the leader, all clients reconnect after an election.</source>
+        <translation>服务器 %1 将退出集群，它的数据副本将被删除。它的客户端必须连接到其他服务器。如果它是 Leader，所有客户端都会在选举后重新连接。</translation>
     </message>
 </context>
 <context>
@@ -3819,10 +3843,6 @@
     <message>
         <source>Unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>已停止</translation>
     </message>
     <message>
         <source>Frozen</source>
@@ -3891,6 +3911,10 @@
     <message>
         <source>Remove the server from the cluster, and delete its data</source>
         <translation>将服务器移出集群，并删除其数据</translation>
+    </message>
+    <message>
+        <source>Not running</source>
+        <translation>未运行</translation>
     </message>
 </context>
 <context>
@@ -8574,10 +8598,6 @@ token (czxid) %4</source>
         <translation>使用与 Apache ZooKeeper 相同的超时设置：会话超时为 4 到 40 秒，Leader 故障后有半秒以上无法写入。更短的超时可能掩盖程序中的缺陷。</translation>
     </message>
     <message>
-        <source>Optional folder with your own configuration files</source>
-        <translation>可选：包含你自己的配置文件的文件夹</translation>
-    </message>
-    <message>
         <source>Equivalent command</source>
         <translation>等效命令</translation>
     </message>
@@ -8628,6 +8648,10 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Existing zoo.cfg files</source>
         <translation>现有 zoo.cfg 文件(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Optional folder with your own files</source>
+        <translation>可选：包含你自己的配置文件的文件夹</translation>
     </message>
 </context>
 <context>
@@ -17143,6 +17167,10 @@ token (czxid) %4</source>
     <message>
         <source>snapshot</source>
         <translation>快照</translation>
+    </message>
+    <message>
+        <source>voters %1</source>
+        <translation>投票节点 %1</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@ import contextlib
 import json
 import os
 import pathlib
+import shutil
 import signal
 import socket
 import subprocess
@@ -100,7 +101,7 @@ class Subcommands(Case):
 
         demo.ok("stop", 2)
         self.assertEqual(self.states()[1], "stopped")
-        window.shows("clusterServers", "2|Stopped")
+        window.shows("clusterServers", "2|Not running")
         self.refused(1, "already down", "stop", 2)
         self.refused(1, "keep a quorum", "restart", "--rolling")
         demo.ok("stop", 3)
@@ -274,6 +275,26 @@ class BadInput(Case):
             self.assertTrue(zk.exists("/kept"))
             stop(zk)
             self.cluster.ok("status")
+
+    def test_server_rejoins_after_all_its_peers_were_replaced(self):
+        self.create()
+        self.cluster.ok("stop", 1)
+        for command in (["add-server"], ["add-server"], ["remove-server", 2], ["remove-server", 3]):
+            self.cluster.ok(*command)
+        self.refused(2, "has missed a membership change", "config", "reconfigEnabled=false")
+        self.cluster.ok("start", 1)
+
+    def test_membership_changes_after_all_data_was_deleted(self):
+        self.create()
+        for command in ("restart", "restart", "add-server", "stop"):
+            self.cluster.ok(command)
+        for data in pathlib.Path(self.cluster.directory).glob("*/data/version-2"):
+            shutil.rmtree(data)
+        notes = pathlib.Path(self.cluster.directory, "4", "zoo.cfg.dynamic.backup")
+        notes.write_text("mine")
+        self.cluster.start()
+        self.cluster.ok("remove-server", 4)
+        self.assertTrue(notes.exists())
 
     def test_two_commands_at_once(self):
         self.create()

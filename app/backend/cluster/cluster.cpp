@@ -101,7 +101,9 @@ void removeServerFiles(const QString& directory, std::optional<Error>& failure) 
     if (QFileInfo(directory).isSymLink()) return;
     if (!QFileInfo(data).isSymLink()) removeMatching(data, {u"myid"_s, u"version-2"_s}, failure);
     QDir().rmdir(data);
-    removeMatching(directory, {u"zoo.cfg"_s, u"zoo.cfg.bak"_s, u"zoo.cfg.dynamic.*"_s}, failure);
+    static const QRegularExpression writtenByServer(uR"(^zoo\.cfg(\.bak|\.dynamic\.(next|[0-9a-f]{9,16}))?$)"_s);
+    const QStringList files = QDir(directory).entryList(QDir::Files | QDir::System).filter(writtenByServer);
+    if (!files.isEmpty()) removeMatching(directory, files, failure);
 }
 
 Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan) {
@@ -302,9 +304,13 @@ Result<ServerSet> Cluster::servers() const {
         server.logPath = serverLogPath(id);
         out.ownsData = out.ownsData && server.dataDir.startsWith(m_directory + u'/');
     }
+    const auto prepare = [cluster = *this](NodeId server) -> std::optional<Error> {
+        const auto set = cluster.servers();
+        return set ? updateServerList(*set, server) : set.error();
+    };
     if (out.ownsData)
         out.provisioner = {std::bind_front(&Cluster::createServer, *this),
-                           std::bind_front(&Cluster::removeServer, *this)};
+                           std::bind_front(&Cluster::removeServer, *this), prepare};
     return out;
 }
 
@@ -357,8 +363,8 @@ std::optional<Error> Cluster::remove() const {
             removeServerFiles(path, failure);
             removeMatching(path, {u"log"_s, u"log.1"_s}, failure);
         } else if (name.toUShort() != 0 && !QFileInfo::exists(path + u"/zoo.cfg"_s)) {
-            removeMatching(path, {u"log"_s, u"log.1"_s},
-                           failure);  // a removed server, or one with the user's own files
+            // The server has been removed, or it uses the user's own files.
+            removeMatching(path, {u"log"_s, u"log.1"_s}, failure);
         } else {
             continue;
         }

@@ -105,11 +105,14 @@ Result<QString> applyChange(const QString& text, const ConfigChange& change, int
     return out;
 }
 
-/// Returns an error if the edited configuration adds a port that is in use, so that the server could not restart.
-std::optional<Error> checkNewPorts(const ServerEntry& server, const QString& text,
-                                   const config::ConfigFileReader& read) {
+/// Returns an error if the server could not restart with the edited configuration.
+std::optional<Error> checkRestart(const ServerSet& set, const ServerEntry& server, const QString& text,
+                                  const config::ConfigFileReader& read) {
     const auto edited = config::parseZooConfig(text.toStdString(), {}, read);
     if (!edited) return edited.error();
+    if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
+        return fileError(server.configPath, ClusterConfig::tr("this server has missed a membership change; start it "
+                                                              "before you disable reconfiguration"));
     for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
         if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;
         if (const PortBlockResult block = probePortBlock(address->port, 1); block.busyPort != 0)
@@ -120,6 +123,20 @@ std::optional<Error> checkNewPorts(const ServerEntry& server, const QString& tex
 
 Result<std::string> readServerConfig(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
+}
+
+/// Returns a configuration file without its server list. Latin-1 preserves the bytes of a file in any encoding.
+QString withoutServerList(const std::string& bytes) {
+    QString out = QString::fromLatin1(QByteArrayView(bytes));
+    for (const config::Property& each : config::readProperties(bytes))
+        if (config::ServerList::isServerListKey(each.key)) out = withLine(out, bareKey(each.key), {});
+    return withLine(out, u"dynamicConfigFile"_s, {});
+}
+
+/// Returns the list without its version.
+std::string serverLines(const config::ServerList& list) {
+    const std::string text = list.text();
+    return text.substr(0, text.rfind("version="));
 }
 
 }  // namespace
@@ -145,7 +162,7 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
         const auto after = applyChange(text, bytes, index++, read);
         if (!after) return after.error();
         if (*after == text) continue;
-        if (auto error = checkNewPorts(server, *after, read)) return *error;
+        if (auto error = checkRestart(set, server, *after, read)) return *error;
         auto file = io::OutputFile::create(nativePath(server.configPath));
         if (!file) return file.error();
         if (auto error = files.emplace_back(std::move(file).value()).write(after->toLatin1().toStdString()))
@@ -159,18 +176,29 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server) {
     const auto bytes = readServerConfig(templatePath);
     if (!bytes) return bytes.error();
-    QString out = QString::fromLatin1(QByteArrayView(*bytes));
-    for (const config::Property& each : config::readProperties(*bytes))
-        if (config::ServerList::isServerListKey(each.key)) out = withLine(out, bareKey(each.key), {});
-    for (const QString& key : {u"dynamicConfigFile"_s, u"peerType"_s, u"dataLogDir"_s})
+    QString out = withoutServerList(*bytes);
+    for (const QString& key : {u"peerType"_s, u"dataLogDir"_s})
         out = withLine(out, key, {});
     const auto set = [&out](const QString& key, const QString& value) { out = withLine(out, key, key + u'=' + value); };
     set(u"dataDir"_s, QString::fromLatin1(escapedProperty(server.dataDir).toUtf8()));
     set(u"clientPort"_s, QString::number(server.clientPort));
     if (server.adminPort != 0) set(AdminPortKey, QString::number(server.adminPort));
     if (server.metricsPort != 0) set(MetricsPortKey, QString::number(server.metricsPort));
-    const std::string list = server.members.text();
-    return out.toLatin1().toStdString() + list.substr(0, list.rfind("version="));
+    return out.toLatin1().toStdString() + serverLines(server.members);
+}
+
+std::optional<Error> updateServerList(const ServerSet& set, NodeId server) {
+    const config::ServerList& list = set.newestList;
+    if (!list.servers.contains(server) || set.servers.at(server).listVersion >= list.version) return std::nullopt;
+    const QString path = set.servers.at(server).configPath;
+    const auto bytes = readServerConfig(path);
+    if (!bytes) return bytes.error();
+    const QString listPath = path + u".dynamic."_s + QString::number(list.version, 16);
+    QString problem = saveFile(listPath, serverLines(list));
+    if (problem.isEmpty())
+        problem = saveFile(path, withoutServerList(*bytes).toLatin1().toStdString() +
+                                     "dynamicConfigFile=" + escapedProperty(listPath).toStdString() + '\n');
+    return problem.isEmpty() ? std::nullopt : std::optional(plainError(problem));
 }
 
 QString escapedProperty(QString value) {

@@ -110,6 +110,7 @@ Result<ParsedServer> parseServer(const QDir& directory, const QString& path) {
         if (line == out.config.ensemble.servers.end())
             return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
         out.entry.line = line->second;
+        out.entry.listVersion = out.config.ensemble.version;
         out.entry.ports = {0, line->second.quorumAddress.port, line->second.electionAddress.port};
         if (line->second.clientAddress) client = line->second.clientAddress;
     }
@@ -171,7 +172,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
         *std::ranges::max_element(all, {}, [](const auto& each) { return each.config.ensemble.version; });
     const config::ZooConfig& any = newest.config;
     out.isReconfigEnabled = any.reconfigEnabled && any.isEnsemble() && any.protocol == Protocol::Zab;
-    if (out.isReconfigEnabled) out.membershipVersion = Zxid{any.ensemble.version};
+    if (out.isReconfigEnabled) out.newestList = any.ensemble;
     out.membership = any.isEnsemble() ? any.ensemble.membership() : Membership::ofSize(1, 0);
     out.protocol = any.protocol;
     out.limits.tick = any.tickTime;
@@ -183,7 +184,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
             if (&before == &each) break;
             if (auto error = findConflict(before, each)) return *std::move(error);
         }
-        // A server that has missed a reconfiguration learns the newer list from the others.
+        // A server that has missed a reconfiguration gets the newer list when it starts.
         config::ServerList list = each.config.ensemble;
         const bool isOutdated = out.isReconfigEnabled && list.version < any.ensemble.version;
         list.version = any.ensemble.version;
@@ -302,7 +303,7 @@ bool areCompatible(const ServerSet& one, const ServerSet& other) {
     const auto isSameServer = [](const auto& a, const auto& b) {
         return a.second.ports == b.second.ports && a.second.dataDir == b.second.dataDir;
     };
-    const bool wasReconfigured = one.membershipVersion != other.membershipVersion;
+    const bool wasReconfigured = one.newestList.version != other.newestList.version;
     return (wasReconfigured || one.membership == other.membership) && shared(one) == shared(other) &&
            std::ranges::equal(one.servers, other.servers, isSameServer);
 }

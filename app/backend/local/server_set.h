@@ -34,9 +34,10 @@ struct ServerEntry {
     QString dataDir;     ///< path of the server's dataDir
     QString logPath;     ///< path of the file that receives the server's standard error
     ServerPorts ports;
-    QUrl adminUrl = {};            ///< empty if the admin server is disabled
-    QUrl metricsUrl = {};          ///< empty if the Prometheus endpoint is disabled
-    config::ServerLine line = {};  ///< the server's entry in its own server list; unset for a standalone server
+    QUrl adminUrl = {};             ///< empty if the admin server is disabled
+    QUrl metricsUrl = {};           ///< empty if the Prometheus endpoint is disabled
+    config::ServerLine line = {};   ///< the server's entry in its own server list; unset for a standalone server
+    std::uint64_t listVersion = 0;  ///< the version of its own server list
 
     /// Returns all ports that the server uses.
     std::set<quint16> usedPorts() const;
@@ -44,11 +45,13 @@ struct ServerEntry {
 
 using ServerEntries = std::map<NodeId, ServerEntry>;
 
-/// Creates and deletes the files of servers.
+/// Creates, updates and deletes the files of servers.
 struct ServerProvisioner {
     /// `members` is the committed configuration. Leaves nothing behind on failure.
     std::function<Result<ServerEntry>(NodeId server, const config::ServerList& members)> create;
     std::function<std::optional<Error>(NodeId server)> remove;
+    /// Updates the files of a server that is about to start.
+    std::function<std::optional<Error>(NodeId server)> prepare;
 };
 
 struct ServerSet {
@@ -62,7 +65,7 @@ struct ServerSet {
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< the listen address for clients
     bool ownsData = false;                                ///< Quorumscope created the data directories
     bool isReconfigEnabled = false;
-    Zxid membershipVersion = {};
+    config::ServerList newestList = {};  ///< the source of `membership`; empty unless `isReconfigEnabled` is true
     ServerProvisioner provisioner = {};  ///< set if `ownsData` is true
 
     /// Returns why servers cannot be added or removed, or an empty text if they can.

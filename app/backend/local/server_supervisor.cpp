@@ -23,7 +23,7 @@ ServerSupervisor::ServerSupervisor(ServerSet servers, LocalTraceSource& traceSou
                                    QObject* parent)
     : QObject(parent),
       m_set(std::move(servers)),
-      m_membership(m_set.membership, m_set.membershipVersion),
+      m_membership(m_set.membership, Zxid{m_set.newestList.version}),
       m_trace(traceSource),
       m_responses(responses) {
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
@@ -33,9 +33,9 @@ void ServerSupervisor::createServers(const QString& program) {
     m_program = program;
     m_trace.collector().setKnownServers(m_set.membership.allMembers());
     // Without this version, the trace would treat the outdated configuration of some server as a change.
-    if (const Membership& members = m_set.membership; m_set.membershipVersion != Zxid{})
+    if (const Membership& members = m_set.membership; m_set.newestList.version != 0)
         m_trace.write({}, {trace::ConfigurationChanged{members.voters.bits(), members.observers.bits(),
-                                                       m_set.membershipVersion}});
+                                                       Zxid{m_set.newestList.version}}});
     for (const auto& [server, entry] : m_set.servers) {
         createServer(server);
         if (m_set.membership.allMembers().contains(server)) continue;
@@ -202,6 +202,8 @@ Text ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand>
     Server& s = m_servers.at(server);
     if (const Text problem = s.uptime.isValid() ? checkConfig() : Text(); !problem.empty())
         return makeText<Phrase::ServerFailedToStart>(server, problem);
+    if (const auto error = m_set.ownsData ? m_set.provisioner.prepare(server) : std::nullopt)
+        return makeText<Phrase::ServerFailedToStart>(server, error->message());
     s.config = readConfig(server);
     s.uptime.start();
     s.pausedFor.invalidate();

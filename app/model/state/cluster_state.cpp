@@ -55,6 +55,7 @@ const NodeState& ClusterState::node(NodeId id) const {
 
 void ClusterState::changeMembership(const trace::Record& r) {
     m_membership.apply(r);
+    m_zab.markJointQuorums(r.node, m_membership.configurationOf(r.node));
     const NodeSet existing = membership().allMembers();
     for (const NodeId id : existing.nodes()) {
         using enum NodeState::Standing;
@@ -138,7 +139,8 @@ void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid remov
 
 void ClusterState::noteWrite(trace::TxnRef txn) {
     forEachChangeBackward(*m_tables->txn(txn), [this](const tree::TxnBody& change) {
-        if (const std::string_view path = tree::pathOf(change); !path.empty()) m_lastWrittenPath = path;
+        const std::string_view path = tree::pathOf(change);
+        if (!path.empty() && !std::holds_alternative<tree::ReconfigTxn>(change)) m_lastWrittenPath = path;
         return false;
     });
 }
@@ -260,6 +262,7 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::Proposed& e) {
                 noteWrite(e.txn);
                 m_zab.apply(r, node, tables, *m_histories);
+                m_zab.markJointQuorums(r.node, m_membership.configurationOf(r.node));
             },
             [&](const trace::Committed& e) {
                 if (m_slotLog) noteWrite(e.txn);  // Multi-Paxos has no transaction before the slot is chosen.

@@ -107,6 +107,15 @@ void ZabState::onProposed(const trace::Proposed& e, const trace::Record& r, cons
     ++m_undecided[r.node];
 }
 
+void ZabState::markJointQuorums(NodeId leader, const trace::ServerConfiguration& configuration) {
+    if (configuration.latest().voters == configuration.active.voters) return;
+    for (ProposalState& p : m_proposals) {
+        if (p.leader != leader || p.isCommitted || p.zxid < configuration.proposedVersion) continue;
+        p.oldVoters = configuration.active.voters;
+        p.newVoters = configuration.latest().voters;
+    }
+}
+
 void ZabState::onPersisted(const NodeState& node, const trace::Persisted& e) {
     switch (e.what) {
         case trace::PersistedKind::Txn:

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "app/model/store/data_tree_cache.h"
+#include "engine/trace/record/membership_tracker.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::app {
@@ -45,6 +46,9 @@ struct ProposalState {
     NodeSet persistedBy;  ///< Replicas that synced the proposal to disk.
     NodeSet ackedBy;      ///< Replicas whose ACK reached the leader, before or after the commit.
     NodeSet syncedLate;   ///< Replicas that synchronized after the commit. Their ACKs are not counted.
+    /// Both sets of voters, if the proposal needs a quorum of each because the voters are changing. Otherwise empty.
+    NodeSet oldVoters;
+    NodeSet newVoters;
     bool isCommitted = false;
     VirtualTime committedAt;
     bool isEpochOver = false;    ///< Whether the proposal's leader has stopped leading its epoch.
@@ -65,6 +69,8 @@ public:
     /// Drops the uncommitted proposals of a node that is no longer the leader.
     void endLeadership(NodeId leader);
     void onDiskLost(NodeId node);
+    /// Marks the uncommitted proposals of `leader` that need two quorums under its configuration.
+    void markJointQuorums(NodeId leader, const trace::ServerConfiguration& configuration);
 
     /// Returns the uncommitted and recently committed proposals in proposal order. Session creations are omitted
     /// because they are implicit.

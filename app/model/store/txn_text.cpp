@@ -1,5 +1,6 @@
 #include "app/model/store/txn_text.h"
 
+#include <QRegularExpression>
 #include <QTime>
 #include <algorithm>
 
@@ -8,6 +9,8 @@
 #include "engine/trace/text/describe.h"
 
 namespace qs::app {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -66,6 +69,14 @@ QString TxnText::timestampText(const tree::Txn& txn) {
 QString TxnText::summarize(const tree::TxnBody& body) {
     if (std::holds_alternative<tree::CreateSessionTxn>(body)) return tr("new session");
     if (std::holds_alternative<tree::CloseSessionTxn>(body)) return tr("close session");
+    if (const auto* reconfig = std::get_if<tree::ReconfigTxn>(&body); reconfig && reconfig->configText) {
+        static const QRegularExpression voter(uR"(^server\.(\d+)=.*:participant)"_s,
+                                              QRegularExpression::MultilineOption);
+        QStringList ids;
+        for (const auto& match : voter.globalMatch(toQString(*reconfig->configText)))
+            ids << match.captured(1);
+        return abbreviated(tr("voters %1").arg(ids.join(u',')));
+    }
     const auto change = changeOf(body);
     // A trace that starts from existing data has a placeholder for the last transaction of a snapshot.
     if (const auto* error = std::get_if<tree::ErrorTxn>(&body); error && error->code == tree::ErrorCode::Ok)

@@ -104,7 +104,7 @@ private:
                     tr("It copies the leader's data first, so that writes do not have to wait for it.")};
         const auto* e = trace::as<trace::ConfigurationChanged>(m_c.record);
         if (!e)
-            return {tr("Node %1 was deleted").arg(node()), tr("The ensemble no longer needs it for any quorum."),
+            return {tr("Node %1 was removed").arg(node()), tr("The ensemble no longer needs it for any quorum."),
                     status()};
         const auto quorumText = [](std::uint64_t bits) {
             const NodeSet voters{bits};

@@ -121,13 +121,11 @@ bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index) {
 }
 
 ProposalItem tallyOf(const ProposalState& p, const TraceIndex& index) {
-    // From a reconfiguration on, proposals need both quorums until the reconfiguration is committed.
-    const trace::ServerConfiguration& own = index.shownState().membershipTracker().configurationOf(p.leader);
-    const bool needsBoth = own.latest().voters != own.active.voters && p.zxid >= own.proposedVersion;
-    const QString count =
-        needsBoth ? TopologyText::jointAckCountLabel(p, own) : TopologyText::ackCountLabel(p, index.membership());
-    ProposalItem item{p.txn, p.leader, TopologyText::proposalTitle(p), count, {}, p.isCommitted};
-    for (const NodeId voter : (needsBoth ? own.voters() : index.membership().voters).nodes())
+    ProposalItem item{
+        p.txn, p.leader,     TopologyText::proposalTitle(p), TopologyText::ackCountLabel(p, index.membership()),
+        {},    p.isCommitted};
+    for (const NodeId voter :
+         (p.newVoters.empty() ? index.membership().voters : p.oldVoters.unite(p.newVoters)).nodes())
         item.voters.push_back({voter, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter),
                                isUnreachable(voter, p.leader, index)});
     return item;

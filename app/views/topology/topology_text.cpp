@@ -42,6 +42,10 @@ QString TopologyText::proposalTitle(const ProposalState& p) {
 }
 
 QString TopologyText::ackCountLabel(const ProposalState& p, const Membership& membership) {
+    const auto share = [&p](NodeSet of) {
+        return tr("%1 of %2").arg(p.durablyAckedBy().intersect(of).size()).arg(of.size());
+    };
+    if (!p.newVoters.empty()) return tr("old: %1, new: %2").arg(share(p.oldVoters), share(p.newVoters));
     const int acks = p.durablyAckedBy().intersect(membership.voters).size();
     const int voters = membership.voters.size();
     // Only a deliberately broken protocol sends an ACK before its fsync.
@@ -51,13 +55,6 @@ QString TopologyText::ackCountLabel(const ProposalState& p, const Membership& me
     // With weights or groups, a quorum has no fixed size.
     if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
     return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
-}
-
-QString TopologyText::jointAckCountLabel(const ProposalState& p, const trace::ServerConfiguration& configuration) {
-    const auto share = [&p](NodeSet voters) {
-        return tr("%1 of %2").arg(p.durablyAckedBy().intersect(voters).size()).arg(voters.size());
-    };
-    return tr("old: %1, new: %2").arg(share(configuration.active.voters), share(configuration.latest().voters));
 }
 
 QString TopologyText::slotTitle(std::uint64_t slot, bool isChosen) {

@@ -25,8 +25,6 @@ public:
     /// Returns the number of ACKs that the leader has counted, such as "2 of 5 ACKs, 3 required". More voters may have
     /// the proposal on disk, but only ACKs count toward the commit.
     static QString ackCountLabel(const ProposalState& proposal, const Membership& membership);
-    /// Counts the ACKs in the active and in the proposed configuration.
-    static QString jointAckCountLabel(const ProposalState& proposal, const trace::ServerConfiguration& configuration);
     /// The counterparts of proposalTitle() and ackCountLabel() for Multi-Paxos.
     static QString slotTitle(std::uint64_t slot, bool isChosen);
     static QString voteCountLabel(int votes, const Membership& membership);

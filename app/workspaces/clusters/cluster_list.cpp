@@ -86,11 +86,13 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& cl
         const QList<ServerStatus>& servers = cluster.report.servers;
         QStringList details{tr("Invalid configuration")};
         if (!servers.isEmpty()) {
+            const int first = servers.first().clientPort;
+            const int last = servers.last().clientPort;
             details = {tr("%1, %n server(s)", nullptr, static_cast<int>(servers.size()))
                            .arg(protocolTitle(cluster.report.protocol)),
-                       servers.size() == 1
-                           ? tr("Port %1").arg(servers.first().clientPort)
-                           : tr("Ports %1 to %2").arg(servers.first().clientPort).arg(servers.last().clientPort)};
+                       servers.size() == 1                  ? tr("Port %1").arg(first)
+                       : last - first + 1 == servers.size() ? tr("Ports %1 to %2").arg(first).arg(last)
+                                                            : tr("First port %1").arg(first)};
         }
         const bool isDown = cluster.state == Cluster::State::Crashed || cluster.lacksQuorum();
         const QColor color = isDown                                     ? theme.statusError

@@ -63,7 +63,7 @@ ClusterPage::ClusterPage(QWidget* parent)
     connect(m_servers, &ClusterServerTable::removalRequested, this, [this](NodeId server) {
         confirm(tr("Remove server"),
                 tr("Server %1 will leave the cluster, and its copy of the data will be deleted. Its clients must "
-                   "connect to another server.")
+                   "connect to another server. If it is the leader, all clients reconnect after an election.")
                     .arg(server.value),
                 {u"remove-server"_s, m_details.status.name, QString::number(server.value)});
     });
@@ -147,8 +147,12 @@ void ClusterPage::request(const QString& action, const QStringList& arguments) {
 
 bool ClusterPage::canRestartRolling() const {
     const ServersReport& report = m_details.status.report;
-    const auto isServingVoter = [](const ServerStatus& s) { return s.isHealthy() && s.role != trace::Role::Observing; };
-    return std::ranges::count_if(report.servers, isServingVoter) >= 3 && !report.needsClusterRestart;
+    const Membership& members = m_details.servers.membership;
+    NodeSet serving;
+    for (const ServerStatus& server : report.servers)
+        if (server.isHealthy()) serving.insert(server.id);
+    const auto isDispensable = [&](NodeId id) { return members.isQuorum(serving.without(NodeSet::of(id))); };
+    return !serving.empty() && std::ranges::all_of(serving.nodes(), isDispensable) && !report.needsClusterRestart;
 }
 
 void ClusterPage::setRunsInBackground(bool on) {

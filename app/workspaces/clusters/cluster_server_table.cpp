@@ -51,7 +51,7 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
     const QString port = QString::number(server.clientPort);
     if (server.pid == 0) {
         const bool isUnknown = m_status.error && m_status.state == Cluster::State::Running;
-        return {id, isUnknown ? tr("Unknown") : tr("Stopped"), {}, port};
+        return {id, isUnknown ? tr("Unknown") : tr("Not running"), {}, port};
     }
     const qint64 minutes = server.uptimeMs / 60'000;
     return {id,

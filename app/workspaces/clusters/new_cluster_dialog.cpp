@@ -67,7 +67,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     m_production->setToolTip(tr(
         "Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable "
         "for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
-    m_existing->setPlaceholderText(tr("Optional folder with your own configuration files"));
+    m_existing->setPlaceholderText(tr("Optional folder with your own files"));
     m_background->setChecked(keepsClustersRunning());
     m_name->setMaxLength(MaxTypedLength);
     m_command->setAccessibleName(tr("Equivalent command"));

@@ -43,6 +43,13 @@ ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
         m_buttons.append(button);
     }
     m_column->addStretch(1);
+    // This fault has no visible effect until the client writes.
+    connect(&context.live, &LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
+        if (ok && m_commands[DropResponse] && command == commandText(*m_commands[DropResponse]))
+            emit m_context.live.noticePosted(
+                tr("The client's next write will be committed, and its response will be "
+                   "dropped. To cancel, break its connection."));
+    });
     updateButtonStyle(false);
 }
 
@@ -120,6 +127,7 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
     const command::DropResponse drop{name};
     configureButton(DropResponse, {Icon::Write, tr("Commit the next write, then drop the response"), drop, {}},
                     disabledReason(drop, isUnnamed ? unnamedReason : disconnectedReason));
+    if (m_buttons[DropResponse]->isElided()) m_buttons[DropResponse]->setPlainText(tr("Drop next write response"));
     const NodeId node = client ? client->node : now.nodes().begin()->first;
     const ClientMenuItem cut = cutClientMenuItem(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);

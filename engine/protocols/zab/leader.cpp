@@ -58,11 +58,23 @@ void announce(const Core& core, Phase phase, Epoch epoch, Effects& out) {
     emitEvent(out, trace::RoleChanged{Role::Leading, phase, core.config.self, epoch, core.history().lastZxid()});
 }
 
+/// Maximum number of epochs by which a learner may be ahead. No real ensemble holds this many elections while one
+/// server is down. The limit keeps a faulty peer from exhausting the epoch numbers.
+constexpr std::uint64_t MaxMissedEpochs = 1'000'000;
+
+/// Returns the epoch that the new epoch must exceed. The version of a configuration is a zxid, and it outlives the data
+/// directories. After they have been wiped, a lower epoch would give each later configuration an outdated version.
+Epoch highestKnownEpoch(const Core& core) {
+    const Epoch ofVersion = core.canReconfigure() ? Zxid{core.latestEnsemble()->version()}.epoch() : Epoch{};
+    const bool isPlausible = ofVersion.value <= core.acceptedEpoch().value + MaxMissedEpochs;
+    return std::max(core.acceptedEpoch(), isPlausible ? ofVersion : Epoch{});
+}
+
 }  // namespace
 
 void Leader::start(Core& core, Effects& out) {
     m_electedEnd = core.ensembleHistoryEnd();
-    m_maxAcceptedEpoch = core.acceptedEpoch();
+    m_maxAcceptedEpoch = highestKnownEpoch(core);
     m_id = core.ensembleId();
     m_infos.insert(core.config.self);
     m_epoch = core.acceptedEpoch();
@@ -152,9 +164,6 @@ bool Leader::isExpected(const LearnerState& learner, const QuorumPacket& packet)
 
 void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out) {
     const bool isAhead = core.canReconfigure() && m.configVersion > core.ensemble()->version();
-    // Maximum number of epochs by which a learner may be ahead. No real ensemble holds this many elections while one
-    // server is down. The limit keeps a faulty learner from exhausting the epoch numbers.
-    constexpr std::uint64_t MaxMissedEpochs = 1'000'000;
     const bool isImplausible = m.acceptedEpoch.value > core.acceptedEpoch().value + MaxMissedEpochs;
     if (isAhead || isImplausible ||
         (m.ensembleId && areDifferentEnsembles(m_id.agreedValue(), m.ensembleId->agreedValue()))) {

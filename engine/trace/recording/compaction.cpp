@@ -233,6 +233,15 @@ void Compactor::onReceived(const MessageReceived& e) {
     if (sent.slot() && sent.kind == MessageKind::Accepted)
         for (const Record* each : {message.mapped().sent, m_record})
             addToSlot(sent.slot()->slot, each);
+    // The leader reports no ProposalAcked for a server that is not a voter yet. An ACK of NEWLEADER covers the whole
+    // log.
+    if (sent.kind == MessageKind::Ack) {
+        const bool coversAll = sent.zxid().counter() == 0;
+        auto proposal = coversAll ? m_proposals.begin() : m_proposals.find(sent.zxid());
+        for (; proposal != m_proposals.end() && (coversAll || proposal->first == sent.zxid()); ++proposal)
+            if (std::ranges::count(m_committed, proposal->first) == 0)
+                proposal->second.records.insert(proposal->second.records.end(), {message.mapped().sent, m_record});
+    }
     if (sent.vote() || sent.ballot() || sent.kind == MessageKind::Ack)
         retainAs(keyOf(e.from.toByte(), static_cast<std::uint64_t>(e.kind))).push_back(message.mapped().sent);
 }

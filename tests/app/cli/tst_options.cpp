@@ -57,7 +57,8 @@ private slots:
     }
 
     void completesSubcommandsAndOptions() {
-        QCOMPARE(std::get<TextRequested>(parsed(u"--complete cluster re"_s)).text, "restart\nremove\nrecord\n");
+        QCOMPARE(std::get<TextRequested>(parsed(u"--complete cluster re"_s)).text,
+                 "restart\nremove-server\nremove\nrecord\n");
         QCOMPARE(std::get<TextRequested>(parsed(u"--complete cluster restart a --r"_s)).text, "--rolling\n");
     }
 

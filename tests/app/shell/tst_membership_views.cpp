@@ -36,7 +36,7 @@ private slots:
         }
         QCOMPARE(titles.join(u"; "),
                  u"Node 4 was started; New configuration proposed; Node 4 joined the ensemble; "
-                 "New configuration proposed; Node 1 left the ensemble; Node 1 was deleted"_s);
+                 "New configuration proposed; Node 1 left the ensemble; Node 1 was removed"_s);
     }
 
     void everyPageShowsTheNodesAtTheCursor() {

@@ -88,8 +88,9 @@ private slots:
         QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{2});
         h.add(1, trace::ProposalAcked{node(1), h.zxid(a)});
         QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{3});
-        ack(h, 4, h.zxid(a));  // node 4 is not a voter, so its ack is not checked
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{3});
+        ack(h, 4, h.zxid(a));  // The ACK of an observer is not checked, but that of a future voter is.
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Membership::ofSize(3, 1))), std::size_t{3});
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{4});
     }
 
     void historyMustBeDurableBeforeEpoch() {  // ZOOKEEPER-4643

@@ -127,7 +127,7 @@ QString ChartText::serviceLabel(ServiceState serviceLabel) {
 QString ChartText::faultBandLabel(const FaultBand& band) {
     switch (band.kind) {
         case FaultKind::Dead:
-            return tr("node %1 crashed").arg(band.from.value);
+            return tr("node %1 down").arg(band.from.value);
         case FaultKind::Frozen:
             return tr("node %1 frozen").arg(band.from.value);
         case FaultKind::Cut:

@@ -113,9 +113,9 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
         case TimeBandEvent::Kind::Recovered:
             return faultLabel(event, isBrief);
         case TimeBandEvent::Kind::Joined:
-            return tr("%1 joined").arg(nodeListText(event.nodes));
         case TimeBandEvent::Kind::Left:
-            return tr("%1 removed").arg(nodeListText(event.nodes));
+            return (event.kind == TimeBandEvent::Kind::Joined ? tr("%1 joined") : tr("%1 removed"))
+                .arg((event.nodes.size() == 1 ? tr("node %1") : tr("nodes %1")).arg(nodeListText(event.nodes)));
         case TimeBandEvent::Kind::LeaderChanged:
         case TimeBandEvent::Kind::Pinned:
             break;

@@ -93,7 +93,7 @@ private slots:
         const QByteArray before = contentOf(path);
         for (const char* setting :
              {"tickTime=0", "tiktime=5", "clientPort=5", "server.4=h:1:2", "tickTime", "snapCount=5\\",
-              "snapCount=5\ndataDir=/", "consensus=multipaxos", "reconfigEnabled=true"})
+              "snapCount=5\ndataDir=/", "consensus=multipaxos", "reconfigEnabled=maybe"})
             QVERIFY2(!changeConfig(set, {{u"snapCount=50"_s, QString::fromLatin1(setting)}}).ok(), setting);
         QVERIFY(!test::onFullDisk([&] { return changeConfig(set, {{u"snapCount=50"_s}}).ok(); }));
         QCOMPARE(contentOf(path), before);

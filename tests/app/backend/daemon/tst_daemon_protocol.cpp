@@ -41,7 +41,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::ServerPaused{NodeId{2}, VirtualTime{9}},
         daemon_protocol::ReportRequest{},
         ServersReport{
-            Protocol::MultiPaxos, QStringLiteral("h"), {{NodeId{1}, 2181, 77, trace::Role::Leading}}, true, 1},
+            Protocol::MultiPaxos, QStringLiteral("h"), {{NodeId{1}, 2181, true, 77, trace::Role::Leading}}, true, 1},
         control::SetTrigger{"Applied", "ACK", "/a", true},
         daemon_protocol::ResumeServer{NodeId{1}},
     };

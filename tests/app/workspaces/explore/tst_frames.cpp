@@ -36,6 +36,7 @@ QString checkLog(const TraceIndex& index, const TxnLogIndex& logIndex, const Top
     const LogSnapshot snapshot(index, logIndex);
     for (std::size_t row = 0; row < logIndex.replicas().size(); ++row) {
         const NodeState& node = snapshot.node(row);
+        if (!index.nodes().contains(node.id)) continue;  // The node does not exist at the cursor, so it has no card.
         Zxid last;
         Zxid committed;
         for (const trace::TxnRef txn : logIndex.columns()) {
@@ -160,9 +161,10 @@ public:
         std::vector<NodeSet> sides;
         for (const PartitionSideItem& side : scene.sides)
             sides.push_back(side.nodes);
-        if (m_layout.nodeCenters.empty() || sides != m_sides) {
+        if (m_members != m_run.index.membership() || sides != m_sides) {
+            m_members = m_run.index.membership();
             m_layout = scene.paxos ? computePaxosLayout(settings.paxosRules, m_size, 1)
-                                   : computeCardLayout(settings.membership, sides, m_size);
+                                   : computeCardLayout(m_members, sides, m_size);
             m_sides = sides;
             m_clients.reset();
         }
@@ -207,6 +209,7 @@ private:
     const Run& m_run;
     const QSize m_size;
     const Theme m_theme = lightTheme();
+    Membership m_members;
     std::vector<NodeSet> m_sides;
     TopologyLayout m_layout;
     TopologyScene m_previous;

@@ -6,6 +6,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/trace/record/membership_tracker.h"
 
 namespace tst_membership_changes {
 
@@ -68,13 +69,13 @@ private slots:
         QCOMPARE(f.members(), "123||45");
         f.advance(3000);
         QCOMPARE(f.members(), "1234|5|");
-        QCOMPARE(f.simulator.role(NodeId{5}), trace::Role::Observing);
+        QVERIFY(f.simulator.role(NodeId{5}) == trace::Role::Observing);
         QCOMPARE(f.execute("remove-server leader"), "removing server 3");
         QCOMPARE(f.execute("remove-server 5"), "removing server 5");
         f.advance(5000);
         QCOMPARE(f.members(), "124||");
         QVERIFY(f.simulator.hasConverged());
-        QCOMPARE(f.execute("restart 3"), "error: there is no node 3");
+        QCOMPARE(f.execute("restart 3"), "error: node 3 does not exist");
         QCOMPARE(f.execute("add-server"), "adding server 6");
         QCOMPARE(f.violations, QStringList());
     }
@@ -88,7 +89,7 @@ private slots:
         f.execute("client c: create /a");
         f.advance(5000);
         QCOMPARE(f.members(), "123||4");
-        QCOMPARE(f.simulator.takeClientResponses().at(0).error, tree::ErrorCode::Ok);
+        QVERIFY(f.simulator.takeClientResponses().at(0).error == tree::ErrorCode::Ok);
         QCOMPARE(f.execute("remove-server 4"), "removing server 4");
         f.advance(1000);
         QCOMPARE(f.members(), "123||");

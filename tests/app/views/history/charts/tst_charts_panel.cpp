@@ -219,7 +219,7 @@ private slots:
         QCOMPARE(faultSummary({cut(1, 3, 2)}), u"link 1→3 cut"_s);
         QVERIFY(faultSummary(split + QList{cut(1, 2, 5)}).startsWith(u'2'));
         QCOMPARE(faultSummary(split + QList{FaultBand{FaultKind::Dead, NodeId{3}, {}, 4, 9}}),
-                 u"node 3 crashed · links cut"_s);
+                 u"node 3 down · links cut"_s);
     }
 
     /// Checked for a range of chart widths.

@@ -81,7 +81,7 @@ private slots:
         Fixture b;
         b.type(u"help"_s);
         QVERIFY(b.response->isVisible() && b.line->text().isEmpty());
-        QVERIFY2(b.response->text().contains(u"kill, restart"_s), qPrintable(b.response->text()));
+        QVERIFY2(b.response->text().contains(u"kill, stop, restart"_s), qPrintable(b.response->text()));
         b.type(u"status"_s);
         QCOMPARE(b.response->text(), u"1 down\n2 down\n3 down"_s);
         QVERIFY(b.sink.lines.isEmpty());

@@ -83,7 +83,7 @@ private slots:
     void parserKnowsEveryOfferedVerb() {
         for (const QString& verb : at(QString())) {
             const auto parsed = qs::command::parse(verb.toStdString());
-            QVERIFY2(!parsed.ok() && parsed.error().location.english != "column 1", qPrintable(verb));
+            QVERIFY2(parsed.ok() || parsed.error().location.english != "column 1", qPrintable(verb));
         }
     }
 
