@@ -243,7 +243,8 @@ void Peer::restartElection(Text reason, Effects& out) {
         out.push_back(CancelTimer{timer});
     }
     emitEvent(out, trace::Notice{}, nullptr, std::move(reason));
-    if (m_wasServing) {
+    // A role can start to serve and end in the same step, if synchronization activates a new configuration.
+    if (m_wasServing || serving()) {
         emitEvent(out, trace::ServingStopped{});
         out.push_back(ServiceDown{});
     }

@@ -32,8 +32,15 @@ struct Fixture {
         suite.observe(batch, simulator.tables());
         for (const trace::Violation& each : batch.violations)
             violations << QString::fromStdString(each.checkerId + ": " + each.text.english);
-        for (const trace::Record& record : batch.records)
+        for (const trace::Record& record : batch.records) {
             tracker.apply(record);
+            if (trace::as<trace::ServingStarted>(record)) serving.insert(record.node);
+            if (trace::as<trace::ServingStopped>(record) || trace::as<trace::NodeKilled>(record))
+                serving.erase(record.node);
+            const auto* changed = trace::as<trace::RoleChanged>(record);
+            if (changed && changed->role == trace::Role::Looking && serving.contains(record.node))
+                violations << QStringLiteral("node %1 serves during an election").arg(record.node.value);
+        }
     }
     /// Returns the voters, the other members and the servers that are not members, as in "123|4|".
     QString members() const {
@@ -52,6 +59,7 @@ struct Fixture {
     check::CheckerSuite suite{simulator.ensembleSettings()};
     trace::MembershipTracker tracker{simulator.ensembleSettings().membership};
     std::function<void(trace::Record&)> tamper;  ///< changes a record before the checkers see it
+    NodeSet serving;
     QStringList violations;
     std::string script;
 };
