@@ -44,22 +44,21 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
         reset();
     // The partition changed and may have freed space, so retry the cards that did not fit.
     if (scene.sides != painted.sides) m_attempted = {};
-    // A new leader has its tally in another place. Move the cards that are in the way.
-    if (const std::vector<QRectF> tallies = quorumTallyAreas(scene, layout);
-        std::exchange(m_tallyAreas, tallies) != tallies) {
-        for (const QRectF& tally : tallies)
-            std::erase_if(m_positions, [&tally](const auto& card) { return card.second.intersects(tally); });
+    // A new leader has its tally in another place, and fault labels can move. Move the cards that are in the way.
+    const std::vector<QRectF> faultBoxes = linkFaultBoxes(scene, layout);
+    std::vector<QRectF> movable = quorumTallyAreas(scene, layout);
+    movable.insert(movable.end(), faultBoxes.begin(), faultBoxes.end());
+    if (std::exchange(m_movableAreas, movable) != movable) {
+        for (const QRectF& area : movable)
+            std::erase_if(m_positions, [&area](const auto& card) { return card.second.intersects(area); });
         m_attempted = {};
     }
     NodeSet nodes;
     for (const ClientCard& card : scene.cards)
         nodes.insert(card.node);
     if (std::exchange(m_attempted, nodes) != nodes) {
-        const std::vector<QRectF> obstacles = cardObstacles(scene, layout, nodes);
-        std::vector<QRectF> withFaults = linkFaultBoxes(scene, layout);
-        withFaults.insert(withFaults.end(), obstacles.begin(), obstacles.end());
-        placeCards(m_positions, scene.cards, layout, canvas, withFaults);
-        // Place the cards that did not fit, this time allowing them to cover link fault labels.
+        std::vector<QRectF> obstacles = cardObstacles(scene, layout, nodes);
+        obstacles.insert(obstacles.end(), faultBoxes.begin(), faultBoxes.end());
         placeCards(m_positions, scene.cards, layout, canvas, obstacles);
     }
     for (const ClientCard& card : scene.cards) {

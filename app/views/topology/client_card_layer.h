@@ -23,8 +23,8 @@ public:
 
 private:
     ClientCardPositions m_positions;
-    NodeSet m_attempted;               ///< The nodes that had cards when positions were last computed.
-    std::vector<QRectF> m_tallyAreas;  ///< The quorum tallies when positions were last computed.
+    NodeSet m_attempted;                 ///< The nodes that had cards when positions were last computed.
+    std::vector<QRectF> m_movableAreas;  ///< The tallies and fault labels when positions were last computed.
     std::vector<ClientCard> m_paintedCards;
     ClientCardPositions m_paintedPositions;
 };

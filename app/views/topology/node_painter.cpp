@@ -99,6 +99,10 @@ private:
         const bool crowned = isCrowned(node);
         qreal left = c.x() - width / 2;
         qreal top = c.y() - height / 2;
+        // A tall label beside the lowest node extends downward, away from the labels of its neighbors.
+        const auto isHigher = [&](const auto& other) { return other.first == node.id || other.second.y() < c.y() - r; };
+        if (layout.nodeCenters.size() > 1 && std::ranges::all_of(layout.nodeCenters, isHigher))
+            top = std::max(top, c.y() - 0.8 * r);
         if (side == LabelSide::Right) left = c.x() + r + 14;
         if (side == LabelSide::Left) left = c.x() - r - 14 - width;
         if (side == LabelSide::Below) top = c.y() + r + 8;

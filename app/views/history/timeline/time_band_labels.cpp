@@ -115,7 +115,9 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
         case TimeBandEvent::Kind::Joined:
         case TimeBandEvent::Kind::Left:
             return (event.kind == TimeBandEvent::Kind::Joined ? tr("%1 joined") : tr("%1 removed"))
-                .arg((event.nodes.size() == 1 ? tr("node %1") : tr("nodes %1")).arg(nodeListText(event.nodes)));
+                .arg(isBrief
+                         ? nodeListText(event.nodes)
+                         : (event.nodes.size() == 1 ? tr("node %1") : tr("nodes %1")).arg(nodeListText(event.nodes)));
         case TimeBandEvent::Kind::LeaderChanged:
         case TimeBandEvent::Kind::Pinned:
             break;
