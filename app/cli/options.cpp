@@ -515,7 +515,8 @@ void ArgumentParser::checkSubcommand() {
     for (const CLI::Option* option : m_app.parse_order()) {
         const std::string early = option->get_name();
         requireThat(early == "--theme" || early == "--language",
-                    QString::fromStdString(early + " cannot precede the subcommand '" + name + "'"));
+                    u"%1 cannot precede the subcommand '%2'"_s.arg(QString::fromStdString(early),
+                                                                   QString::fromStdString(name)));
     }
     out.subcommand = name == "run"       ? Subcommand::Run
                      : name == "cluster" ? Subcommand::Cluster

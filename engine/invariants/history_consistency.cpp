@@ -27,7 +27,9 @@ public:
         if (m_membership.apply(r) || !r.node) return;
         if (m_membership.configurationOf(r.node).active.observers.contains(r.node)) {
             m_synced.erase(r.node);
-        } else if (m_disks->observe(r, tables)) {
+            return;
+        }
+        if (m_disks->observe(r, tables)) {
             verify(r, tables);
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             onRole(r, *role, tables);

@@ -20,12 +20,12 @@ std::optional<Error> DaemonConnection::checkRunning(const Cluster& cluster) {
 }
 
 Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& cluster, int timeoutMs) {
-    constexpr int RetryIntervalMs = 10;
+    constexpr int ConnectIntervalMs = 10;
     auto out = std::make_unique<DaemonConnection>();
     out->m_timeoutMs = timeoutMs;
     const QDeadlineTimer deadline(timeoutMs);
     // A daemon holds its lock but refuses connections while it starts or stops.
-    for (const SocketAddress address(cluster);; QThread::msleep(RetryIntervalMs)) {
+    for (const SocketAddress address(cluster);; QThread::msleep(ConnectIntervalMs)) {
         if (auto error = checkRunning(cluster)) return *error;
         out->m_socket.connectToServer(address.path());
         if (out->m_socket.state() == QLocalSocket::ConnectedState) break;

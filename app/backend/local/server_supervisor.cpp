@@ -84,7 +84,7 @@ Text ServerSupervisor::add(NodeId server, bool isObserver) {
 
 std::vector<NodeId> ServerSupervisor::advanceMembership() {
     if (!m_membership.isBusy()) return {};
-    const std::vector<NodeId> removed = m_membership.takeRemovedServers();
+    std::vector<NodeId> removed = m_membership.takeRemovedServers();
     for (const NodeId server : removed) {
         if (process(server).isAlive()) stop(server);
         m_servers.erase(server);
