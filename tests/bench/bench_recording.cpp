@@ -91,16 +91,14 @@ class BenchRecording : public QObject {
     Q_OBJECT
 private slots:
     void writesWithTheGui() {
-        ClusterPlan cluster;
-        cluster.clientPort = findFreePortBlock(23'000, 9);
-        LocalBackendOptions options{*Cluster::create(u"gui"_s, cluster)->servers()};
-        options.programPath = QStringLiteral(QS_BIN_DIR "/quorumscope-replica");
-        LiveSession session(options, m_host, m_theme, m_language, {});
+        const quint16 port = findFreePortBlock(23'000, 9);
+        const Cluster cluster = startCluster(u"gui"_s, port).value();
+        LiveSession session(DaemonBackendOptions{cluster, *cluster.servers()}, m_host, m_theme, m_language, {});
         const TraceIndex& index = session.run().index;
         QTRY_VERIFY(index.leader());
         QElapsedTimer clock;
         clock.start();
-        Writer writer(cluster.clientPort);
+        Writer writer(port);
         const qint64 pid = QCoreApplication::applicationPid();
         for (int sample = 1; sample <= Samples; ++sample) {
             const qint64 longest = writer.waitForSample(sample);
@@ -115,6 +113,7 @@ private slots:
                  index.violations().empty() ? "" : index.violations()[0].text.english.c_str());
         emit session.window().runFiles().recordingSaveRequested(recordingPath());
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(recordingPath()), 60'000);
+        QCOMPARE(manage(u"remove gui"_s), 0);
     }
 
     void openAndSeek() {
@@ -147,12 +146,11 @@ private slots:
     void startsNewCluster() {
         std::vector<qint64> times;
         for (int i = 0; i < 9; ++i) {
-            const QString program = QStringLiteral(QS_BIN_DIR "/quorumscope");
             QElapsedTimer clock;
             clock.start();
-            QCOMPARE(QProcess::execute(program, u"cluster create demo --start"_s.split(u' ')), 0);
+            QCOMPARE(manage(u"create demo --start"_s), 0);
             times.push_back(clock.elapsed());
-            QCOMPARE(QProcess::execute(program, u"cluster remove demo"_s.split(u' ')), 0);
+            QCOMPARE(manage(u"remove demo"_s), 0);
         }
         std::ranges::sort(times);
         qInfo("cluster create --start: median %lld ms, maximum %lld ms", times[times.size() / 2], times.back());
@@ -161,13 +159,7 @@ private slots:
     /// Also reports the servers, which purge their old files.
     void writesWithoutTheGui() {
         const quint16 port = findFreePortBlock(24'000, 9);
-        const auto manage = [](const QString& arguments) {
-            return QProcess::execute(QStringLiteral(QS_BIN_DIR "/quorumscope"),
-                                     QString(u"cluster "_s + arguments).split(u' '));
-        };
-        QCOMPARE(
-            manage(u"create soak --start --port %1 --owner %2"_s.arg(port).arg(QCoreApplication::applicationPid())), 0);
-        const Cluster cluster = *Cluster::open(u"soak"_s);
+        const Cluster cluster = startCluster(u"soak"_s, port).value();
         const QString& directory = cluster.directory();
         const qint64 daemon = FileLock::holderOf(cluster.daemonLockPath())->pid;
         Writer writer(port);
@@ -190,6 +182,14 @@ private slots:
     }
 
 private:
+    static int manage(const QString& arguments) {
+        return QProcess::execute(QStringLiteral(QS_BIN_DIR "/quorumscope"),
+                                 QString(u"cluster "_s + arguments).split(u' '));
+    }
+    static Result<Cluster> startCluster(const QString& name, quint16 port) {
+        manage(u"create %1 --start --port %2 --owner %3"_s.arg(name).arg(port).arg(QCoreApplication::applicationPid()));
+        return Cluster::open(name);
+    }
     QString recordingPath() const { return m_directory.filePath(u"run.qsrec"_s); }
     static QStringList childrenOf(qint64 parent) {
         QStringList out = QDir(u"/proc"_s).entryList({u"[0-9]*"_s});
