@@ -102,6 +102,9 @@ class DataDirectory(unittest.TestCase):
             first = int(newest.split(".")[-1], 16)
             self.assertEqual([txn for txn in final["txns"] if txn[1] >= first], listed)
 
+            # Apache 3.8.0 cannot start if it was killed before it wrote the header of a new log (ZOOKEEPER-2332).
+            if not listed:
+                os.remove(newest)
             servers.start()
             servers.serving()
             zk = client(servers.hosts(1))
