@@ -38,6 +38,11 @@ class TestEveryCommand : public QObject {
         // Each entry has the setup commands, one per line, and the command under test.
         {"", "kill 1"},
         {"kill 1", "restart 1"},
+        {"", "stop 1"},
+        {"", "add-server"},
+        {"", "add-server observer"},
+        {"", "remove-server 1"},
+        {"", "drop response client a"},
         {"", "freeze 1"},
         {"freeze 1", "thaw 1"},
         {"", "poweroff 1"},
