@@ -276,6 +276,7 @@ class BadInput(Case):
             stop(zk)
             self.cluster.ok("status")
 
+    @needs_zab
     def test_server_rejoins_after_all_its_peers_were_replaced(self):
         self.create()
         self.cluster.ok("stop", 1)
@@ -284,6 +285,7 @@ class BadInput(Case):
         self.refused(2, "has missed a membership change", "config", "reconfigEnabled=false")
         self.cluster.ok("start", 1)
 
+    @needs_zab
     def test_membership_changes_after_all_data_was_deleted(self):
         self.create()
         for command in ("restart", "restart", "add-server", "stop"):
