@@ -178,6 +178,12 @@ class Headless:
         assert response.startswith("ok"), "%s: %s" % (text, response)
         return response
 
+    def wait_for_client(self, name):
+        """Waits until commands can address an external client. A local cluster names a client shortly after it connects.
+        An earlier attempt is refused, which changes the exit status; see quit_cleanly()."""
+        require(lambda: self.execute("delay client %s 1ms" % name) == "ok delayed", "a client is named " + name)
+        self.ok("delay client %s ok" % name)
+
     def wait_for_log(self, prefix):
         """Waits for a log line that starts with `prefix`."""
         require(lambda: any(line.startswith(prefix) for line in list(self.log)), "the log contains: " + prefix)
@@ -239,6 +245,11 @@ class Headless:
         if violations:  # Regardless of what the clients did, a violation is a bug in a server or a checker.
             raise AssertionError("\n".join(violations))
         return status
+
+    def quit_cleanly(self):
+        """Like quit(), but also fails unless the exit status is 0, or 1 if a command was refused."""
+        status = self.quit()
+        assert status == int(self.has_errors), "exit status %d; log: %s" % (status, self.log)
 
     def __enter__(self):
         return self

@@ -22,7 +22,10 @@ from kazoo_clients import client, stop
 
 GUI = os.path.join(os.path.dirname(PROGRAM), "drive_gui")
 
-needs_zab = unittest.skipUnless(PROTOCOL == "zab", "only ZAB has dynamic reconfiguration")
+
+def needs_zab(test):
+    """Omits a test of dynamic reconfiguration, which only ZAB has."""
+    return test if PROTOCOL == "zab" else None
 
 
 class Window:

@@ -74,7 +74,7 @@ class Code(unittest.TestCase):
                 done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
                 self.assertEqual(done.returncode, 0, (command, done.stderr[-2000:]))
                 self.assertIn(expected, done.stdout, (command, done.stderr[-2000:]))
-        self.assertEqual(self.servers.quit(), 0)
+        self.servers.quit_cleanly()
 
     def test_curator_lock_is_recognized(self):
         """The Curator and C examples queue behind a Curator-style lock znode, each watching its predecessor. kazoo
@@ -86,12 +86,12 @@ class Code(unittest.TestCase):
             waiting.append(subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True))
             require(lambda: len(zk.get_children("/lock")) == 1 + len(waiting), "the next client is queued")
         require(lambda: self.servers.watched("/lock") == len(waiting), "each client watches its predecessor")
-        require(lambda: self.servers.execute("delay client java-2 1ms") == "ok delayed", "the last client is named")
+        self.servers.wait_for_client("java-2")
         zk.delete("/lock/" + next(name for name in zk.get_children("/lock") if name.startswith("_c_1-")))
         tokens = [int(re.search("token (0x[0-9a-f]+)", each.communicate(timeout=60)[0]).group(1), 16) for each in waiting]
         self.assertEqual(tokens, sorted(tokens))
         stop(zk)
-        self.assertEqual(self.servers.quit(), 0)
+        self.servers.quit_cleanly()
         done = subprocess.run([LOCK_PRINTER, self.trace, "/lock"], capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         queue = done.stdout.splitlines()

@@ -34,8 +34,7 @@ class Programs:
         self.zk.start(timeout=30)
         self.addCleanup(stop, self.zk)
         self.zk.create("/mine", b"", ephemeral=True)
-        require(lambda: self.ensemble.execute("delay client %s 1ms" % NAME) == "ok delayed", "the client is named")
-        self.ensemble.ok("delay client %s ok" % NAME)
+        self.ensemble.wait_for_client(NAME)
 
     def another_process(self):
         """Starts a second process with the same name and waits for its session."""
@@ -43,10 +42,6 @@ class Programs:
                                  stdout=subprocess.PIPE)
         self.addCleanup(other.communicate)
         other.stdout.readline()
-
-    def require_client(self, name):
-        require(lambda: self.ensemble.execute("delay client %s 1ms" % name) == "ok delayed",
-                "a client is named " + name)
 
     def test_session_survives_dropped_connection(self):
         session = self.zk.client_id
@@ -106,12 +101,12 @@ class Programs:
     def test_new_process_does_not_inherit_cut(self):
         other = client(self.ensemble.servers)
         self.addCleanup(stop, other)
-        self.require_client(NAME + "-2")
+        self.ensemble.wait_for_client(NAME + "-2")
         self.ensemble.ok("cut client " + NAME)
         self.ensemble.ok("expire client " + NAME)
         require(lambda: found(other, "/mine") is False, "the session expires")
         self.another_process()
-        self.require_client(NAME + "-3")
+        self.ensemble.wait_for_client(NAME + "-3")
         self.assertEqual(self.ensemble.execute("heal all"), "ok healed")
         require(lambda: KazooState.LOST in self.states, "kazoo learns that its session expired")
 
@@ -128,12 +123,12 @@ class Programs:
     def test_client_keeps_numbered_name_after_expiry(self):
         other = client(self.ensemble.servers)
         self.addCleanup(stop, other)
-        self.require_client(NAME + "-2")
+        self.ensemble.wait_for_client(NAME + "-2")
         self.zk.stop()
         session = other.client_id
         self.ensemble.ok("expire client %s-2" % NAME)
         require(lambda: other.connected and other.client_id != session, "the client has a new session")
-        self.require_client(NAME + "-2")
+        self.ensemble.wait_for_client(NAME + "-2")
 
     def test_rejects_inapplicable_commands(self):
         for command, why in (("expire session 0x1234", "session 0x1234 does not exist"),
@@ -160,7 +155,7 @@ class InSimulator(Programs, unittest.TestCase):
                                                                                                               2)))
         self.ensemble.ok("expire client billing")
         require(lambda: KazooState.LOST in self.states and self.zk.connected, "the client has a new session")
-        self.require_client("billing")
+        self.ensemble.wait_for_client("billing")
 
 
 class InLocalCluster(Programs, unittest.TestCase):

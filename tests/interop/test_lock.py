@@ -43,12 +43,10 @@ class Lock(unittest.TestCase):
             require(lambda: len(zk.get_children("/jobs/lock")) == number + 1 if zk.exists("/jobs/lock") else False,
                     "%s is queued" % name)
         require(lambda: sim.watched("/jobs/lock") == len(kinds) - holders, "every waiter has set a watch")
-        for number in range(1, len(kinds) + 1):  # in a local cluster, a client is named after a short delay
-            name = "python3" + ("-%d" % number if number > 1 else "")
-            require(lambda: sim.execute("delay client %s 1ms" % name).startswith("ok"), "a client is named " + name)
-        status = sim.quit()
+        for number in range(1, len(kinds) + 1):
+            sim.wait_for_client("python3" + ("-%d" % number if number > 1 else ""))
+        sim.quit_cleanly()
         stop(*clients)
-        self.assertEqual(status, 0)
         return self.lock_state()
 
     def lock_state(self):
@@ -86,18 +84,13 @@ class Lock(unittest.TestCase):
         zk.ensure_path("/jobs/lock")
         queue = zk.Lock("/jobs/lock").contenders
 
-        def await_name(name):
-            require(lambda: ensemble.execute("delay client %s 1ms" % name).startswith("ok"),
-                    "a client is named " + name)
-            ensemble.ok("delay client %s ok" % name)
-
         def start(identifier, name):
             worker = subprocess.Popen([sys.executable, script, ensemble.servers, identifier, PASSWORD],
                                       stdin=subprocess.PIPE)
             self.addCleanup(worker.communicate)
             self.addCleanup(worker.kill)
             require(lambda: identifier in queue(), identifier + " is queued")
-            await_name(name)
+            ensemble.wait_for_client(name)
             return worker
 
         def rename_newest_connection(name):
@@ -105,7 +98,7 @@ class Lock(unittest.TestCase):
             answers = (ensemble.execute("name conn %d %s" % (number, name)) for number in range(400, 0, -1))
             return next(answer for answer in answers if "connection" not in answer)
 
-        await_name("python3")  # this test's own client
+        ensemble.wait_for_client("python3")  # this test's own client
         first = start("a", "python3-2")
         self.assertRegex(rename_newest_connection("ann"), "^ok")
         for worker in first, start("b", "python3-3"):
@@ -117,7 +110,7 @@ class Lock(unittest.TestCase):
         start("a", "ann")
         require(lambda: ensemble.watched("/jobs/lock") == 2, "every waiter has set a watch")
         stop(zk)
-        self.assertEqual(ensemble.quit(), 1)  # Some of the `name` commands were refused.
+        ensemble.quit_cleanly()
         self.assertEqual(self.lock_state(), ['python3-4 holds; data "c"',
                                              'python3-3 waits, watches python3-4; data "b"',
                                           'ann waits, watches python3-3; data "a"'])

@@ -34,7 +34,7 @@ class Recipes(unittest.TestCase):
     def end(self, local, *clients):
         """Stops the cluster and returns its trace as text, one record per line."""
         stop(*clients)
-        self.assertEqual(local.quit(), 1 if local.has_errors else 0)
+        local.quit_cleanly()
         done = subprocess.run([SIMULATOR, "trace", self.trace], capture_output=True, text=True, timeout=60, check=True)
         return done.stdout
 
