@@ -38,7 +38,8 @@ qs_module(backend/recording USES engine/base engine/base/io engine/base/platform
           backend/api backend/net)
 qs_module(backend USES engine/base backend/simulator backend/local backend/daemon backend/recording)
 
-qs_module(model/store USES engine/base engine/zookeeper/tree engine/trace/* engine/invariants common)
+qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* engine/invariants
+          common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
           engine/trace/command engine/protocols/paxos model/store)
 qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* model/store model/state)

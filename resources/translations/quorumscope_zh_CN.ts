@@ -1970,7 +1970,7 @@
         <translation>集群的任何多数派都不再需要它。</translation>
     </message>
     <message>
-        <source>%1 of the voters %2</source>
+        <source>any %1 of nodes %2</source>
         <translation>投票节点 %2 中的 %1 个</translation>
     </message>
     <message>
@@ -17015,8 +17015,8 @@ token (czxid) %4</source>
         <translation>已创建，将作为投票节点加入</translation>
     </message>
     <message>
-        <source>was deleted</source>
-        <translation>已删除</translation>
+        <source>was removed</source>
+        <translation>已移除</translation>
     </message>
     <message>
         <source>voters %1</source>

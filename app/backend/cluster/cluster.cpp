@@ -255,7 +255,8 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
     line.quorumAddress.port = claimNextPort(last.ports.electionPort, claimed);
     line.electionAddress.port = claimNextPort(line.quorumAddress.port, claimed);
     if (line.clientAddress) line.clientAddress->port = plan.clientPort;
-    if (plan.clientPort == 0 || line.quorumAddress.port == 0) return plainError(tr("there are no free ports"));
+    if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)
+        return plainError(tr("there are no free ports"));
     const auto text = configForNewServer(first.configPath, plan);
     auto error = text ? writeServer(directory, server, *text) : text.error();
     if (!error) error = writeMarker(set->directory, set->configPaths() << configPath);

@@ -125,20 +125,6 @@ Result<std::string> readServerConfig(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
 }
 
-/// Returns a configuration file without its server list. Latin-1 preserves the bytes of a file in any encoding.
-QString withoutServerList(const std::string& bytes) {
-    QString out = QString::fromLatin1(QByteArrayView(bytes));
-    for (const config::Property& each : config::readProperties(bytes))
-        if (config::ServerList::isServerListKey(each.key)) out = withLine(out, bareKey(each.key), {});
-    return withLine(out, u"dynamicConfigFile"_s, {});
-}
-
-/// Returns the list without its version.
-std::string serverLines(const config::ServerList& list) {
-    const std::string text = list.text();
-    return text.substr(0, text.rfind("version="));
-}
-
 }  // namespace
 
 Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex) {
@@ -176,7 +162,8 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server) {
     const auto bytes = readServerConfig(templatePath);
     if (!bytes) return bytes.error();
-    QString out = withoutServerList(*bytes);
+    // Latin-1 preserves the bytes of a file in any encoding.
+    QString out = QString::fromLatin1(QByteArrayView(config::withoutServerList(*bytes)));
     for (const QString& key : {u"peerType"_s, u"dataLogDir"_s})
         out = withLine(out, key, {});
     const auto set = [&out](const QString& key, const QString& value) { out = withLine(out, key, key + u'=' + value); };
@@ -184,7 +171,7 @@ Result<std::string> configForNewServer(const QString& templatePath, const NewSer
     set(u"clientPort"_s, QString::number(server.clientPort));
     if (server.adminPort != 0) set(AdminPortKey, QString::number(server.adminPort));
     if (server.metricsPort != 0) set(MetricsPortKey, QString::number(server.metricsPort));
-    return out.toLatin1().toStdString() + serverLines(server.members);
+    return out.toLatin1().toStdString() + server.members.lines();
 }
 
 std::optional<Error> updateServerList(const ServerSet& set, NodeId server) {
@@ -194,9 +181,9 @@ std::optional<Error> updateServerList(const ServerSet& set, NodeId server) {
     const auto bytes = readServerConfig(path);
     if (!bytes) return bytes.error();
     const QString listPath = path + u".dynamic."_s + QString::number(list.version, 16);
-    QString problem = saveFile(listPath, serverLines(list));
+    QString problem = saveFile(listPath, list.lines());
     if (problem.isEmpty())
-        problem = saveFile(path, withoutServerList(*bytes).toLatin1().toStdString() +
+        problem = saveFile(path, config::withoutServerList(*bytes) +
                                      "dynamicConfigFile=" + escapedProperty(listPath).toStdString() + '\n');
     return problem.isEmpty() ? std::nullopt : std::optional(plainError(problem));
 }

@@ -31,8 +31,8 @@ struct NewServerConfig {
 };
 /// Returns the zoo.cfg of a new server, which has all other settings of the file at `templatePath`.
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server);
-/// If the server has missed a membership change, gives it the newest server list of the set. Otherwise, it might know
-/// none of the current members, and could not find the leader.
+/// If the server has missed a membership change, gives it the newest server list of the set. With its old list,
+/// the server might know none of the current members, and could not find the leader.
 std::optional<Error> updateServerList(const ServerSet& set, NodeId server);
 /// Escapes the characters that are special in a Java properties value.
 QString escapedProperty(QString value);

@@ -1,12 +1,13 @@
 #include "app/model/store/txn_text.h"
 
-#include <QRegularExpression>
 #include <QTime>
 #include <algorithm>
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
+#include "engine/base/format.h"
 #include "engine/trace/text/describe.h"
+#include "engine/zookeeper/config/server_list.h"
 
 namespace qs::app {
 
@@ -70,12 +71,9 @@ QString TxnText::summarize(const tree::TxnBody& body) {
     if (std::holds_alternative<tree::CreateSessionTxn>(body)) return tr("new session");
     if (std::holds_alternative<tree::CloseSessionTxn>(body)) return tr("close session");
     if (const auto* reconfig = std::get_if<tree::ReconfigTxn>(&body); reconfig && reconfig->configText) {
-        static const QRegularExpression voter(uR"(^server\.(\d+)=.*:participant)"_s,
-                                              QRegularExpression::MultilineOption);
-        QStringList ids;
-        for (const auto& match : voter.globalMatch(toQString(*reconfig->configText)))
-            ids << match.captured(1);
-        return abbreviated(tr("voters %1").arg(ids.join(u',')));
+        if (const auto list = config::parseServerList(*reconfig->configText))
+            return abbreviated(
+                tr("voters %1").arg(toQString(fmt::format("{}", fmt::join(list->membership().voters.nodes(), ",")))));
     }
     const auto change = changeOf(body);
     // A trace that starts from existing data has a placeholder for the last transaction of a snapshot.

@@ -108,7 +108,7 @@ private:
                     status()};
         const auto quorumText = [](std::uint64_t bits) {
             const NodeSet voters{bits};
-            return tr("%1 of the voters %2").arg(voters.size() / 2 + 1).arg(nodeListText(voters));
+            return tr("any %1 of nodes %2").arg(voters.size() / 2 + 1).arg(nodeListText(voters));
         };
         if (!m_c.nodes.empty()) {
             const bool single = m_c.nodes.size() == 1;

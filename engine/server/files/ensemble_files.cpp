@@ -1,14 +1,11 @@
 #include "engine/server/files/ensemble_files.h"
 
-#include <algorithm>
 #include <filesystem>
-#include <sstream>
 
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/whole_file.h"
-#include "engine/zookeeper/config/properties.h"
 
 namespace qs::host {
 
@@ -16,40 +13,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Returns the server list without its version, which is part of the dynamic file's name.
-std::string linesOf(const config::ServerList& list) {
-    const std::string text = list.text();
-    return text.substr(0, text.rfind("version="));
-}
-
-/// Returns the text of zoo.cfg with the server list replaced by a dynamicConfigFile entry. If `portInList` is true,
-/// `dynamicConfigFile` contains the client port, so clientPort and clientPortAddress are removed.
-std::string withDynamicConfigFile(const std::string& zooCfg, const fs::path& dynamicFile, bool portInList) {
-    constexpr std::string_view Whitespace = " \t\f";
-    std::istringstream lines(zooCfg);
-    std::string out;
-    bool dropped = false;
-    bool isContinuation = false;  // this line continues the previous property
-    for (std::string line; std::getline(lines, line);) {
-        if (!isContinuation) {
-            const std::size_t begin = std::min(line.find_first_not_of(Whitespace), line.size());
-            const std::string_view rest = std::string_view(line).substr(begin);
-            const std::string_view key = rest.substr(0, rest.find_first_of("= :\t\f"));
-            const bool ofPort = key == "clientPort" || key == "clientPortAddress";
-            dropped = config::ServerList::isServerListKey(key) || key == "dynamicConfigFile" || (portInList && ofPort);
-            isContinuation = !rest.starts_with('#') && !rest.starts_with('!') && config::continuesOnNextLine(line);
-        } else {
-            isContinuation = config::continuesOnNextLine(line);
-        }
-        if (!dropped) out += line + "\n";
-    }
-    return out + "dynamicConfigFile=" + dynamicFile.string() + "\n";
-}
-
 /// Writes the active configuration and points zoo.cfg at its file.
 std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
     const fs::path active = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
-    if (std::string problem = replaceFile(active, linesOf(ensemble.serverList)); !problem.empty()) return problem;
+    if (std::string problem = replaceFile(active, ensemble.serverList.lines()); !problem.empty()) return problem;
     const std::string before = readFileOrEmpty(file);
     if (before.empty()) return file.string() + ": cannot read file";
     const fs::path backup = file.string() + ".bak";
@@ -59,7 +26,8 @@ std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& e
     }
     const auto& servers = ensemble.serverList.servers;
     const bool portInList = servers.contains(self) && servers.at(self).clientAddress;
-    return replaceFile(file, withDynamicConfigFile(before, active, portInList));
+    return replaceFile(file,
+                       config::withoutServerList(before, portInList) + "dynamicConfigFile=" + active.string() + "\n");
 }
 
 fs::path fallbackFile(const config::ZooConfig& config) {

@@ -87,7 +87,7 @@ public:
     Description operator()(const ServerAdded& e) const {
         return e.isObserver ? tr("was created to join as an observer") : tr("was created to join as a voter");
     }
-    Description operator()(const ServerRemoved&) const { return tr("was deleted"); }
+    Description operator()(const ServerRemoved&) const { return tr("was removed"); }
     Description operator()(const NodeFrozen&) const { return tr("was frozen"); }
     Description operator()(const NodeThawed&) const { return tr("was thawed"); }
     Description operator()(const NodeSlowed& e) const {

@@ -177,6 +177,10 @@ Membership ServerList::membership() const {
 }
 
 std::string ServerList::text() const {
+    return fmt::format("{}version={:x}", lines(), version);
+}
+
+std::string ServerList::lines() const {
     std::string out;
     for (const auto& [id, line] : servers) {
         out += fmt::format("server.{}={}:{}:{}", id, textOf(line.quorumAddress), line.electionAddress.port,
@@ -188,7 +192,27 @@ std::string ServerList::text() const {
         out += fmt::format("group.{}={}\n", i + 1, fmt::join(groups[i].nodes(), ":"));
     for (const auto& [id, each] : weights)
         out += fmt::format("weight.{}={}\n", id, each);
-    return fmt::format("{}version={:x}", out, version);
+    return out;
+}
+
+std::string withoutServerList(std::string_view zooCfg, bool withoutClientPort) {
+    std::string out;
+    bool isDropped = false;
+    bool isContinuation = false;  // This line continues the previous property.
+    while (!zooCfg.empty()) {
+        const std::string_view line = zooCfg.substr(0, zooCfg.find('\n'));
+        zooCfg.remove_prefix(std::min(line.size() + 1, zooCfg.size()));
+        const std::string_view rest = trimmed(line);
+        const bool isComment = !isContinuation && (rest.starts_with('#') || rest.starts_with('!'));
+        if (!isContinuation) {
+            const std::string_view key = rest.substr(0, rest.find_first_of("= :\t\f"));
+            isDropped = ServerList::isServerListKey(key) || key == "dynamicConfigFile" ||
+                        (withoutClientPort && (key == "clientPort" || key == "clientPortAddress"));
+        }
+        isContinuation = !isComment && continuesOnNextLine(line.substr(0, line.rfind('\r')));
+        if (!isDropped) out.append(line).push_back('\n');
+    }
+    return out;
 }
 
 Result<ServerList> parseServerList(std::string_view text) {

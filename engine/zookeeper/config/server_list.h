@@ -41,6 +41,8 @@ struct ServerList {
     Membership membership() const;
     /// Returns the text form: servers in ID order, then groups, weights and the version in hex.
     std::string text() const;
+    /// Returns the text form without the version, as it appears in a configuration file.
+    std::string lines() const;
     bool operator==(const ServerList&) const = default;
 
     /// Whether `key` begins with "server.", "weight." or "group.".
@@ -52,6 +54,9 @@ struct ServerList {
 
 /// Parses the text form. An error names the line, unless it concerns the list as a whole.
 Result<ServerList> parseServerList(std::string_view text);
+/// Returns the text of a zoo.cfg without its server list and its `dynamicConfigFile` entry. If `withoutClientPort` is
+/// true, also removes `clientPort` and `clientPortAddress`.
+std::string withoutServerList(std::string_view zooCfg, bool withoutClientPort = false);
 /// Parses a server line. `value` is the part after the `=`.
 Result<ServerLine> parseServerLine(NodeId id, std::string_view value);
 /// Parses a port from 1 to 65535.
