@@ -1,6 +1,7 @@
 # The desktop application. app/README.md describes the modules.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Svg Charts LinguistTools)
 find_package(CLI11 REQUIRED)
+find_package(GIF 5.1 REQUIRED GLOBAL)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends most of its time in Qt and in the engine. -O1 compiles much faster than -O2.
@@ -53,7 +54,7 @@ qs_module(model/run USES engine/base engine/trace/* common model/store model/sta
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/trace/* ui/style model/*)
-qs_module(views/topology USES engine/base engine/trace/command common ui/* model/* views/common)
+qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
 qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/widgets model/*)
 qs_module(views/znodes/actions USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command common
           ui/widgets model/* views/znodes/editor)
@@ -69,6 +70,10 @@ qs_module(views/history/sequence USES engine/trace/record common ui/* model/* vi
 qs_module(views/history/timeline USES engine/trace/record engine/trace/command ui/* model/*)
 qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
+qs_module(views/run/pane USES ui/* model/* views/topology views/playback views/history/sequence views/history/txn_log)
+qs_module(views/run/branches USES common ui/* model/*)
+qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* views/playback views/history/sequence
+          views/history/timeline views/run/pane LINKS Qt6::Svg GIF::GIF)
 
 set(precompiled qt_gui)
 qs_module(cli USES engine/base engine/base/io engine/base/platform engine/trace/* engine/client/session
@@ -81,7 +86,8 @@ qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform 
           common ui/* backend/net backend/cluster model/store)
 qs_module(workspaces/learn USES engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
           views/common views/topology views/playback)
-qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology views/faults views/playback views/history/sequence views/history/txn_log)
+qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/*
+          views/topology views/faults views/playback views/run/pane)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)
 qs_module(workspaces/recipes USES engine/trace/command ui/* model/*)
@@ -111,6 +117,9 @@ qt_add_resources(app_common scenarios PREFIX / BASE ${CMAKE_SOURCE_DIR}/resource
 target_link_libraries(app_ui PRIVATE Qt6::Svg)
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 qt_add_resources(app_ui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
+
+qt_add_resources(app_views export PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
+                 FILES ${CMAKE_SOURCE_DIR}/resources/export/steps.html)
 
 file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/guide/*/*.md)
 qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${guide})

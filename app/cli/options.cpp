@@ -69,10 +69,10 @@ OptionValue integer(Out& out, sim::Bounds<Number> bounds) {
 }
 
 /// `parse` returns nullopt for an invalid value.
-template <class Out>
-OptionValue parsedBy(Out& out, std::optional<Out> (*parse)(const QString&), const QString& expected) {
+template <class Out, class Value>
+OptionValue parsedBy(Out& out, std::optional<Value> (*parse)(const QString&), const QString& expected) {
     const auto store = [&out, parse](const QString& text) {
-        const std::optional<Out> value = parse(text);
+        const std::optional<Value> value = parse(text);
         if (value) out = *value;
         return value.has_value();
     };
@@ -153,6 +153,7 @@ private:
     void addAppearanceOptions(CLI::App& app, bool includesTheme);
     void addWindowOptions();
     void addRun();
+    void addExport();
     void addLifecycleActions();
     void addOtherActions();
 
@@ -199,6 +200,7 @@ ArgumentParser::ArgumentParser() {
     addLifecycleActions();
     addOtherActions();
     addRun();
+    addExport();
     CLI::App& connect = addCommand(m_app, "connect", "Inspect a running ZooKeeper ensemble in a window",
                                    "  quorumscope connect zk1:2181,zk2:2181/app");
     addOption(connect, "ADDRESS", "", "HOST:PORT[,...][/CHROOT]. The window is read-only until you allow changes",
@@ -346,6 +348,32 @@ void ArgumentParser::addRun() {
             m_options.terminatesProgram);
     addEnsembleOptions(run, true);
     addSettingOptions(run);
+}
+
+void ArgumentParser::addExport() {
+    CLI::App& app = addCommand(m_app, "export", "Export a picture, diagram, animation or web page from a run",
+                               "  quorumscope export run.scenario slide.png --at 4.2s\n"
+                               "  quorumscope export run.scenario election.svg --sequence --from 4s --to 4.5s\n"
+                               "  quorumscope export run.scenario failover.gif --from 4s\n"
+                               "  quorumscope export run.scenario handout.html\n\n"
+                               "The extension of OUT selects the format:\n"
+                               "  .png .svg .pdf  The view with its caption, or with --sequence the sequence diagram\n"
+                               "  .mmd            The sequence diagram as Mermaid text\n"
+                               "  .gif            An animation\n"
+                               "  .html           A self-contained page that steps through the events");
+    CommandLineOptions& out = m_options;
+    const auto time = [](std::optional<VirtualTime>& value) {
+        return parsedBy(value, parseDuration, u"a time such as 3s or 2500ms"_s);
+    };
+    addOption(app, "FILE", "", "Scenario, lesson or saved run", fileName(out.scenarioPath))->required();
+    addOption(app, "OUT", "", "The file to write", fileName(out.exportPath))->required();
+    addOption(app, "--at", "T", "The time of the view (default: as saved, or the end)", time(out.exportTime));
+    addFlag(app, "--sequence", "Export the sequence diagram of the span", out.exportsSequenceDiagram);
+    addOption(app, "--from", "T", "The start of the span (default: 0s)", time(out.exportFrom));
+    addOption(app, "--to", "T", "The end of the span (default: the end of the run)", time(out.exportTo));
+    addOption(app, "--branch", "NAME", "The branch to export (default: as saved, or the first)", anyText(out.branch));
+    addOption(app, "--beside", "NAME", "Show this branch side by side", anyText(out.besideBranch));
+    addAppearanceOptions(app, true);
 }
 
 void ArgumentParser::addLifecycleActions() {
@@ -521,6 +549,7 @@ void ArgumentParser::checkSubcommand() {
     out.subcommand = name == "run"       ? Subcommand::Run
                      : name == "cluster" ? Subcommand::Cluster
                      : name == "connect" ? Subcommand::Connect
+                     : name == "export"  ? Subcommand::Export
                                          : Subcommand::Compare;
     out.usesTemporaryCluster = m_backend == u"local";
     if (out.subcommand == Subcommand::Connect) {
@@ -581,7 +610,7 @@ void ArgumentParser::checkFiles() {
     requireThat(!given("FILE") || !given("--scenario"), u"use either FILE or --scenario, not both"_s);
     if (!m_file.isEmpty()) out.scenarioPath = m_file;
     const QString& input = out.subcommand == Subcommand::Compare ? out.comparisonPath : out.scenarioPath;
-    for (const char* name : {"--trace", "--junit", "--report", "--screenshot", "--worksheet"}) {
+    for (const char* name : {"--trace", "--junit", "--report", "--screenshot", "--worksheet", "OUT"}) {
         if (!given(name)) continue;
         const QString output = QString::fromStdString(selected().get_option(name)->results().back());
         std::error_code missing;

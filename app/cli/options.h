@@ -14,7 +14,7 @@
 
 namespace qs::app {
 
-enum class Subcommand { None, Run, Cluster, Connect, Compare };
+enum class Subcommand { None, Run, Cluster, Connect, Compare, Export };
 enum class ClusterAction {
     Create,
     List,
@@ -59,6 +59,14 @@ struct CommandLineOptions {
     QString language;
     QSize screenshotSize{1440, 900};  ///< window size of the screenshot, in pixels
     bool hasEnsembleOptions = false;  ///< --servers, --observers, --seed or --protocol was given
+
+    QString exportPath;  ///< the output of `export`, whose extension selects the format
+    std::optional<VirtualTime> exportTime;
+    std::optional<VirtualTime> exportFrom;
+    std::optional<VirtualTime> exportTo;
+    bool exportsSequenceDiagram = false;
+    QString branch;        ///< the branch to export; defaults to the saved view's branch, or the first one
+    QString besideBranch;  ///< the branch to show side by side
 
     bool usesTemporaryCluster = false;  ///< `run --backend local`
     QStringList program;                ///< the program that `run` starts, with its arguments

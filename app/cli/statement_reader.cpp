@@ -181,7 +181,7 @@ std::optional<Error> StatementReader::play(const QList<qsizetype>& lineCounts) {
     const auto check = m_ensemble.protocol == Protocol::Zab ? Keywords : KeywordsAndNodes;
     auto parsed = scenario::parse(lines.join('\n').toStdString(), "stdin", {}, check);
     if (!parsed) return parsed.error();
-    if (!parsed->branchNames.empty()) return Error{{}, "branches require a scenario file"};
+    if (!parsed->branches.empty()) return Error{{}, "branches require a scenario file"};
     m_steps = std::move(parsed).value();
     std::erase_if(m_steps.steps.detach(), [skipped](const auto& step) { return step.line <= skipped; });
     qsizetype lastLine = skipped;

@@ -40,6 +40,8 @@ struct HistoryExtent {
 /// What the views need next. The batch also has the violations and checker statuses that are new in the whole run.
 struct HistoryUpdate : trace::WindowPart {
     HistoryExtent extent;
+    /// Whether the update starts the trace of another branch, which replaces the whole run. It has a checkpoint.
+    bool isNewRun = false;
 };
 using HistoryUpdatePtr = std::shared_ptr<const HistoryUpdate>;
 

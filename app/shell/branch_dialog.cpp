@@ -20,8 +20,7 @@ struct BranchDialogText {
 }  // namespace
 
 void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
-                     const std::function<void(const scenario::Scenario& branch)>& play) {
-    if (scenario.branchNames.empty()) return play(scenario);
+                     const std::function<void(std::size_t branch)>& play) {
     auto* dialog = new QDialog(&window);
     dialog->setObjectName(QStringLiteral("chooseFuture"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -30,14 +29,13 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
     auto* prompt = new WrappedLabel(dialog);
     prompt->setText(
         BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
-                             nullptr, static_cast<int>(scenario.branchNames.size())));
+                             nullptr, static_cast<int>(scenario.branches.size())));
     column->addWidget(prompt);
-    const std::vector<scenario::Scenario> branches = scenario::expandBranches(scenario);
-    for (std::size_t i = 0; i < branches.size(); ++i) {
-        auto* button = new PageButton(translated(scenario.branchNames[i]), dialog);
-        QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, branch = branches[i]] {
+    for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
+        auto* button = new PageButton(translated(scenario.branches[i].name), dialog);
+        QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, i] {
             dialog->close();
-            play(branch);
+            play(i);
         });
         column->addWidget(button);
     }

@@ -9,9 +9,8 @@ class QWidget;
 
 namespace qs::app {
 
-/// Calls `play` with the selected branch as a standalone scenario, unless the user cancels. A scenario without branches
-/// is played immediately. `window` is the parent of the dialog.
+/// Calls `play` with the index of the selected branch, unless the user cancels. `window` is the parent of the dialog.
 void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
-                     const std::function<void(const scenario::Scenario& branch)>& play);
+                     const std::function<void(std::size_t branch)>& play);
 
 }  // namespace qs::app

@@ -15,6 +15,7 @@
 #include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/plain_text.h"
+#include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 #include "app/shell/host_window.h"
 #include "app/shell/main_window.h"
@@ -56,6 +57,11 @@ std::optional<EnsembleOptions> initialOptionsOf(const AnyBackendOptions& backend
     return EnsembleOptions{configOf(*simulator), simulator->clientPort, false};
 }
 
+BranchTree branchesOf(const AnyBackendOptions& backendOptions) {
+    const auto* simulator = std::get_if<SimulatorBackendOptions>(&backendOptions);
+    return simulator ? simulator->branches : BranchTree();
+}
+
 }  // namespace
 
 QString EnsembleSink::disabledReason(const command::Command& command) const {
@@ -76,6 +82,7 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
       m_initialOptions(initialOptionsOf(backendOptions)),
       m_port(port),
       m_hostWindow(hostWindow),
+      m_branches(m_handle, m_run, m_live, hostWindow, branchesOf(backendOptions), pagerOptionsOf(backendOptions)),
       m_reopen(std::move(reopen)),
       m_theme(theme),
       m_language(language) {
@@ -146,9 +153,48 @@ void LiveSession::startSimulator(const SimulatorBackendOptions& simulator) {
     }
     m_isReplaying = simulator.isReplay && simulator.challenge.kind == Challenge::Kind::None;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
-    if (simulator.branchCount > 1)
-        emit m_live.noticePosted(MainWindow::tr("Playing the first of %n branches. Use File > Open to select another.",
-                                                nullptr, static_cast<int>(simulator.branchCount)));
+    m_savedView = simulator.view;
+    updateBranchMode();
+}
+
+void LiveSession::updateBranchMode() {
+    const bool isInLesson = m_info.lesson && m_info.lesson->position().stage != LessonPosition::Stage::Finished;
+    const bool isAllowed = !m_isReplaying && !isInLesson && m_info.challenge.kind == Challenge::Kind::None;
+    m_live.branches().setMode(isAllowed ? BranchState::Mode::Ready : BranchState::Mode::Unavailable);
+}
+
+/// A lesson with branches shows the first two side by side with its last explanation.
+void LiveSession::followLesson(const LessonPosition& position) {
+    if (!m_info.lesson) return;
+    m_info.lesson->setPosition(position);
+    updateBranchMode();
+    if (m_branches.tree().headers().size() > 1 && position.stage == LessonPosition::Stage::Explanation &&
+        position.pageNumber == m_info.lesson->lesson().pages.size())
+        emit m_live.branches().comparisonRequested(1);
+}
+
+scenario::SavedView LiveSession::currentView() const {
+    scenario::SavedView out{m_branches.tree().current()};
+    if (const BranchComparison* comparison = m_live.branches().comparison()) out.besideBranch = comparison->branch();
+    if (const std::optional<Cursor>& cursor = m_run.viewState.cursor(); cursor && !m_run.index.isLive()) {
+        out.time = cursor->time;
+        out.recordSeq = cursor->recordSeq;
+    }
+    const Workspace& workspace = m_window->frame().currentWorkspace();
+    if (workspace.showsEnsemble && workspace.name != u"learn") out.tab = workspace.name.toStdString();
+    out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
+    out.znode = m_run.viewState.displayedZnode().toStdString();
+    return out;
+}
+
+void LiveSession::restoreView(const scenario::SavedView& view) {
+    if (view.time) m_run.viewState.setCursor(Cursor{*view.time, view.recordSeq});
+    m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
+    m_run.viewState.displayZnode(toQString(view.znode));
+    emit m_live.branches().comparisonRequested(view.besideBranch);
+    for (const Workspace& workspace : m_window->frame().workspaces())
+        if (workspace.showsEnsemble && workspace.name == toQString(view.tab))
+            return m_window->frame().open(workspace.name);
 }
 
 LiveSession::~LiveSession() = default;
@@ -198,7 +244,10 @@ void LiveSession::rebuild() {
     if (settings) m_window->showSettings();
 }
 
+/// A simulator that has failed cannot save its run, so the other branches are kept in the recent files at once.
 void LiveSession::showFailure(const Text& why) {
+    if (const BranchTree& tree = m_branches.tree(); tree.headers().size() > 1 && m_run.hasUnsavedChanges())
+        m_window->runFiles().keepRun(toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
     m_live.setFailureReason(translated(why));
 }
 
@@ -269,6 +318,7 @@ void LiveSession::connectBackendSignals() {
     });
     connect(&backend, &Backend::messageLogged, this, [this](const Text& line) {
         const QString message = translated(line);
+        if (line.phrase == Phrase::ClientResponse && m_live.branches().mode() == BranchState::Mode::Replaying) return;
         m_live.appendConsoleLine(message);
         if (line.phrase != Phrase::ClientResponse)  // client responses already appear in the trace
             emit m_live.noticePosted(message);
@@ -299,9 +349,7 @@ void LiveSession::connectBackendSignals() {
     });
     connect(&backend, &Backend::failed, this, &LiveSession::showFailure);
     connect(&backend, &Backend::startFailed, this, &LiveSession::showFailure);
-    connect(&backend, &Backend::lessonAdvanced, this, [this](const LessonPosition& place) {
-        if (m_info.lesson) m_info.lesson->setPosition(place);
-    });
+    connect(&backend, &Backend::lessonAdvanced, this, &LiveSession::followLesson);
     connect(&backend, &Backend::endpointsChanged, &m_live, &LiveStatus::setEndpoints);
     connect(&backend, &Backend::clientsChanged, &m_live, &LiveStatus::setExternalClients);
 }
@@ -334,16 +382,24 @@ void LiveSession::connectWindowSignals() {
     connect(&m_window->preferences(), &Preferences::changed, this, [this] {
         callPager([limits = m_window->preferences().historyLimits()](HistoryPager& pager) { pager.setLimits(limits); });
     });
-    connect(&files, &RunFiles::scenarioTextRequested, this,
-            [this] { m_handle.call(&RunRecorder::requestRunScenario, m_info.title); });
+    connect(&files, &RunFiles::scenarioTextRequested, this, &LiveSession::requestSavedRun);
     // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
     connect(&files, &RunFiles::openRequested, this, &LiveSession::switchTo, Qt::QueuedConnection);
+}
+
+void LiveSession::requestSavedRun() {
+    const BranchState& branches = m_live.branches();
+    if (branches.mode() == BranchState::Mode::Replaying) {
+        connect(&branches, &BranchState::replayFinished, this, &LiveSession::requestSavedRun, Qt::SingleShotConnection);
+        return;
+    }
+    m_handle.call(&RunRecorder::requestRunScenario, {m_info.title, m_branches.tree(), currentView()});
 }
 
 /// Fetches the recorded run before turning recording off, because setRecording(false) discards the recording's start
 /// position.
 void LiveSession::setRecording(bool on) {
-    if (!on) m_handle.call(&RunRecorder::requestRunScenario, m_info.title);
+    if (!on) m_handle.call(&RunRecorder::requestRunScenario, {m_info.title, m_branches.tree()});
     m_handle.call(&RunRecorder::setRecording, on);
 }
 
@@ -397,7 +453,15 @@ void LiveSession::applyNextUpdate() {
     m_window->applyUpdate(*update);
     if (m_live.speedSetting().pausesAtCaptions && !update->batch.records.empty())
         m_handle.call(&TimeControl::resumeAfter, m_run.newestSeq());
-    m_newestTime = std::max(m_newestTime, update->batch.endTime);
+    m_newestTime = std::max(update->isNewRun ? VirtualTime() : m_newestTime, update->batch.endTime);
+    if (update->isNewRun) return resetClock();
+    m_clock.onBatchReceived(m_newestTime, wallUs());
+    updateDisplayTime();
+}
+
+void LiveSession::resetClock() {
+    m_clock = {};
+    m_clock.setSpeed(m_live.speed().currentSpeed, wallUs());
     m_clock.onBatchReceived(m_newestTime, wallUs());
     updateDisplayTime();
 }
@@ -407,8 +471,11 @@ void LiveSession::stopAt(quint64 record) {
         applyNextUpdate();
     m_window->playbackController().handleGoalReached();
     if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
+    if (m_branches.finishReplay()) return resetClock();
     if (!std::exchange(m_isReplaying, false)) return;
     m_run.markSaved();
+    updateBranchMode();
+    if (m_savedView) restoreView(*m_savedView);
     const bool needsNoClientHint =
         m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
     emit m_live.noticePosted(needsNoClientHint

@@ -16,6 +16,7 @@
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 #include "app/model/store/command_sink.h"
+#include "app/shell/branch_controller.h"
 #include "app/shell/canvas_clock.h"
 #include "app/shell/open_request.h"
 #include "app/shell/window_info.h"
@@ -77,9 +78,18 @@ private:
     void updateDisplayTime();
     void connectBackendSignals();
     void connectWindowSignals();
+    /// Asks the backend for the scenario text of all branches, as soon as no branch is being replayed.
+    void requestSavedRun();
     void setRecording(bool on);
     void applyNextUpdate();
+    /// Lets the displayed time go back, to the end of another branch.
+    void resetClock();
     void stopAt(quint64 record);
+    /// Allows branches, unless a saved run is being replayed, or a lesson or a challenge controls the run.
+    void updateBranchMode();
+    void followLesson(const LessonPosition& position);
+    scenario::SavedView currentView() const;
+    void restoreView(const scenario::SavedView& view);
     void switchTo(const OpenRequest& what);
     /// Starts the challenge attempt stored in m_nextAttempt. `run` is the scenario text of the attempt being replaced.
     void startNextAttempt(const QString& run);
@@ -96,6 +106,8 @@ private:
     std::optional<EnsembleOptions> m_initialOptions;  ///< Set only for the simulator.
     const std::optional<quint16> m_port;              ///< The client port from the command line.
     HostWindow& m_hostWindow;
+    BranchController m_branches;
+    std::optional<scenario::SavedView> m_savedView;  ///< The view to restore when the saved run has been replayed.
     bool m_started = false;
     bool m_isReplaying = false;  ///< Whether a saved run is still being replayed.
     /// Whether an undo is waiting for the backend to return the scenario text of the current run.

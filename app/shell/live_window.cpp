@@ -69,11 +69,9 @@ int runGuiApplication(const CommandLineOptions& options) {
         if (!read) return failWith(read.error().message());
         recording = *read;
     } else if (!options.scenarioPath.isEmpty()) {
-        const auto branches = readBranches(options.scenarioPath);
-        if (!branches) return failWith(branches.error().message());
-        simulator.scenario = branches->front();
-        simulator.branchCount = branches->size();
-        simulator.lessonPage = isLesson(*simulator.scenario) ? 1 : 0;
+        const auto file = readScenario(options.scenarioPath, io::PipePolicy::Allow);
+        if (!file) return failWith(file.error().message());
+        simulator = withScenario(simulator, {*file, file->view.has_value(), 1, file->view ? file->view->branch : 0});
         const Text problem =
             portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
         if (options.clientPort && !problem.empty()) return failWith(problem.english);

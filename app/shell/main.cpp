@@ -17,6 +17,7 @@
 #include "app/cli/headless.h"
 #include "app/cli/options.h"
 #include "app/common/save_file.h"
+#include "app/shell/export_command.h"
 #include "app/shell/language_manager.h"
 #include "app/shell/live_window.h"
 #include "app/shell/settings_file.h"
@@ -116,7 +117,7 @@ bool hasFontFor(const QString& language) {
     return std::ranges::all_of(translatedSample, [&](QChar letter) { return metrics.inFont(letter); });
 }
 
-/// Renders a report, a worksheet or a screenshot. Needs no display.
+/// Renders a report, an export, a worksheet or a screenshot. Needs no display.
 int render(int argc, char** argv, const CommandLineOptions& options) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
@@ -124,6 +125,7 @@ int render(int argc, char** argv, const CommandLineOptions& options) {
         return failWith(
             "no font is installed for this language; on Debian, install fonts-dejavu-core and fonts-noto-cjk");
     if (!options.reportPath.isEmpty()) return report(options);
+    if (options.subcommand == Subcommand::Export) return runExport(options);
     return options.worksheetPath.isEmpty() ? renderScreenshot(options) : printWorksheet(options);
 }
 
@@ -146,7 +148,8 @@ int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& jun
     if (!options.reportPath.isEmpty()) return render(argc, argv, options);
     const bool isTerminal = options.subcommand == Subcommand::Run ||
                             (options.subcommand == Subcommand::Cluster && options.clusterAction != ClusterAction::Open);
-    const bool opensWindow = !isTerminal && options.worksheetPath.isEmpty() && options.screenshotPath.isEmpty();
+    const bool opensWindow = !isTerminal && options.exportPath.isEmpty() && options.worksheetPath.isEmpty() &&
+                             options.screenshotPath.isEmpty();
     if (!opensWindow && isRecordedTrace(options.scenarioPath))
         return failWith(options.scenarioPath.toStdString() + ": a recording or trace can only be opened in the window");
     if (isTerminal) return runInTerminal(argc, argv, options, junit);

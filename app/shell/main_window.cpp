@@ -17,6 +17,7 @@
 #include "app/shell/window_panels.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/enter_key_filter.h"
 #include "app/ui/widgets/window_placement.h"
@@ -29,6 +30,8 @@
 #include "app/views/playback/proposal_controller.h"
 #include "app/views/playback/quick_write_controller.h"
 #include "app/views/playback/time_controls.h"
+#include "app/views/run/branches/branch_bar.h"
+#include "app/views/run/export/export_dialog.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/clusters/clusters_tab.h"
 #include "app/workspaces/compare/compare.h"
@@ -66,7 +69,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_run(context.run),
       m_live(context.live),
       m_history(new FaultHistory(context.sink, m_run.index.records(), m_run.clients.requests, this)),
-      m_sink(*m_history, m_run.index),
+      m_sink(*m_history, m_run.index, m_live),
       m_context{context.run, m_sink, context.live},
       m_playback(new PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
       m_actions(new EnsembleActions(
@@ -75,6 +78,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_proposing(new ProposalController(m_context, this)),
       m_narrator(new CaptionController(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
+      m_branchActions(new BranchActions(m_context, *this)),
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
@@ -103,25 +107,28 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
             QuickWriteController::DefaultPath, [this](NodeId leader) { m_writer->writeNextValueToNode(leader); });
     });
     connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
-    connect(&m_run.viewState, &ViewState::cursorChanged, this, &MainWindow::seekToCursor);
+    connect(&m_run.viewState, &ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
     connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->readNewRecords(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live.branches(), &BranchState::runReplaced, m_history, &FaultHistory::clear);
     connect(&m_live, &LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
     updateAppearance();
     m_history->readNewRecords();
     m_files->setEndpoints(m_live.endpoints());
-    seekToCursor();
+    m_run.seekToCursor();
     setCentralWidget(m_frame);
     m_panels = new WindowPanels(m_info, m_context, *m_frame);
     addWorkspaces();
-    const WindowMenus::Targets targets{*m_frame,     *m_panels, *m_actions,    *m_files, *m_narrator, m_run.viewState,
-                                       *m_presenter, m_live,    m_preferences, m_theme,  m_language};
+    const WindowMenus::Targets targets{*m_frame, *m_panels,     *m_actions,      *m_branchActions,
+                                       *m_files, *m_narrator,   m_run.viewState, *m_presenter,
+                                       m_live,   m_preferences, m_theme,         m_language};
     const bool hasZnodes = traitsOf(m_run.index.settings().protocol).hasZnodes;
     const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
+    connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
     m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
     m_frame->currentView()->setFocus();
 }
@@ -131,6 +138,7 @@ MainWindow::~MainWindow() {
     // Both must happen while m_sink still exists.
     if (QWidget* focused = focusWidget()) focused->clearFocus();
     centralWidget()->hide();
+    delete findChild<ExportDialog*>();  // It moves the cursor back when it cancels an export.
 }
 
 WindowFrame* MainWindow::makeFrame() {
@@ -148,12 +156,18 @@ WindowFrame* MainWindow::makeFrame() {
     updateCaption();
     auto* band = new TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
+    band->setBranches(m_live.branches());
     auto* controls = new TimeControls(m_run.index, m_live, *m_playback);
+    if (m_info.capabilities.canSaveRuns) controls->addBranchButton(m_branchActions->forkAction());
     auto* timeBar = new QWidget;
     timeBar->setBackgroundRole(QPalette::Base);
     timeBar->setAutoFillBackground(true);
     timeBar->setFocusProxy(band);
-    vbox(timeBar, {16, 0, 0, 0}, {new HistoryBar(m_run.index, m_run.viewState, timeBar), {band, 1}})->setSpacing(0);
+    vbox(timeBar, {16, 0, 0, 0},
+         {new BranchBar(m_live.branches(), *m_branchActions, timeBar),
+          new HistoryBar(m_run.index, m_run.viewState, timeBar),
+          {band, 1}})
+        ->setSpacing(0);
     auto* frame = new WindowFrame(bar, controls, timeBar, this);
     connect(m_narrator, &CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
@@ -222,9 +236,19 @@ QWidget* MainWindow::makeClustersTab() {
 
 /// Starts the recipe's clients and fast-forwards to their first result.
 void MainWindow::startRecipe(const command::RunRecipe& recipe) {
-    m_run.markCommandAsAutomatic(recipe);
-    m_context.sink.submit(recipe);
-    m_playback->fastForwardTo(firstResultOf(recipe.recipe));
+    m_sink.whenLive([this, recipe] {
+        m_run.markCommandAsAutomatic(recipe);
+        m_sink.submit(recipe);
+        m_playback->fastForwardTo(firstResultOf(recipe.recipe));
+    });
+}
+
+void MainWindow::showExportDialog() {
+    QWidget* view = m_frame->currentView();
+    const auto* panes = view->findChild<BranchPanes*>();
+    const bool showsRun = panes && panes->isVisibleTo(view);
+    const QString title = translated(m_info.title);
+    (new ExportDialog(m_context, findChild<TimeBand*>()->bandIndex(), showsRun ? nullptr : view, title, this))->open();
 }
 
 void MainWindow::writeNext() {
@@ -258,16 +282,14 @@ void MainWindow::appendBatch(const trace::Batch& batch) {
 }
 
 void MainWindow::applyUpdate(const HistoryUpdate& update) {
+    if (update.isNewRun) {
+        m_run.viewState.setCursor({});
+        emit m_live.branches().runReplaced();
+    }
     const std::uint64_t newestSeq = m_run.newestSeq();
-    m_run.apply(update);
+    m_sink.forwardFollowUps([&] { m_run.apply(update); });
     for (const trace::Narration& narration : update.batch.narrations)
         if (narration.precedingSeq >= newestSeq) m_live.appendConsoleLine(translated(narration.message));
-}
-
-/// Seeks the trace to the cursor that the user set in a view.
-void MainWindow::seekToCursor() {
-    if (const auto& cursor = m_run.viewState.cursor()) return m_run.index.seekTo(*cursor);
-    m_run.index.goLive();
 }
 
 void MainWindow::restoreLayout() {
@@ -285,6 +307,12 @@ void MainWindow::saveLayout() {
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
     settings.setValue(u"window/logCollapsed"_s, m_run.viewState.isLogCollapsed());
     settings.setValue(u"window/panels"_s, m_frame->body().saveOpenPanels());
+}
+
+void MainWindow::resizeEvent(QResizeEvent* event) {
+    constexpr int WideWindowWidth = 1400;
+    QMainWindow::resizeEvent(event);
+    findChild<TimeControls*>()->setNarrow(width() < scaled(WideWindowWidth));
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {

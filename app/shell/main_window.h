@@ -16,6 +16,7 @@
 
 namespace qs::app {
 
+class BranchActions;
 class EnsembleActions;
 class FaultHistory;
 class CaptionController;
@@ -49,6 +50,9 @@ public:
     /// Saves the window layout. Exits presenter mode first, so that the presenter layout is not saved.
     void saveLayout();
 
+    const ViewContext& context() const { return m_context; }
+    /// Returns the lesson that is being played, or null.
+    LessonState* lesson() const { return m_info.lesson.get(); }
     WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenterMode() { return *m_presenter; }
     PlaybackController& playbackController() { return *m_playback; }
@@ -61,14 +65,15 @@ signals:
 
 protected:
     void closeEvent(QCloseEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     WindowFrame* makeFrame();
     void addWorkspaces();
     QWidget* makeClustersTab();
     void startRecipe(const command::RunRecipe& recipe);
+    void showExportDialog();
     void updateAppearance();
-    void seekToCursor();
     void refreshBadges();
     /// Writes the next value, or proposes it in a Paxos ensemble.
     void writeNext();
@@ -88,6 +93,7 @@ private:
     ProposalController* m_proposing;
     CaptionController* m_narrator;
     RunFiles* m_files;
+    BranchActions* m_branchActions;
     WindowFrame* m_frame;
     PresenterMode* m_presenter;
     WindowPanels* m_panels = nullptr;

@@ -30,15 +30,14 @@ AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOption
         return game;
     }
     if (const auto* file = std::get_if<ScenarioFile>(&what)) {
-        before.scenario = file->scenario;
-        before.isReplay = file->shouldReplay;
-        before.lessonPage = isLesson(file->scenario) ? file->startPage : 0;
         before.speed.paused = false;  // start playing immediately
-        return before;
+        return withScenario(std::move(before), *file);
     }
     const auto& wanted = std::get<EnsembleOptions>(what);
     before.config = wanted.simulatorConfig;
     before.scenario.reset();
+    before.branches = {};
+    before.view.reset();
     before.isReplay = false;
     before.lessonPage = 0;
     before.clientPort = wanted.clientPort;
@@ -47,6 +46,15 @@ AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOption
 }
 
 }  // namespace
+
+SimulatorBackendOptions withScenario(SimulatorBackendOptions options, const ScenarioFile& file) {
+    options.branches = BranchTree(file.scenario, file.branch);
+    options.scenario = options.branches.runOf(file.branch);
+    options.view = file.scenario.view;
+    options.isReplay = file.shouldReplay;
+    options.lessonPage = isLesson(file.scenario) ? file.startPage : 0;
+    return options;
+}
 
 AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions) {
     AnyBackendOptions out = resolveOptions(request, lastOptions);

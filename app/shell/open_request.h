@@ -14,6 +14,7 @@ struct ScenarioFile {
     scenario::Scenario scenario;
     bool shouldReplay = false;  ///< Whether to replay the file up to the point at which it was saved.
     std::size_t startPage = 1;  ///< The page on which a lesson starts.
+    std::size_t branch = 0;     ///< The index of the branch to play.
 };
 
 /// A challenge attempt to replay up to an earlier move.
@@ -31,6 +32,8 @@ struct ClusterRequest {
 using OpenRequest =
     std::variant<EnsembleOptions, ClusterRequest, ScenarioFile, Challenge, ChallengeReplay, FileBackendOptions>;
 
+/// Returns `options` with the scenario of `file`.
+SimulatorBackendOptions withScenario(SimulatorBackendOptions options, const ScenarioFile& file);
 /// Returns the backend options for `request`. The speed and listen address default to those of the previous simulator,
 /// which are in `lastOptions`. A scenario also inherits the client port. If `request` opens a simulator, `lastOptions`
 /// is updated.

@@ -271,9 +271,12 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
             QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
-        promptForBranch(*scenario, m_window, [this, replay, page](const scenario::Scenario& branch) {
-            confirmEndRun([this, what = ScenarioFile{branch, replay, page}] { emit openRequested(what); });
-        });
+        const auto open = [this, file = *scenario, replay, page](std::size_t branch) {
+            confirmEndRun([this, what = ScenarioFile{file, replay, page, branch}] { emit openRequested(what); });
+        };
+        if (isLesson(*scenario) || scenario->branches.empty()) return open(0);
+        if (replay && scenario->view) return open(scenario->view->branch);
+        promptForBranch(*scenario, m_window, open);
     };
     delete m_loader;
     if (isDataDirectoryPath(file)) return (new DataDirectoryWindow(file, Preferences().historyLimits()))->show();
@@ -307,7 +310,7 @@ void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
 }
 
 void RunFiles::keepRun(const QString& text) {
-    const auto onKept = std::exchange(m_afterKeeping, {});
+    const std::function<void()> onKept = m_afterKeeping ? std::exchange(m_afterKeeping, {}) : [] {};
     const QString file = newKeptRunPath(defaultFileName());
     if (const auto problem = writeScenario(file, text)) {
         const QString reason = QString::fromStdString(problem->message());
@@ -382,7 +385,9 @@ QString RunFiles::defaultFileName() const {
 void RunFiles::save(const QString& text) {
     if (m_afterKeeping) return keepRun(text);
     const QString defaultName = defaultFileName() + u".scenario"_s;
-    const QString file = FileDialog(&m_window, tr("Save run"), tr("Scenarios (*.scenario)"), defaultName).getFileName();
+    FileDialog dialog(&m_window, tr("Save run"), tr("Scenarios (*.scenario)"), defaultName);
+    if (lastUsedFolder() == keptRunsFolder()) dialog.setDirectory(QDir::home());  // Old files there are deleted.
+    const QString file = dialog.getFileName();
     if (file.isEmpty()) return;
     if (const auto problem = writeScenario(file, text)) {
         QMessageBox::warning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));

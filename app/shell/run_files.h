@@ -59,6 +59,8 @@ public:
     /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
     /// to the folder of recent runs instead.
     void save(const QString& text);
+    /// Saves scenario text to the folder of recent runs.
+    void keepRun(const QString& text);
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
     void addRecentFile(const QString& file, bool replay, qint64 seconds = 0);
@@ -125,7 +127,6 @@ private:
     bool isPaxos() const { return m_run.index.settings().protocol == Protocol::Paxos; }
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     QString defaultFileName() const;
-    void keepRun(const QString& text);
     /// Returns the names of the connected external clients.
     QStringList connectedClients() const;
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.

@@ -26,6 +26,7 @@ SnapshotWindow::SnapshotWindow(const ScenarioPlaybackResult& played, const Setti
     if (!played.pages.empty())
         info.lesson =
             std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages, played.recap});
+    if (capabilities.canSaveRuns && played.pages.empty()) m_live.branches().setMode(BranchState::Mode::Ready);
     m_window = std::make_unique<MainWindow>(info, ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
     if (settings.size.isValid()) m_window->resize(settings.size);
     m_window->show();

@@ -40,12 +40,7 @@ public:
 private:
     SnapshotWindow(const ScenarioPlaybackResult& played, const Settings& settings);
 
-    /// Ignores all commands, because nothing is running.
-    class Sink : public CommandSink {
-    public:
-        void submit(const command::Command&) override {}
-    };
-    Sink m_sink;
+    ReadOnlySink m_sink;
     ThemeManager m_theme;
     LanguageManager m_language;
     Run m_run;

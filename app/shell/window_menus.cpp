@@ -24,6 +24,7 @@
 #include "app/views/history/sequence/sequence_diagram.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/playback/caption_controller.h"
+#include "app/views/run/branches/branch_actions.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/compare/compare_page.h"
@@ -47,6 +48,10 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Less
     QMenu* ensemble = bar->addMenu(tr("E&nsemble"));
     m_runActions.addAction(ensemble->menuAction());
     targets.ensembleActions.addCommandsTo(*ensemble);
+    if (targets.live.capabilities().canSaveRuns) {
+        ensemble->addSeparator();
+        targets.branchActions.addTo(*ensemble);
+    }
     if (hasZnodes) {
         m_znodeMenu = bar->addMenu(tr("&Znode"));
         m_znodeMenu->setToolTipsVisible(true);
@@ -85,6 +90,11 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     menu.addSeparator();
     for (QAction* save : m_targets.files.addSaveActionsTo(menu))
         m_runActions.addAction(save);
+    QAction* exportView =
+        menu.addAction(tr("&Export..."), QKeySequence(u"Ctrl+E"_s), this, &WindowMenus::exportRequested);
+    exportView->setObjectName(u"exportView"_s);
+    exportView->setToolTip(tr("Save or copy a picture, a sequence diagram, an animation or a web page"));
+    m_runActions.addAction(exportView);
     menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
         ->setEnabled(lesson != nullptr);
     menu.addSeparator();

@@ -9,6 +9,7 @@
 
 namespace qs::app {
 
+class BranchActions;
 class EnsembleActions;
 class LanguageManager;
 class LiveStatus;
@@ -31,6 +32,7 @@ public:
         WindowFrame& frame;
         WindowPanels& panels;
         EnsembleActions& ensembleActions;
+        BranchActions& branchActions;
         RunFiles& files;
         CaptionController& narrator;
         ViewState& viewState;
@@ -46,6 +48,7 @@ public:
 
 signals:
     void settingsRequested();
+    void exportRequested();
 
 private:
     void addFileMenu(const LessonState* lesson);

@@ -81,6 +81,22 @@
     </message>
 </context>
 <context>
+    <name>BranchController</name>
+    <message numerus="yes">
+        <source>Changing the branch closes %n external connection(s). Clients will try to reconnect, but their sessions and writes may not exist in the other branch. A client that has seen a later write is refused until you restart it.
+
+The current branch is kept, with everything that the clients have done.</source>
+        <translation>
+            <numerusform>Changing the branch closes %n external connection. Clients will try to reconnect, but their sessions and writes may not exist in the other branch. A client that has seen a later write is refused until you restart it.
+
+The current branch is kept, with everything that the clients have done.</numerusform>
+            <numerusform>Changing the branch closes %n external connections. Clients will try to reconnect, but their sessions and writes may not exist in the other branch. A client that has seen a later write is refused until you restart it.
+
+The current branch is kept, with everything that the clients have done.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CallStrings</name>
     <message numerus="yes">
         <source>%n operation(s)</source>
@@ -562,16 +578,6 @@
         <translation>
             <numerusform>%n client notified that a znode was deleted</numerusform>
             <numerusform>%n clients notified that a znode was deleted</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>MainWindow</name>
-    <message numerus="yes">
-        <source>Playing the first of %n branches. Use File &gt; Open to select another.</source>
-        <translation>
-            <numerusform>Playing the first of %n branch. Use File &gt; Open to select another.</numerusform>
-            <numerusform>Playing the first of %n branches. Use File &gt; Open to select another.</numerusform>
         </translation>
     </message>
 </context>

@@ -654,6 +654,196 @@
     </message>
 </context>
 <context>
+    <name>BranchActions</name>
+    <message>
+        <source>Bran&amp;ch from here</source>
+        <translation>从此处创建分支(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Side b&amp;y side</source>
+        <translation>并排显示(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Branch from here</source>
+        <translation>从此处创建分支</translation>
+    </message>
+    <message>
+        <source>Side by side</source>
+        <translation>并排显示</translation>
+    </message>
+    <message>
+        <source>Show two branches with one playhead (Ctrl+Shift+B)</source>
+        <translation>用同一个播放位置显示两个分支（Ctrl+Shift+B）</translation>
+    </message>
+    <message>
+        <source>This run has too many branches. Delete one to start another.</source>
+        <translation>此次运行的分支过多。请先删除一个分支。</translation>
+    </message>
+    <message>
+        <source>Branch from here: try something else, and keep the current run (Ctrl+B)</source>
+        <translation>从此处创建分支：尝试另一种做法，并保留当前运行（Ctrl+B）</translation>
+    </message>
+    <message>
+        <source>Branches require the simulator, outside a lesson or challenge.</source>
+        <translation>分支只能在模拟器中使用，且不能在课程或挑战进行期间使用。</translation>
+    </message>
+    <message>
+        <source>Bra&amp;nches</source>
+        <translation>分支(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Switch to this branch</source>
+        <translation>切换到此分支(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Show &amp;beside the current branch</source>
+        <translation>与当前分支并排显示(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Rename...</source>
+        <translation>重命名(&amp;R)...</translation>
+    </message>
+    <message>
+        <source>&amp;Delete...</source>
+        <translation>删除(&amp;D)...</translation>
+    </message>
+    <message>
+        <source>Rename branch</source>
+        <translation>重命名分支</translation>
+    </message>
+    <message>
+        <source>Name of branch %1:</source>
+        <translation>分支 %1 的名称：</translation>
+    </message>
+    <message>
+        <source>Delete branch</source>
+        <translation>删除分支</translation>
+    </message>
+    <message>
+        <source>Delete the branch &quot;%1&quot;? This cannot be undone. All other branches are kept.</source>
+        <translation>要删除分支“%1”吗？此操作无法撤销。其他分支都会保留。</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>删除(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>BranchBar</name>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Right-click to rename, delete or compare this branch.</source>
+        <translation>右键单击可重命名、删除或比较此分支。</translation>
+    </message>
+    <message>
+        <source>Forked from branch %1 at %2.
+%3</source>
+        <translation>在 %2 从分支 %1 分出。
+%3</translation>
+    </message>
+</context>
+<context>
+    <name>BranchComparison</name>
+    <message>
+        <source>%1 runs &quot;%2&quot;</source>
+        <translation>%1 执行“%2”</translation>
+    </message>
+    <message>
+        <source>%1 runs &quot;%2&quot; later</source>
+        <translation>%1 稍后执行“%2”</translation>
+    </message>
+    <message>
+        <source>in %1, node %2 %3</source>
+        <translation>在 %1 中，节点 %2 %3</translation>
+    </message>
+    <message>
+        <source>%1 does not</source>
+        <translation>%1 没有执行</translation>
+    </message>
+    <message>
+        <source>Switch to this branch to change it.</source>
+        <translation>切换到此分支后才能更改它。</translation>
+    </message>
+    <message>
+        <source>%1, while %2.</source>
+        <translation>%1；%2。</translation>
+    </message>
+    <message>
+        <source>The branches are identical so far.</source>
+        <translation>两个分支到目前为止完全相同。</translation>
+    </message>
+    <message>
+        <source>The first difference is before %1.</source>
+        <translation>第一处差异在 %1 之前。</translation>
+    </message>
+    <message>
+        <source>First difference at %1: %2</source>
+        <translation>第一处差异在 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>BranchController</name>
+    <message>
+        <source>original</source>
+        <translation>原始运行</translation>
+    </message>
+    <message>
+        <source>This branch cannot be left: %1</source>
+        <translation>无法离开此分支：%1</translation>
+    </message>
+    <message>
+        <source>Disconnect external clients?</source>
+        <translation>断开外部客户端？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Changing the branch closes %n external connection(s). Clients will try to reconnect, but their sessions and writes may not exist in the other branch. A client that has seen a later write is refused until you restart it.
+
+The current branch is kept, with everything that the clients have done.</source>
+        <translation>
+            <numerusform>更换分支会关闭 %n 个外部连接。客户端会尝试重连，但它们的会话和写入在另一个分支中可能并不存在。见过更新写入的客户端会被拒绝，直到你重启它。
+
+当前分支会保留，包括客户端所做的一切。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Disconnect and continue</source>
+        <translation>断开并继续(&amp;D)</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>从 %1 起</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
+    <name>BranchPanes</name>
+    <message>
+        <source>Current</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>切换</translation>
+    </message>
+    <message>
+        <source>Actions apply to the current branch</source>
+        <translation>操作作用于当前分支</translation>
+    </message>
+</context>
+<context>
+    <name>BranchState</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>CallStrings</name>
     <message>
         <source>created</source>
@@ -6224,6 +6414,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>This is a recording. It cannot be changed.</source>
         <translation>这是录制文件，不能更改。</translation>
     </message>
+    <message>
+        <source>Any action starts a branch.</source>
+        <translation>任何操作都会创建分支。</translation>
+    </message>
 </context>
 <context>
     <name>EnsembleForm</name>
@@ -6495,10 +6689,6 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>Explore</name>
     <message>
-        <source>%1% CPU · %2 MiB</source>
-        <translation>%1% CPU · %2 MiB</translation>
-    </message>
-    <message>
         <source>Explore</source>
         <translation>探索</translation>
     </message>
@@ -6532,6 +6722,155 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Last written znode</source>
         <translation>最近写入的 znode</translation>
+    </message>
+    <message>
+        <source>Go to difference</source>
+        <translation>转到差异处</translation>
+    </message>
+    <message>
+        <source>Move the playhead to the first difference between the branches</source>
+        <translation>将播放位置移到两个分支的第一处差异</translation>
+    </message>
+</context>
+<context>
+    <name>ExportDialog</name>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>复制(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Save...</source>
+        <translation>保存(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>Current &amp;view with its caption</source>
+        <translation>当前视图及其解说(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Se&amp;quence diagram</source>
+        <translation>时序图(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>&amp;Animation</source>
+        <translation>动画(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Web page that steps through the events</source>
+        <translation>可逐步查看事件的网页(&amp;W)</translation>
+    </message>
+    <message>
+        <source> s</source>
+        <translation> 秒</translation>
+    </message>
+    <message>
+        <source>F&amp;ormat</source>
+        <translation>格式(&amp;O)</translation>
+    </message>
+    <message>
+        <source>S&amp;pan</source>
+        <translation>时段(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Sta&amp;rt</source>
+        <translation>起点(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;End</source>
+        <translation>终点(&amp;E)</translation>
+    </message>
+    <message>
+        <source>History in memory</source>
+        <translation>内存中的历史</translation>
+    </message>
+    <message>
+        <source>Whole run</source>
+        <translation>全程</translation>
+    </message>
+    <message>
+        <source>Election at %1, won by node %2</source>
+        <translation>%1 的选举，节点 %2 当选</translation>
+    </message>
+    <message>
+        <source>Election at %1, not finished</source>
+        <translation>%1 的选举，尚未结束</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>自定义</translation>
+    </message>
+    <message>
+        <source>No preview is available.</source>
+        <translation>无法预览。</translation>
+    </message>
+    <message>
+        <source>Export failed: %1</source>
+        <translation>导出失败：%1</translation>
+    </message>
+    <message>
+        <source>Copied to the clipboard.</source>
+        <translation>已复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
+    </message>
+    <message>
+        <source>The export was canceled.</source>
+        <translation>导出已取消。</translation>
+    </message>
+</context>
+<context>
+    <name>ExportJob</name>
+    <message>
+        <source>the history in memory has changed; try again</source>
+        <translation>内存中的历史已改变，请重试</translation>
+    </message>
+</context>
+<context>
+    <name>ExportText</name>
+    <message>
+        <source>nothing happens in this span</source>
+        <translation>此时段内没有任何事件</translation>
+    </message>
+    <message>
+        <source>the diagram would have %1 rows, but this format allows %2; select a shorter span</source>
+        <translation>时序图将有 %1 行，但此格式最多允许 %2 行，请选择较短的时段</translation>
+    </message>
+    <message>
+        <source>the animation would last more than %1 minutes; select a shorter span</source>
+        <translation>动画将超过 %1 分钟，请选择较短的时段</translation>
+    </message>
+    <message>
+        <source>the animation could not be encoded</source>
+        <translation>无法编码动画</translation>
+    </message>
+    <message>
+        <source>the page would have more than %1 steps; select a shorter span</source>
+        <translation>网页将超过 %1 步，请选择较短的时段</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Use the arrow keys to step through the run.</source>
+        <translation>使用方向键逐步查看运行过程。</translation>
     </message>
 </context>
 <context>
@@ -7478,10 +7817,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>消息已到达。</translation>
     </message>
     <message>
-        <source>You are viewing history. Return to the live view to make changes.</source>
-        <translation>正在查看历史。请先单击“回到当前”再操作。</translation>
-    </message>
-    <message>
         <source>%1, vote unreadable</source>
         <translation>%1，无法读取已接受的值</translation>
     </message>
@@ -7923,8 +8258,16 @@ Select one of the last two items in the Partition menu.</source>
         <translation>查看历史记录时无法执行操作。请先单击“回到当前”（Ctrl+End）。</translation>
     </message>
     <message>
-        <source>Not available while viewing history.</source>
-        <translation>查看历史时不可用。</translation>
+        <source>Wait until the branch has been replayed.</source>
+        <translation>请等待分支重放完成。</translation>
+    </message>
+    <message>
+        <source>This run has too many branches. Delete one to start another.</source>
+        <translation>此次运行的分支过多。请先删除一个分支。</translation>
+    </message>
+    <message>
+        <source>A new branch would disconnect the external clients. Use &quot;Branch from here&quot; (Ctrl+B) first.</source>
+        <translation>新分支会断开外部客户端。请先使用“从此处创建分支”（Ctrl+B）。</translation>
     </message>
 </context>
 <context>
@@ -8313,12 +8656,6 @@ token (czxid) %4</source>
     <message>
         <source>Replaying the run...</source>
         <translation>正在重放...</translation>
-    </message>
-    <message numerus="yes">
-        <source>Playing the first of %n branches. Use File &gt; Open to select another.</source>
-        <translation>
-            <numerusform>正在播放 %n 个分支中的第一个。可通过“文件 &gt; 打开”选择其他分支。</numerusform>
-        </translation>
     </message>
     <message>
         <source>An external client is waiting because the simulation is slowed down. Click the speed button to run in real time.</source>
@@ -13442,6 +13779,13 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>RunPane</name>
+    <message>
+        <source>%1% CPU · %2 MiB</source>
+        <translation>%1% CPU · %2 MiB</translation>
+    </message>
+</context>
+<context>
     <name>RunUntilDialog</name>
     <message>
         <source>a proposal is made</source>
@@ -13601,14 +13945,6 @@ token (czxid) %4</source>
         <translation>时间（秒）</translation>
     </message>
     <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -13734,6 +14070,14 @@ token (czxid) %4</source>
     <message>
         <source>Nodes confirm that they have no leader</source>
         <translation>各节点确认彼此都没有 Leader</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
     </message>
 </context>
 <context>
@@ -15198,6 +15542,10 @@ token (czxid) %4</source>
         <source>Click to go to this time. Double-click to open the sequence diagram.</source>
         <translation>单击跳转到该时刻，双击打开时序图。</translation>
     </message>
+    <message>
+        <source>Branch %1 starts at %2.</source>
+        <translation>分支 %1 始于 %2。</translation>
+    </message>
 </context>
 <context>
     <name>TimeBandLabels</name>
@@ -15532,22 +15880,6 @@ token (czxid) %4</source>
     <message>
         <source>Co&amp;py image</source>
         <translation>复制图片(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Sa&amp;ve image...</source>
-        <translation>保存图片(&amp;V)…</translation>
-    </message>
-    <message>
-        <source>Save image</source>
-        <translation>保存图片</translation>
-    </message>
-    <message>
-        <source>Images (*.png)</source>
-        <translation>图片 (*.png)</translation>
-    </message>
-    <message>
-        <source>Could not save image</source>
-        <translation>无法保存图片</translation>
     </message>
     <message>
         <source>Remove from ensemble</source>
@@ -17404,6 +17736,14 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Switch between the topology and the sequence diagram</source>
         <translation>在拓扑图和时序图之间切换</translation>
+    </message>
+    <message>
+        <source>&amp;Export...</source>
+        <translation>导出(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>Save or copy a picture, a sequence diagram, an animation or a web page</source>
+        <translation>保存或复制图片、时序图、动画或网页</translation>
     </message>
 </context>
 <context>

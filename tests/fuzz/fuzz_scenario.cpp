@@ -31,7 +31,7 @@ void fuzz::run(std::string_view text) {
     const std::string written = scenario::format(*parsed);
     const auto again = scenario::parse(written, "f");
     QS_CHECK(again.ok());
-    QS_CHECK(again->steps == parsed->steps && again->branchNames == parsed->branchNames);
+    QS_CHECK(again->steps == parsed->steps && again->branches == parsed->branches && again->view == parsed->view);
     QS_CHECK(scenario::format(*again) == written);
     if (text.size() <= ShortText) runAWhile(scenario::expandBranches(*parsed).front());
 }

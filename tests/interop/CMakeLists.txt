@@ -55,6 +55,7 @@ qs_interop_tests("interop;zookeeper" quorumscope-replica multipaxos)
 qs_interop_tests("interop;full" quorumscope code_multipaxos lock_multipaxos recipes_multipaxos oracle_multipaxos
                  faults_multipaxos clusters_multipaxos)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_multipaxos)
+qs_interop_tests("interop;full" quorumscope export)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py

@@ -62,7 +62,7 @@ private slots:
         const scenario::Scenario s = read(file);
         QByteArray got;
         for (const scenario::Scenario& branch : scenario::expandBranches(s)) {
-            if (!s.branchNames.empty()) got += "=== " + QByteArray::fromStdString(branch.name.text) + "\n";
+            if (!s.branches.empty()) got += "=== " + QByteArray::fromStdString(branch.name.text) + "\n";
             scenario::ScenarioRunner runner(branch);
             runner.run();
             QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
@@ -103,7 +103,7 @@ private slots:
         QVERIFY(again->steps == s.steps);
         QVERIFY(again->name == s.name);
         QVERIFY(again->question == s.question);
-        QVERIFY(again->branchNames == s.branchNames);
+        QVERIFY(again->branches == s.branches);
         QCOMPARE(scenario::format(*again), scenario::format(s));
     }
 
@@ -182,7 +182,8 @@ private slots:
         if (!file.contains("/resources/")) return;
         const scenario::Scenario s = read(file);
         std::vector<BilingualText> texts{s.name, s.question};
-        texts.insert(texts.end(), s.branchNames.begin(), s.branchNames.end());
+        for (const scenario::BranchHeader& branch : s.branches)
+            texts.push_back(branch.name);
         std::size_t textCount = 0;
         for (const scenario::ScenarioStep& step : s.steps) {
             const auto* say = std::get_if<scenario::ShowCaption>(&step.action);

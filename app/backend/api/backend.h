@@ -98,6 +98,9 @@ signals:
     void goalReached(quint64 recordSeq);
     /// The result of RunRecorder::requestRunScenario(): a scenario that reproduces the run up to now.
     void runScenarioReady(const QString& text);
+    /// A new trace begins with the next batch. `previous` reproduces the run that has ended. See BranchControl.
+    void runReplaced(const qs::scenario::Scenario& previous);
+    void runNotReplaced(const qs::Text& reason);
     /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is a
     /// one-line message, which may suggest the next free port range.
     void startFailed(const qs::Text& text);

@@ -35,7 +35,8 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
     releaseOnEmit(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
                   &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
                   &Backend::usageMeasured, &Backend::goalReached, &Backend::runScenarioReady, &Backend::startFailed,
-                  &Backend::failed, &Backend::messageLogged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced);
+                  &Backend::failed, &Backend::messageLogged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced,
+                  &Backend::runReplaced, &Backend::runNotReplaced);
     QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));
     m_backend->moveToThread(&m_thread);

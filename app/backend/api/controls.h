@@ -4,6 +4,8 @@
 
 #include <QString>
 
+#include "app/backend/api/branch_tree.h"
+#include "app/common/history_extent.h"
 #include "app/common/speed_settings.h"
 #include "app/common/stop_condition.h"
 #include "engine/base/bilingual_text.h"
@@ -42,19 +44,40 @@ public:
     virtual void performTask() = 0;
 };
 
+/// What a saved run contains in addition to the commands of the current branch.
+struct SavedRunExtras {
+    BilingualText name = {};
+    BranchTree branches = {};
+    std::optional<scenario::SavedView> view = {};
+};
+
 /// Records the run as a scenario that reproduces it.
 class RunRecorder {
 public:
     virtual ~RunRecorder() = default;
 
-    /// Emits Backend::runScenarioReady() with a scenario called `name`. Does nothing if the backend has stopped.
-    virtual void requestRunScenario(const BilingualText& name) = 0;
+    /// Emits Backend::runScenarioReady() with the run as a scenario. Does nothing if the backend has stopped.
+    virtual void requestRunScenario(const SavedRunExtras& extras) = 0;
     /// Turns recording on or off. While recording is on, the scenario from requestRunScenario() has a comment that
     /// marks where the recording starts. The comment precedes the first later command that is not from an external
     /// client.
     virtual void setRecording(bool on) = 0;
     /// Adds a caption to the run, like the scenario step `say`.
     virtual void showCaption(const QString& caption) = 0;
+};
+
+/// Replaces the run with another branch. Each function disconnects external clients and emits Backend::runReplaced().
+/// The backend then replays the new run from its start, pauses, and emits Backend::goalReached(). If the current run is
+/// too long to keep, it emits Backend::runNotReplaced() instead.
+class BranchControl {
+public:
+    virtual ~BranchControl() = default;
+
+    /// Replays the current run up to `end`. An event or command is never split, so the new run may end a few records
+    /// after `end.recordSeq`, which must be the last record at that position.
+    virtual void rewindTo(const Cursor& end) = 0;
+    /// Requires: `run` has the same ensemble and no branches.
+    virtual void switchTo(const scenario::Scenario& run) = 0;
 };
 
 /// Controls whether the trace has the reads that set no watch. Tracing them costs the servers time, so it starts off.

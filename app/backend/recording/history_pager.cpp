@@ -31,23 +31,38 @@ std::uint64_t bytesOf(int mebibytes) {
 }  // namespace
 
 HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
-    : m_backend(backend),
-      m_throttlesBackend(options.throttlesBackend),
-      m_limits(options.limits),
-      m_recording(std::make_shared<trace::Recording>(
-          options.header, [directory = options.directory] { return createTemporaryRecordingFile(directory); },
-          bytesOf(options.limits.diskMiB))),
-      m_recorder(std::in_place, *m_recording, options.segmentRecords),
-      m_window(std::in_place, *m_recording, 0) {
+    : m_backend(backend), m_options(options) {
+    startRecording();
+    m_window.emplace(*m_recording, 0);
     (void)m_window->read(0);  // The GUI starts with an empty window.
     moveToThread(backend.thread());
     connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) { append(*batch); });
+    connect(&backend, &Backend::runReplaced, this, [this] {
+        startRecording();
+        m_isNewRun = true;
+    });
     connect(&backend, &Backend::recordingOpened, this, &HistoryPager::open);
     connect(&backend, &Backend::traceDamaged, this,
             [this](const Text& reason) { reportProblem(makeText<Phrase::RecordingIncomplete>(reason)); });
 }
 
 // --- Input -----------------------------------------------------------------------------------------------------------
+
+/// Forgets any previous trace.
+void HistoryPager::startRecording() {
+    m_window.reset();
+    m_recorder.reset();
+    m_recording = std::make_shared<trace::Recording>(
+        m_options.header, [directory = m_options.directory] { return createTemporaryRecordingFile(directory); },
+        bytesOf(m_options.limits.diskMiB));
+    m_recorder.emplace(*m_recording, m_options.segmentRecords);
+    m_cursor.reset();
+    m_newestSentSeq = 0;
+    m_unsent.reset();
+    m_summaries.reset();
+    m_isIncomplete = false;
+    m_damagedSegments.clear();
+}
 
 void HistoryPager::append(const trace::Batch& batch) {
     const bool wasRecording = !m_recording->problem();
@@ -91,7 +106,7 @@ void HistoryPager::setCursor(const std::optional<Cursor>& cursor) {
 }
 
 void HistoryPager::setLimits(const HistoryLimits& limits) {
-    m_limits = limits;
+    m_options.limits = limits;
     if (m_recorder) m_recording->setMaxDiskBytes(bytesOf(limits.diskMiB));
     sendUpdates();
 }
@@ -100,7 +115,7 @@ void HistoryPager::setLimits(const HistoryLimits& limits) {
 
 /// A window always has room for the segment before the cursor, the one with the cursor, and the next one.
 bool HistoryPager::isWindowFull() const {
-    return m_window->estimatedBytes() >= bytesOf(m_limits.memoryMiB) / WindowShareDivisor &&
+    return m_window->estimatedBytes() >= bytesOf(m_options.limits.memoryMiB) / WindowShareDivisor &&
            m_window->currentSegment() > m_window->firstSegment() + 2;
 }
 
@@ -162,7 +177,7 @@ trace::WindowPart HistoryPager::restartAt(std::size_t segment) {
 
 void HistoryPager::sendUpdates() {
     // A throttled backend's records are sent at once, so that they arrive before the signals that refer to them.
-    while (m_unackedUpdates < MaxUnackedUpdates || (m_throttlesBackend && m_unsent)) {
+    while (m_unackedUpdates < MaxUnackedUpdates || (m_options.throttlesBackend && m_unsent)) {
         const std::optional<std::size_t> wanted = wantedSegment();
         if (!wanted && !m_unsent && !canRead()) break;
         auto update = std::make_shared<HistoryUpdate>();
@@ -173,7 +188,8 @@ void HistoryPager::sendUpdates() {
             if (!part.checkpoint) continue;
         } else if (canRead()) {
             const std::uint64_t backlog = endSeq() - m_window->lastSeq();
-            const bool isLarge = (m_throttlesBackend && m_unsent) || (!m_cursor && backlog > NoticeableBacklogRecords);
+            const bool isLarge =
+                (m_options.throttlesBackend && m_unsent) || (!m_cursor && backlog > NoticeableBacklogRecords);
             part = m_window->read(isLarge ? RecordsPerLargeUpdate : RecordsPerUpdate);
         }
         if (m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second)
@@ -185,11 +201,12 @@ void HistoryPager::sendUpdates() {
         }
         m_newestSentSeq = std::max(m_newestSentSeq, m_window->lastSeq());
         update->extent = currentExtent();
+        update->isNewRun = std::exchange(m_isNewRun, false);
         ++m_unackedUpdates;
         handoff::releaseFence();
         emit updateReady(update);
     }
-    if (m_throttlesBackend && m_unackedUpdates > MaxUnackedUpdates) return;
+    if (m_options.throttlesBackend && m_unackedUpdates > MaxUnackedUpdates) return;
     for (; m_unackedBatches > 0; --m_unackedBatches)
         m_backend.acknowledge();
 }

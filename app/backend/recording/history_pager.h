@@ -45,6 +45,7 @@ signals:
     void problemFound(const qs::Text& text);
 
 private:
+    void startRecording();
     void append(const trace::Batch& batch);
     void open(const std::shared_ptr<trace::Recording>& recording);
     void reportProblem(const Text& text);
@@ -62,8 +63,7 @@ private:
     HistoryExtent currentExtent();
 
     Backend& m_backend;
-    const bool m_throttlesBackend;
-    HistoryLimits m_limits;
+    HistoryPagerOptions m_options;
     std::shared_ptr<trace::Recording> m_recording;
     std::optional<trace::Recorder> m_recorder;  ///< Unset for a saved recording.
     std::optional<trace::TraceWindow> m_window;
@@ -75,6 +75,7 @@ private:
     std::optional<trace::Batch> m_unsent;
     std::shared_ptr<const std::vector<trace::SegmentSummary>> m_summaries;
     bool m_isIncomplete = false;
+    bool m_isNewRun = false;  ///< Set for the next update if the backend has replaced its run.
     /// The segments that could not be read. No window starts with one of them.
     std::set<std::size_t> m_damagedSegments;
 };

@@ -105,21 +105,26 @@ void advanceLesson(scenario::ScenarioRunner& runner, LessonPosition::Stage stage
 
 ScenarioPlaybackResult resultOf(scenario::ScenarioRunner& runner) {
     const scenario::Scenario& scenario = runner.scenario();
-    return {scenario.name, scenario.question, scenario.config.seed, runner.simulator().ensembleSettings(),
-            runner.takeBatch()};
+    ScenarioPlaybackResult out{scenario.name, scenario.question, scenario.config.seed,
+                               runner.simulator().ensembleSettings(), runner.takeBatch()};
+    out.failure = runner.failure();
+    return out;
 }
 
 }  // namespace
 
-Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until) {
-    const auto branches = readBranches(file);
-    if (!branches) return branches.error();
-    scenario::ScenarioRunner runner(branches->front(), scenario::ScenarioRunner::TranscriptMode::Narration);
+Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, VirtualTime until) {
+    scenario::ScenarioRunner runner(scenario, scenario::ScenarioRunner::TranscriptMode::Narration);
     constexpr std::uint64_t MaxRecords = 2'000'000;
-    runner.setTraceLimit(MaxRecords, "for a screenshot");
+    runner.setTraceLimit(MaxRecords, "for a screenshot or an export");
     runner.runUntil(until);
-    if (const auto exceeded = runner.exceededLimit()) return Error{file.toStdString(), *exceeded};
+    if (const auto exceeded = runner.exceededLimit()) return Error{scenario.file, *exceeded};
     return resultOf(runner);
+}
+
+Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until) {
+    const auto scenario = readScenario(file, io::PipePolicy::Allow);
+    return scenario ? playScenario(*scenario, until) : scenario.error();
 }
 
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {

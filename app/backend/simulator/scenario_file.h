@@ -54,10 +54,13 @@ struct ScenarioPlaybackResult {
     std::vector<LessonPage> pages = {};  ///< the lesson's pages, if it was played as a lesson
     LessonRecap recap = {};
     LessonPosition position = {};
+    std::optional<Error> failure = {};  ///< the error of the step that ended the run
 };
-/// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for screenshots. The
-/// simulation continues to `until` after the last step, but a failed step ends the run. Returns the same errors as
-/// readScenario(), or an error if the run exceeds a limit.
+/// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for screenshots and
+/// exports. The simulation continues after the last step unless `until` is never(), but a failed step ends the run.
+/// Returns an error if the run exceeds a limit.
+Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, VirtualTime until);
+/// Reads the file first, and also returns the errors of readScenario().
 Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until);
 /// Like playScenario(), but plays a lesson up to the given page and stage. The page must exist, and the lesson must
 /// wait at that stage.

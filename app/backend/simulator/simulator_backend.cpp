@@ -68,6 +68,7 @@ void SimulatorBackend::start() {
     });
     try {
         createRun();
+        if (replaying()) m_run->limitReplayTraceSize();
         if (!openPorts()) return;
         const bool isDemo = m_options.scenario && !m_options.isReplay && m_options.lessonPage == 0;
         if (isDemo && m_clock.speed() == SpeedSettings{}) {
@@ -87,11 +88,10 @@ void SimulatorBackend::start() {
     }
 }
 
-void SimulatorBackend::createRun() {
+void SimulatorBackend::createRun(const std::optional<Cursor>& end) {
     if (m_options.scenario) {
-        m_run.emplace(*m_options.scenario);
+        m_run.emplace(*m_options.scenario, end);
         if (m_options.isReplay) {
-            m_run->limitReplayTraceSize();
             m_goal = StopCondition{StopCondition::Kind::ScenarioEnd};
             m_clock.setSpeed(SpeedSettings{false, true, m_options.speed.factor});
         }
@@ -105,6 +105,30 @@ void SimulatorBackend::createRun() {
     }
     const QString file = m_options.scenario ? QString::fromStdString(m_options.scenario->file) : QString();
     m_reporter.emplace(*this, *m_run, file, [this](trace::BatchPtr batch) { emitBatch(std::move(batch)); });
+}
+
+void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end) {
+    guarded([&] {
+        const Result<scenario::Scenario> previous = m_run->toScenario();
+        if (!previous) return emit runNotReplaced(previous.error().text);
+        m_options.scenario = next.value_or(*previous);
+        m_options.isReplay = true;
+        m_options.lessonPage = 0;
+        m_options.speed = m_clock.speed();
+        m_options.branches = {};
+        m_options.busyPortPolicy = BusyPortPolicy::NextBlock;
+        m_clock = SimulatorClock(m_options.scenario->config);
+        m_unread = 0;
+        m_bridge.reset();
+        m_gateway.reset();
+        emit clientsChanged({});
+        emit runReplaced(*previous);
+        createRun(end);
+        if (next && !next->file.empty()) m_run->limitReplayTraceSize();
+        openPorts();
+        m_timer->start(TickMs);
+        pump();
+    });
 }
 
 bool SimulatorBackend::openPorts() {
@@ -123,6 +147,7 @@ bool SimulatorBackend::openPorts() {
         if (block.firstPort != 0 && block.busyPort != 0)
             emit messageLogged(
                 qs::makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.firstPort, block.firstPort + nodes - 1));
+        m_options.clientPort = block.firstPort;  // Other branches use the same ports.
         if (block.firstPort != 0) return true;
         error = portInUseText(block, nodes);
     }
@@ -195,11 +220,20 @@ void SimulatorBackend::intervene(const std::function<void()>& action) {
     });
 }
 
-void SimulatorBackend::requestRunScenario(const BilingualText& name) {
+void SimulatorBackend::requestRunScenario(const SavedRunExtras& extras) {
     guarded([&] {
         pump();
-        emit runScenarioReady(
-            QString::fromStdString(m_run->commandLog().toScenarioText(name, m_run->currentPosition())));
+        // While a saved run is replayed, the command log is still incomplete.
+        std::string text = replaying() ? scenario::format(*m_options.scenario)
+                                       : m_run->commandLog().toScenarioText(extras.name, m_run->currentPosition());
+        if (extras.branches.headers().size() == 1) {
+            if (extras.view) text += scenario::formatView(*extras.view, {}) + '\n';
+        } else if (const auto current = scenario::parse(text, {})) {  // Saving reports a run that is too long.
+            scenario::Scenario all = extras.branches.toScenario(*current);
+            all.view = extras.view;
+            text = scenario::format(all);
+        }
+        emit runScenarioReady(QString::fromStdString(text));
     });
 }
 
@@ -371,6 +405,13 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
         return false;
     }
     const SpeedSettings& speed = m_clock.speed();
+    if (replaying()) {
+        constexpr int ReplayStride = 256;  // events between two checks of the deadline
+        for (int i = 0; i < ReplayStride && m_run->isPlayingScenario(); ++i)
+            m_run->step();
+        propagate();
+        return !speed.paused;
+    }
     const VirtualTime now = simulator().now();
     m_clock.updateSpeed(simulator().activity(), now);
     const bool fullSpeed = m_goal && m_goal->runAtFullSpeed;
@@ -393,7 +434,7 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     propagate();
     // Collect the trace after every event, so that the clock can pause exactly at a commit.
     if (slowMotion && simulator().activity().isActive()) collect();
-    if (!speed.paused && !replaying() && m_gateway->nextPingAt() <= simulator().now()) {
+    if (!speed.paused && m_gateway->nextPingAt() <= simulator().now()) {
         m_gateway->tick(simulator().now());
         serveRequests(deadline);
         propagate();

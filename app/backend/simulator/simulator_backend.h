@@ -21,7 +21,8 @@ namespace qs::app {
 struct SimulatorBackendOptions {
     sim::SimulatorConfig config;  ///< ignored if there is a scenario, which has its own configuration
     std::optional<scenario::Scenario> scenario = {};  ///< optional scenario to play; must have no branches
-    std::size_t branchCount = 1;                      ///< number of branches in the scenario's file
+    BranchTree branches = {};                      ///< the branches of the scenario's file; the simulator ignores them
+    std::optional<scenario::SavedView> view = {};  ///< the view to restore after a replay; the simulator ignores it
     /// The scenario is a saved run. The simulator replays it at full speed, rejects other commands in the meantime, and
     /// pauses at the end.
     bool isReplay = false;
@@ -48,6 +49,7 @@ class SimulatorBackend : public Backend,
                          public TimeControl,
                          public LessonControl,
                          public RunRecorder,
+                         public BranchControl,
                          public ScenarioControl {
     Q_OBJECT
 public:
@@ -69,12 +71,17 @@ public:
     void continueLesson() override;
     void performTask() override;
 
-    void requestRunScenario(const BilingualText& name) override;
+    void requestRunScenario(const SavedRunExtras& extras) override;
     void setRecording(bool on) override;
     void showCaption(const QString& sentence) override;
 
+    void rewindTo(const Cursor& end) override { replaceRun(std::nullopt, end); }
+    void switchTo(const scenario::Scenario& run) override { replaceRun(run, std::nullopt); }
+
 private:
-    void createRun();
+    void createRun(const std::optional<Cursor>& end = {});
+    /// Replays `next`, or the current run if `next` is nullopt, up to `end`.
+    void replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end);
     /// Opens the client ports. If the ports are required but unavailable, stops the backend and returns false.
     bool openPorts();
     /// Runs `work` if the backend is running. A failed assertion in `work` stops the backend.
@@ -115,7 +122,7 @@ private:
     qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
     sim::Simulator& simulator() { return m_run->simulator(); }
 
-    const SimulatorBackendOptions m_options;
+    SimulatorBackendOptions m_options;  ///< describes the current branch
     SimulatorClock m_clock;
     std::optional<StopCondition> m_goal;
     // start() creates the run, reporter, gateway, bridge and timer on the backend's thread.

@@ -35,10 +35,13 @@ ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
 SimulatorRun::SimulatorRun(const sim::SimulatorConfig& config)
     : m_simulator(config), m_suite(m_simulator->ensembleSettings()), m_log(config) {}
 
-SimulatorRun::SimulatorRun(const scenario::Scenario& scenario)
-    : m_runner(std::in_place, scenario, scenario::ScenarioRunner::TranscriptMode::Narration),
-      m_log(scenario.config, scenario.question) {
+SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const std::optional<Cursor>& end)
+    : m_runner(std::in_place, scenario, scenario::ScenarioRunner::TranscriptMode::Narration,
+               end ? end->recordSeq : UINT64_MAX),
+      m_log(scenario.config, scenario.question),
+      m_scenarioEndTime(end.value_or(Cursor()).time) {
     m_runner->setCancelPredicate([] { return QThread::currentThread()->isInterruptionRequested(); });
+    if (end) checkScenarioEnd();
 }
 
 void SimulatorRun::limitReplayTraceSize() {
@@ -48,6 +51,10 @@ void SimulatorRun::limitReplayTraceSize() {
     constexpr std::uint64_t MaxRecordsPerStep = 100;
     m_runner->setTraceLimit(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(),
                             "for this saved run");
+}
+
+Result<scenario::Scenario> SimulatorRun::toScenario() {
+    return scenario::parse(commandLog().toScenarioText({}, currentPosition()), {});
 }
 
 void SimulatorRun::takeCommands() {
@@ -102,6 +109,7 @@ void SimulatorRun::releaseRunner() {
     m_simulator.emplace(std::move(simulator));
     m_suite.emplace(std::move(suite));
     m_runner.reset();
+    if (m_simulator->now() < m_scenarioEndTime) m_simulator->runUntil(m_scenarioEndTime);
 }
 
 void SimulatorRun::setPauseAtCaptions(bool on) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/backend/simulator/command_log.h"
+#include "app/common/history_extent.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 
 namespace qs::app {
@@ -13,9 +14,9 @@ namespace qs::app {
 class SimulatorRun {
 public:
     explicit SimulatorRun(const sim::SimulatorConfig& config);
-    /// The scenario must have no branches. Calling QThread::requestInterruption() on the current thread cancels the
-    /// scenario.
-    explicit SimulatorRun(const scenario::Scenario& scenario);
+    /// The scenario must have no branches. With `end`, it ends there, as described in BranchControl::rewindTo().
+    /// Calling QThread::requestInterruption() on the current thread cancels the scenario.
+    explicit SimulatorRun(const scenario::Scenario& scenario, const std::optional<Cursor>& end = {});
     SimulatorRun(SimulatorRun&&) = default;
 
     sim::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
@@ -85,6 +86,8 @@ public:
     scenario::ExecutedCommand currentPosition() const {
         return scenario::makeExecutedCommand(simulator(), command::HealAll{}, {});
     }
+    /// Returns a scenario that reproduces the run up to now, or an error if the run is too long.
+    Result<scenario::Scenario> toScenario();
 
 private:
     void takeCommands();
@@ -98,6 +101,7 @@ private:
     std::optional<sim::Simulator> m_simulator;
     std::optional<check::CheckerSuite> m_suite;
     CommandLog m_log;
+    VirtualTime m_scenarioEndTime;    ///< the time to advance to when the scenario ends
     LessonPosition m_lessonPosition;  ///< position at which the lesson ended
     trace::Batch m_batch;             ///< the scenario's final trace batch, kept until takeBatch() returns it
     std::vector<client::ResponseWithClientName> m_responses;

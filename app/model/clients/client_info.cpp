@@ -86,6 +86,10 @@ void ClientInfo::apply(const trace::Record& record) {
     calls.apply(record);
 }
 
+void ClientInfo::setReplaying(bool on) {
+    m_newestSeq = on ? UINT64_MAX : m_index.records().lastSeq();
+}
+
 void ClientInfo::finishBatch() {
     expiryTracker.advance(m_index.liveState().now());
     for (const RequestOutcome& response : std::exchange(m_responses, {}))

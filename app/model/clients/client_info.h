@@ -20,6 +20,8 @@ public:
 
     /// Emits the signals for the batch that the index has just applied. Call this once after each batch.
     void finishBatch();
+    /// While a branch is being replayed, its responses and watch events are not reported.
+    void setReplaying(bool on);
 
     const ClientIndex& sessions;
     RequestTracker requests;

@@ -108,11 +108,13 @@ std::string guiClientName(const RequestTracker& requests) {
 }
 
 void GuiClient::send(ClientRequest request) {
-    request.client = guiClientName(m_requests);
-    if (std::exchange(m_startedClient, request.client) != request.client &&
-        !m_requests.hasClientStarted(request.client))
-        m_sink.submit(command::StartClient{request.client, {command::NodeSelector::all()}});
-    m_sink.submit(std::move(request));
+    m_sink.whenLive([this, request = std::move(request)]() mutable {
+        request.client = guiClientName(m_requests);
+        const std::pair started(request.client, m_sink.runNumber());
+        if (std::exchange(m_startedClient, started) != started && !m_requests.hasClientStarted(request.client))
+            m_sink.submit(command::StartClient{request.client, {command::NodeSelector::all()}});
+        m_sink.submit(request);
+    });
 }
 
 QString GuiClient::requestPreviewText(ClientRequest request) {

@@ -57,7 +57,7 @@ public:
     void send(command::ClientRequest request);
     /// Returns whether send() has been called on this object. Responses that arrive before the first call belong to
     /// other senders.
-    bool hasSentRequest() const { return !m_startedClient.empty(); }
+    bool hasSentRequest() const { return !m_startedClient.first.empty(); }
     /// Forwards a command to the command sink unchanged. Use send() for client requests.
     void submit(const command::Command& command) { m_sink.submit(command); }
     /// Returns the command that send() would submit, shortened by elidedCommandText() for tooltips and cards.
@@ -66,8 +66,9 @@ public:
 private:
     CommandSink& m_sink;
     const RequestTracker& m_requests;
-    /// The name of the client that this object started. The RequestTracker may not have seen the start command yet.
-    std::string m_startedClient;
+    /// The name of the client that this object started, and CommandSink::runNumber() at that time. The RequestTracker
+    /// may not have seen the start command yet.
+    std::pair<std::string, int> m_startedClient;
 };
 
 }  // namespace qs::app

@@ -33,6 +33,11 @@ void TraceIndex::applyBatch(const trace::Batch& batch) {
 
 void TraceIndex::applyUpdate(const HistoryUpdate& update) {
     m_extent = update.extent;
+    if (update.isNewRun) {
+        m_past.reset();
+        m_violations.clear();
+        m_appliedAfter = UINT64_MAX;  // No projection may keep its state.
+    }
     if (update.checkpoint) {
         restart(*update.checkpoint, update.batch);
     } else {

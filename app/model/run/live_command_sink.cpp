@@ -1,6 +1,7 @@
 #include "app/model/run/live_command_sink.h"
 
 #include <QGuiApplication>
+#include <QScopedValueRollback>
 #include <QStyleHints>
 #include <algorithm>
 
@@ -33,11 +34,51 @@ bool selectsByRole(const command::Command& command) {
 
 }  // namespace
 
-bool LiveCommandSink::checkLive() {
-    if (m_index.isLive()) return true;
-    emit commandRejected(
-        tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first."));
-    return false;
+LiveCommandSink::LiveCommandSink(CommandSink& sink, const TraceIndex& index, LiveStatus& live)
+    : m_sink(sink), m_index(index), m_live(live) {
+    connect(&live.branches(), &BranchState::runReplaced, this, [this] { ++m_runNumber; });
+    connect(&live.branches(), &BranchState::replayFinished, this, [this](bool isActionPending) {
+        for (const std::function<void()>& action : std::exchange(m_pending, {}))
+            if (isActionPending) action();
+    });
+}
+
+void LiveCommandSink::submit(const command::Command& command) {
+    if (!isDoubleClick({&command, 1})) whenLive([this, command] { m_sink.submit(command); });
+}
+
+void LiveCommandSink::submitAll(const std::vector<command::Command>& commands) {
+    if (!isDoubleClick(commands)) whenLive([this, commands] { m_sink.submitAll(commands); });
+}
+
+void LiveCommandSink::whenLive(const std::function<void()>& action) {
+    if (m_live.branches().mode() == BranchState::Mode::Replaying) {
+        if (m_isFollowUp) return;  // It belongs to the branch that is being left.
+        if (m_pending.empty()) return emit commandRejected(tr("Wait until the branch has been replayed."));
+        return m_pending.push_back(action);
+    }
+    if (m_index.isLive() || m_isFollowUp) return action();
+    if (const QString reason = historyReason(); !reason.isEmpty()) {
+        m_last.reset();
+        return emit commandRejected(reason);
+    }
+    m_pending.push_back(action);
+    emit m_live.branches().forkRequested(true);
+}
+
+void LiveCommandSink::forwardFollowUps(const std::function<void()>& work) {
+    const QScopedValueRollback guard(m_isFollowUp, true);
+    work();
+}
+
+QString LiveCommandSink::historyReason() const {
+    if (m_index.isLive()) return {};
+    if (m_live.branches().mode() == BranchState::Mode::Unavailable)
+        return tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first.");
+    if (m_live.branches().isFull()) return tr("This run has too many branches. Delete one to start another.");
+    if (!m_live.externalClients().isEmpty())
+        return tr("A new branch would disconnect the external clients. Use \"Branch from here\" (Ctrl+B) first.");
+    return {};
 }
 
 bool LiveCommandSink::isDoubleClick(std::span<const command::Command> commands) {
@@ -53,7 +94,8 @@ bool LiveCommandSink::isDoubleClick(std::span<const command::Command> commands) 
 }
 
 QString LiveCommandSink::disabledReason(const command::Command& command) const {
-    return m_index.isLive() ? m_sink.disabledReason(command) : tr("Not available while viewing history.");
+    const QString reason = historyReason();
+    return reason.isEmpty() ? m_sink.disabledReason(command) : reason;
 }
 
 }  // namespace qs::app

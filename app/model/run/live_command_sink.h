@@ -1,4 +1,5 @@
-// Forwards commands while the view is live, and rejects them while the user is viewing history. It also drops the
+// Forwards commands while the view is live. While the user is viewing history, a command starts a branch and is
+// forwarded once that branch is live. If the run cannot be branched, the command is rejected. The sink also drops the
 // second command of a double-click, so that double-clicking "Crash leader" does not crash two leaders.
 #pragma once
 
@@ -8,6 +9,7 @@
 #include <span>
 
 #include "app/model/history/trace_index.h"
+#include "app/model/run/live_status.h"
 #include "app/model/store/command_sink.h"
 
 namespace qs::app {
@@ -15,29 +17,34 @@ namespace qs::app {
 class LiveCommandSink : public QObject, public CommandSink {
     Q_OBJECT
 public:
-    LiveCommandSink(CommandSink& sink, const TraceIndex& index) : m_sink(sink), m_index(index) {}
+    LiveCommandSink(CommandSink& sink, const TraceIndex& index, LiveStatus& live);
 
-    void submit(const command::Command& command) override {
-        if (checkLive() && !isDoubleClick({&command, 1})) m_sink.submit(command);
-    }
-    void submitAll(const std::vector<command::Command>& commands) override {
-        if (checkLive() && !isDoubleClick(commands)) m_sink.submitAll(commands);
-    }
-
+    void submit(const command::Command& command) override;
+    void submitAll(const std::vector<command::Command>& commands) override;
+    void whenLive(const std::function<void()>& action) override;
+    int runNumber() const override { return m_runNumber; }
     QString disabledReason(const command::Command& command) const override;
+
+    /// Calls `work`, which applies new trace records. A command that it causes, such as the next write of a batch,
+    /// continues an earlier action, so it goes to the live state and never starts a branch.
+    void forwardFollowUps(const std::function<void()>& work);
 
 signals:
     void commandRejected(const QString& reason);
 
 private:
-    /// Returns true if the view is live. Otherwise emits commandRejected() and returns false.
-    bool checkLive();
+    /// Returns why no action is possible at the displayed position, or an empty string.
+    QString historyReason() const;
     /// Returns whether `commands` came from the second click of a double-click. Only commands that select nodes by
     /// role, such as "kill leader", are checked.
     bool isDoubleClick(std::span<const command::Command> commands);
 
     CommandSink& m_sink;
     const TraceIndex& m_index;
+    LiveStatus& m_live;
+    std::vector<std::function<void()>> m_pending;  ///< The actions that wait for a branch to become live.
+    int m_runNumber = 0;
+    bool m_isFollowUp = false;
     std::optional<command::Command> m_last;  ///< The last command that selected nodes by role.
     QElapsedTimer m_sinceLast;
 };

@@ -12,6 +12,7 @@
 #include "app/common/speed_settings.h"
 #include "app/common/theme_colors.h"
 #include "app/common/usage.h"
+#include "app/model/run/branch_state.h"
 #include "engine/base/text.h"
 #include "engine/base/virtual_time.h"
 
@@ -40,6 +41,8 @@ public:
 
     using QObject::QObject;
 
+    BranchState& branches() { return m_branches; }
+    const BranchState& branches() const { return m_branches; }
     const SpeedSettings& speedSetting() const { return m_speedSetting; }
     const SpeedStatus& speed() const { return m_speed; }
     const Capabilities& capabilities() const { return m_capabilities; }
@@ -117,6 +120,7 @@ signals:
     void refreshRequested();
 
 private:
+    BranchState m_branches;
     SpeedSettings m_speedSetting;
     SpeedStatus m_speed;
     Capabilities m_capabilities = SimulatorCapabilities;

@@ -23,8 +23,14 @@ struct Run {
         finishBatch(batch);
     }
     void apply(const HistoryUpdate& update) {
+        if (update.isNewRun) m_newestSeq = 0;
         index.applyUpdate(update);
         finishBatch(update.batch);
+    }
+    /// Moves the index to the cursor of the view state.
+    void seekToCursor() {
+        if (const std::optional<Cursor>& cursor = viewState.cursor()) return index.seekTo(*cursor);
+        index.goLive();
     }
     /// Returns the sequence number of the newest record that has ever been applied.
     std::uint64_t newestSeq() const { return m_newestSeq; }
@@ -33,6 +39,7 @@ struct Run {
     /// saved.
     bool hasUnsavedChanges() const { return m_unsaved; }
     void markSaved() { m_unsaved = false; }
+    void markModified() { m_unsaved = true; }
     /// Marks the run as modified by the command `text`, unless the GUI issued that command automatically. Do not call
     /// this for replayed commands.
     void markModifiedBy(const std::string& text) { m_unsaved = m_unsaved || text != m_automaticCommand; }

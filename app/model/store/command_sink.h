@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QString>
+#include <functional>
 #include <vector>
 
 #include "engine/trace/command/command.h"
@@ -35,6 +36,23 @@ public:
         for (const command::Command& each : commands)
             submit(each);
     }
+    /// Calls `action` once the displayed state is the live state. If the user is viewing history, this starts a branch
+    /// first, or drops the action if that is impossible. Use it for commands that are derived from the live state.
+    virtual void whenLive(const std::function<void()>& action) { action(); }
+    /// Returns a number that changes whenever another branch replaces the run.
+    virtual int runNumber() const { return 0; }
+};
+
+/// The sink of a run that is only displayed. It ignores all commands.
+class ReadOnlySink : public CommandSink {
+public:
+    /// `reason` is returned by disabledReason().
+    explicit ReadOnlySink(QString reason = {}) : m_reason(std::move(reason)) {}
+    void submit(const command::Command&) override {}
+    QString disabledReason(const command::Command&) const override { return m_reason; }
+
+private:
+    QString m_reason;
 };
 
 }  // namespace qs::app

@@ -30,8 +30,8 @@ constexpr std::array IconFiles{"znodes",       "client",     "fault",     "inbox
                                "search",       "watch",      "question",  "begun",    "compare",
                                "sentence",     "lab",        "servers",   "folder",   "file",
                                "settings",     "warning",    "key",       "topology", "sequence_diagram",
-                               "add"};
-static_assert(IconFiles.size() == static_cast<std::size_t>(Icon::Add) + 1);
+                               "add",          "branch"};
+static_assert(IconFiles.size() == static_cast<std::size_t>(Icon::Branch) + 1);
 
 /// Returns a renderer that is valid until the next call. Qt SVG cannot restyle a loaded document, so the stroke is
 /// substituted in the source text, and each variant is cached.

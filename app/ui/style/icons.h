@@ -54,6 +54,7 @@ enum class Icon {
     Topology,
     SequenceDiagram,
     Add,
+    Branch,
 };
 
 /// Paints the icon into the square `box`.

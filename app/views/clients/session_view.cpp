@@ -249,7 +249,7 @@ void SessionView::openMenu(QPoint pos) {
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
     const auto clientItems =
-        clientMenuItems(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.liveState());
+        clientMenuItems(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.shownState());
     menu.addSeparator();
     for (const ClientMenuItem& item : clientItems) {
         // Skip Break connection and Expire session, which the menu always contains.

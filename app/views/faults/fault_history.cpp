@@ -100,6 +100,19 @@ bool FaultHistory::wouldKillNode(const std::deque<Entry>& entries) const {
     return false;
 }
 
+void FaultHistory::clear() {
+    m_recordsRead = m_lastDiskFailure = 0;
+    m_pending.clear();
+    m_running.clear();
+    reconstruct(m_state);
+    m_newName.clear();
+    m_diskCrashCommands.clear();
+    m_faultyDisks.clear();
+    m_undoStack.clear();
+    m_redoStack.clear();
+    emit changed();
+}
+
 void FaultHistory::readNewRecords() {
     while (const trace::Record* record = m_records.after(m_recordsRead)) {
         m_recordsRead = record->seq;

@@ -31,6 +31,8 @@ public:
     QString disabledReason(const command::Command& command) const override { return m_sink.disabledReason(command); }
     /// Reads the records that were appended to the store since the last call.
     void readNewRecords();
+    /// Forgets everything, because another branch is about to replace the records.
+    void clear();
 
     bool canUndo() const { return !m_undoStack.empty(); }
     bool canRedo() const { return !m_redoStack.empty(); }

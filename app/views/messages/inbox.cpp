@@ -226,8 +226,7 @@ InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool
     return {command::Duplicate{uniqueSelector(item, index)}};
 }
 
-InboxAction disableIfNotPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink) {
-    if (!index.isLive()) return {{}, Inbox::tr("You are viewing history. Return to the live view to make changes.")};
+InboxAction disableIfNotPermitted(const InboxAction& action, const CommandSink& sink) {
     const QString reason = action.command ? sink.disabledReason(*action.command) : QString();
     return reason.isEmpty() ? action : InboxAction{{}, reason};
 }

@@ -53,8 +53,8 @@ InboxAction releaseAction(const InboxItem& item, const TraceIndex& index);
 InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 bool isLossOutsideFaultModel(const InboxItem& item);
-/// Returns `action`, or a disabled action if the user is viewing history or `sink` rejects the command.
-InboxAction disableIfNotPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink);
+/// Returns `action`, or a disabled action if `sink` rejects the command.
+InboxAction disableIfNotPermitted(const InboxAction& action, const CommandSink& sink);
 
 /// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
 QString inboxItemText(const InboxItem& item, const TraceIndex& index);

@@ -128,7 +128,7 @@ void NodeInboxPanel::refreshControls() {
 }
 
 void NodeInboxPanel::setButtonAction(std::size_t action, const InboxAction& inboxAction) {
-    const InboxAction& allowed = m_buttonActions[action] = disableIfNotPermitted(inboxAction, m_index, m_sink);
+    const InboxAction& allowed = m_buttonActions[action] = disableIfNotPermitted(inboxAction, m_sink);
     m_buttons[action]->setEnabled(allowed.command.has_value());
     m_buttons[action]->setToolTip(allowed.command ? commandText(*allowed.command) : allowed.disabledReason);
 }

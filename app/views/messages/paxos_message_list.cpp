@@ -26,11 +26,11 @@ constexpr int CompactRowHeight = 28;
 constexpr int ButtonSize = 28;
 
 InboxAction permittedDeliver(const InboxItem& item, const ViewContext& context) {
-    return disableIfNotPermitted(deliverAction(item, context.run.index), context.run.index, context.sink);
+    return disableIfNotPermitted(deliverAction(item, context.run.index), context.sink);
 }
 
 InboxAction permittedDrop(const InboxItem& item, const ViewContext& context) {
-    return disableIfNotPermitted(dropAction(item, context.run.index, false), context.run.index, context.sink);
+    return disableIfNotPermitted(dropAction(item, context.run.index, false), context.sink);
 }
 
 /// Paints a message, its route and its two buttons. The route is below the message, or beside it in a compact row.
@@ -214,7 +214,7 @@ void PaxosMessageList::contextMenuEvent(QContextMenuEvent* event) {
         add(tr("Deliver"), permittedDeliver(item, m_context));
         add(tr("Drop"), permittedDrop(item, m_context));
         const TraceIndex& index = m_context.run.index;
-        add(tr("Duplicate"), disableIfNotPermitted(duplicateAction(item, index, false), index, m_context.sink));
+        add(tr("Duplicate"), disableIfNotPermitted(duplicateAction(item, index, false), m_context.sink));
     }
     menu->popup(event->reason() == QContextMenuEvent::Mouse ? event->globalPos()
                                                             : viewport()->mapToGlobal(visualRect(row).center()));

@@ -13,6 +13,12 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, cons
                            QObject* parent)
     : QObject(parent), m_playback(playback), m_sink(sink), m_index(index), m_live(live) {
     connect(&live, &LiveStatus::disarmTriggerRequested, this, &FaultTrigger::disarm);
+    // The trigger and its cleanup belong to the branch that is being left.
+    connect(&live.branches(), &BranchState::replayStarted, this, [this] {
+        m_cleanup.clear();
+        m_resumeAfterGoal = false;
+        disarm();
+    });
     // If the write of isolateLeaderDuringWrite() is refused, the trigger must not wait for some other write.
     connect(&live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok) {
         if (!ok && m_goal.kind == StopCondition::Kind::BlockedProposal) disarm();
@@ -45,6 +51,7 @@ bool FaultTrigger::rejectIfRealTime() {
 
 void FaultTrigger::killLeaderAtNextAck() {
     if (rejectIfRealTime()) return;
+    if (!m_index.isLive()) return m_sink.whenLive([this] { killLeaderAtNextAck(); });
     const NodeId leader = m_index.liveState().leader();
     if (!leader) return emit m_live.noticePosted(tr("There is no leader to crash."));
     disarm();
@@ -58,6 +65,7 @@ void FaultTrigger::killLeaderAtNextAck() {
 
 void FaultTrigger::holdBestCandidateVotes() {
     if (rejectIfRealTime()) return;
+    if (!m_index.isLive()) return m_sink.whenLive([this] { holdBestCandidateVotes(); });
     const NodeId best = bestCandidate();
     if (!best) return emit m_live.noticePosted(tr("This requires at least two running voters that can become leader."));
     disarm();
@@ -83,6 +91,7 @@ void FaultTrigger::holdBestCandidateVotes() {
 
 void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::function<void(NodeId)>& write) {
     if (rejectIfRealTime()) return;
+    if (!m_index.isLive()) return m_sink.whenLive([this, path, write] { isolateLeaderDuringWrite(path, write); });
     const NodeId leader = m_index.liveState().leader();
     if (!leader) return emit m_live.noticePosted(tr("There is no leader to isolate."));
     disarm();
@@ -118,7 +127,9 @@ void FaultTrigger::disarm() {
     m_live.setArmedTriggerText({});
     m_isRunningToGoal = false;
     m_playback.cancelGoal();
-    if (!m_cleanup.empty()) m_sink.submitAll(m_cleanup);
+    if (m_cleanup.empty()) return;
+    m_playback.leaveHistory();  // The cleanup belongs to the live state, and must not start a branch.
+    m_sink.submitAll(m_cleanup);
 }
 
 void FaultTrigger::checkGoal() {

@@ -97,6 +97,7 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
     connect(&m_index, &TraceIndex::updated, this, &PlaybackController::pauseIfNewCaption);
     connect(&m_index, &TraceIndex::cursorChanged, this, &PlaybackController::onCursorChanged);
     connect(&m_index, &TraceIndex::cursorChanged, this, &PlaybackController::refreshPause);
+    followBranches();
     refresh();
 }
 
@@ -224,7 +225,25 @@ void PlaybackController::onCursorChanged() {
     }
 }
 
-/// Goes to the live state without resuming a paused run. Returns false if the view was already live.
+/// Pauses the run while a branch is replayed. If an action started the branch, a run that was playing continues.
+void PlaybackController::followBranches() {
+    const BranchState& branches = m_live.branches();
+    connect(&branches, &BranchState::replayStarted, this, [this] {
+        m_wasRunningBeforeReplay = std::exchange(m_isPausedForHistory, false) || !speedSetting().paused;
+        m_historyPlayer->stop();
+        m_speedAfterGoal.reset();
+        setPaused(true);
+    });
+    connect(&branches, &BranchState::runReplaced, this, [this] { m_latestCaptionSeq = 0; });
+    // Queued, so that the action reaches the backend first.
+    connect(
+        &branches, &BranchState::replayFinished, this,
+        [this](bool isActionPending) {
+            if (isActionPending && m_wasRunningBeforeReplay) setPaused(false);
+        },
+        Qt::QueuedConnection);
+}
+
 bool PlaybackController::leaveHistory() {
     m_isPausedForHistory = false;
     m_historyPlayer->stop();

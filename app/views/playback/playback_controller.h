@@ -60,6 +60,8 @@ public slots:
     void fastForwardTo(const qs::app::StopCondition& goal);
     /// Cancels the pending run-until condition. The run continues at its current speed.
     void cancelGoal();
+    /// Goes to the live state without resuming a paused run. Returns false if the view was already live.
+    bool leaveHistory();
     /// Selects the next speed in the 1-2-5 series: slower if `direction` is negative, faster if it is positive.
     void stepSpeed(int direction);
 
@@ -88,7 +90,7 @@ private:
     void onCursorChanged();
     /// Pauses or resumes. When viewing history, replays the recorded run from the cursor.
     void togglePause();
-    bool leaveHistory();
+    void followBranches();
     void showRunUntilDialog();
     void stepManually();
     void refreshPause();
@@ -112,7 +114,8 @@ private:
     std::optional<SpeedSettings> m_speedAfterGoal;
     /// True while running until a condition is met. New captions do not pause the run during this time.
     bool m_isRunningToGoal = false;
-    bool m_pauseOnce = false;           ///< Pause only at the next caption, not at every caption.
+    bool m_pauseOnce = false;  ///< Pause only at the next caption, not at every caption.
+    bool m_wasRunningBeforeReplay = false;
     bool m_isPausedForHistory = false;  ///< The run is paused only because the user is viewing history.
 };
 

@@ -13,7 +13,7 @@ ProposalController::ProposalController(const ViewContext& context, QObject* pare
     : QObject(parent), m_context(context) {}
 
 NodeId ProposalController::nextProposer() const {
-    const ClusterState& state = m_context.run.index.liveState();
+    const ClusterState& state = m_context.run.index.shownState();
     NodeId out;
     for (const NodeId node : state.paxos().rules().proposers.nodes()) {
         if (!state.node(node).isAlive || state.node(node).isFrozen) continue;
@@ -24,7 +24,7 @@ NodeId ProposalController::nextProposer() const {
 
 std::string ProposalController::nextValue() const {
     const auto& index = m_context.run.index;
-    const auto& known = index.liveState().paxos().values();
+    const auto& known = index.shownState().paxos().values();
     const auto isNew = [&](const char* value) {
         return std::ranges::none_of(known, [&](trace::TextRef ref) { return index.tables().text(ref) == value; });
     };
@@ -48,7 +48,7 @@ void ProposalController::proposeNextValue() {
 void ProposalController::fillMenu(QMenu& menu, NodeId node) {
     constexpr std::size_t MenuValueCount = 3;
     const TraceIndex& index = m_context.run.index;
-    const NodeState& view = index.liveState().node(node);
+    const NodeState& view = index.shownState().node(node);
     for (std::size_t i = 0; i < MenuValueCount; ++i) {
         const command::Propose command = makeProposeCommand(node, SampleValues[i]);
         const QString reason =

@@ -45,12 +45,15 @@ std::string pinnedClientName(NodeId node, int count) {
 QuickWriteController::QuickWriteController(const ViewContext& context, QWidget& window)
     : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
     connect(&context.run.clients, &ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
-    // A refused write does not use up its value.
-    connect(&context.live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok) {
-        if (ok) return;
+    const auto forgetWrites = [this] {
         m_lastValue.clear();
         m_created = {};
+    };
+    // A refused write does not use up its value.
+    connect(&context.live, &LiveStatus::commandFinished, this, [forgetWrites](const QString&, bool ok) {
+        if (!ok) forgetWrites();
     });
+    connect(&context.live.branches(), &BranchState::runReplaced, this, forgetWrites);
 }
 
 QString QuickWriteController::disabledReason() const {
@@ -65,7 +68,7 @@ void QuickWriteController::handleResponse(const RequestOutcome& response) {
 }
 
 const tree::Znode* QuickWriteController::find(const std::string& path) const {
-    const ClusterState& state = m_context.run.index.liveState();
+    const ClusterState& state = m_context.run.index.shownState();
     const NodeState* newest = nullptr;
     for (const auto& [id, node] : state.nodes())
         if (!newest || newest->lastAppliedZxid < node.lastAppliedZxid) newest = &node;
@@ -91,7 +94,7 @@ void QuickWriteController::writeNextValue() {
 
 NodeId QuickWriteController::defaultWriteNode() const {
     const RequestTracker& requests = m_context.run.clients.requests;
-    return servingNodeOf(guiClientName(requests), m_context.run.index.liveState(), requests);
+    return servingNodeOf(guiClientName(requests), m_context.run.index.shownState(), requests);
 }
 
 void QuickWriteController::writeNextValueToNode(NodeId node) {
@@ -99,9 +102,11 @@ void QuickWriteController::writeNextValueToNode(NodeId node) {
 }
 
 void QuickWriteController::submitNextValue(WriteRequest params) {
-    params.data = nextValue();
-    write(params);
-    m_lastValue = params.data;
+    m_context.sink.whenLive([this, params = std::move(params)]() mutable {
+        params.data = nextValue();
+        write(params);
+        m_lastValue = params.data;
+    });
 }
 
 void QuickWriteController::readFromNode(NodeId node) {
@@ -119,7 +124,7 @@ void QuickWriteController::watchAtNode(NodeId node) {
 }
 
 void QuickWriteController::addPinnedClient(NodeId node) {
-    m_context.sink.submit(startCommand(node, newClientAt(node)));
+    m_context.sink.whenLive([this, node] { m_context.sink.submit(startCommand(node, newClientAt(node))); });
 }
 
 void QuickWriteController::write(const WriteRequest& params) {
@@ -144,10 +149,12 @@ void QuickWriteController::write(const WriteRequest& params) {
 // --- Pinned clients ------------------------------------------------------------------------------------------------
 
 void QuickWriteController::submitAt(NodeId node, command::ClientRequest request) {
-    request.client = clientAt(node);
-    if (!m_context.run.clients.requests.hasClientStarted(request.client))
-        m_context.sink.submit(startCommand(node, request.client));
-    m_context.sink.submit(request);
+    m_context.sink.whenLive([this, node, request = std::move(request)]() mutable {
+        request.client = clientAt(node);
+        if (!m_context.run.clients.requests.hasClientStarted(request.client))
+            m_context.sink.submit(startCommand(node, request.client));
+        m_context.sink.submit(request);
+    });
 }
 
 std::string QuickWriteController::clientAt(NodeId node) const {
@@ -195,7 +202,7 @@ void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
 
 /// Returns why a built-in client cannot accept requests right now, or an empty string if it can.
 QString QuickWriteController::requestDisabledReason(const std::string& client) const {
-    const auto& clients = m_context.run.index.liveState().recipes().clients();
+    const auto& clients = m_context.run.index.shownState().recipes().clients();
     const auto known = clients.find(client);
     if (known == clients.end()) return {};
     if (known->second.session)
@@ -229,10 +236,10 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& cli
         menu.addSeparator();
     }
     for (const ClientMenuItem& item :
-         clientMenuItems(client.name, client.externalConnection, m_context.run.index.liveState()))
+         clientMenuItems(client.name, client.externalConnection, m_context.run.index.shownState()))
         addCommand(item.icon, item.text, item.command);
     if (client.externalConnection) return;
-    const auto& clients = m_context.run.index.liveState().recipes().clients();
+    const auto& clients = m_context.run.index.shownState().recipes().clients();
     const auto known = clients.find(client.name);
     const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
     using enum command::ClientAction::Kind;
@@ -263,8 +270,9 @@ void QuickWriteController::showWriteDialog(NodeId at) {
     connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(dialog, &QDialog::accepted, this, [this, path, data, node] {
-        write({path->text().trimmed().toStdString(), data->text().toStdString(),
-               NodeId::fromByte(static_cast<std::uint8_t>(node->currentData().toUInt()))});
+        const WriteRequest request{path->text().trimmed().toStdString(), data->text().toStdString(),
+                                   NodeId::fromByte(static_cast<std::uint8_t>(node->currentData().toUInt()))};
+        m_context.sink.whenLive([this, request] { write(request); });
     });
     dialog->open();
     data->setFocus();

@@ -52,6 +52,20 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     refreshSpeed();
 }
 
+void TimeControls::addBranchButton(QAction* action) {
+    m_branchButton = new QToolButton(this);
+    m_branchButton->setObjectName(u"timeBranch"_s);
+    m_branchButton->setDefaultAction(action);
+    m_branchButton->setAutoRaise(true);
+    m_branchButton->setFocusPolicy(Qt::TabFocus);
+    m_row->addWidget(m_branchButton);
+}
+
+void TimeControls::setNarrow(bool isNarrow) {
+    if (m_branchButton)
+        m_branchButton->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+}
+
 void TimeControls::updateSizes() {
     PlaybackControls::updateSizes();
     m_step->setFixedWidth(scaled(StepWidth));

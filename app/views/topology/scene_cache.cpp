@@ -1,9 +1,31 @@
 #include "app/views/topology/scene_cache.h"
 
+#include <QPaintEngine>
+
 #include "app/views/topology/paxos_painter.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
+
+void SceneCache::paint(QPainter& p, const TopologyScene& scene, const ClientCardLayer& cards,
+                       const TopologyLayout& layout, const Camera& camera, const Theme& theme,
+                       const QPaintDevice& widget) {
+    if (p.paintEngine()->type() == QPaintEngine::Raster &&
+        qFuzzyCompare(p.deviceTransform().m11(), widget.devicePixelRatioF()))
+        return p.drawPixmap(0, 0, render(scene, cards, layout, camera, theme, widget));
+    invalidate();
+    m_scene = scene;
+    m_labelBoxes = scene.paxos ? std::vector<QRectF>() : occupiedBoxes(scene, layout);
+    m_faultBoxes = linkFaultBoxes(scene, layout);
+    const QRectF whole(0, 0, widget.width(), widget.height());
+    p.save();
+    p.fillRect(whole, theme.surface);
+    p.setTransform(camera.transform(), true);
+    paintPartitionSides(p, scene, layout, theme);
+    paintLinks(p, scene, layout, theme);
+    paintForeground(p, scene, cards, layout, theme, camera.toScene(whole).toAlignedRect());
+    p.restore();
+}
 
 const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLayer& cards,
                                   const TopologyLayout& layout, const Camera& camera, const Theme& theme,
@@ -43,23 +65,28 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         p.resetTransform();
         p.drawPixmap(0, 0, m_links);
         p.setTransform(camera.transform());
-        if (scene.paxos) {
-            m_occupied = paintPaxosScene(p, scene, layout, theme);
-            paintLinkFaults(p, scene, m_faultBoxes, theme);
-        } else {
-            paintCardConnectors(p, scene.cards, cards.positions(), layout, theme);
-            paintQuorumTallies(p, scene, layout, theme);
-            paintNodes(p, scene, layout, theme, changed);
-            paintLinkFaults(p, scene, m_faultBoxes, theme);
-            paintClientCards(p, scene.cards, cards.positions(), layout, theme);
-            m_occupied = m_labelBoxes;
-            for (const auto& [node, place] : cards.positions())
-                m_occupied.push_back(place);
-        }
-        m_occupied.insert(m_occupied.end(), m_faultBoxes.begin(), m_faultBoxes.end());
+        paintForeground(p, scene, cards, layout, theme, changed);
     }
     m_scene = scene;
     return m_pixmap;
+}
+
+void SceneCache::paintForeground(QPainter& p, const TopologyScene& scene, const ClientCardLayer& cards,
+                                 const TopologyLayout& layout, const Theme& theme, const QRegion& area) {
+    if (scene.paxos) {
+        m_occupied = paintPaxosScene(p, scene, layout, theme);
+        paintLinkFaults(p, scene, m_faultBoxes, theme);
+    } else {
+        paintCardConnectors(p, scene.cards, cards.positions(), layout, theme);
+        paintQuorumTallies(p, scene, layout, theme);
+        paintNodes(p, scene, layout, theme, area);
+        paintLinkFaults(p, scene, m_faultBoxes, theme);
+        paintClientCards(p, scene.cards, cards.positions(), layout, theme);
+        m_occupied = m_labelBoxes;
+        for (const auto& [node, place] : cards.positions())
+            m_occupied.push_back(place);
+    }
+    m_occupied.insert(m_occupied.end(), m_faultBoxes.begin(), m_faultBoxes.end());
 }
 
 /// Returns the region in which nodes, cards or proposals differ from the cached scene. The links must be unchanged.

@@ -13,9 +13,10 @@ class SceneCache {
 public:
     /// Discards the cached pixmaps. Call this when the layout, the camera, the theme or the size changes.
     void invalidate() { m_links = {}; }
-    /// Returns a pixmap of the scene in the size and resolution of `device`.
-    const QPixmap& render(const TopologyScene& scene, const ClientCardLayer& cards, const TopologyLayout& layout,
-                          const Camera& camera, const Theme& theme, const QPaintDevice& device);
+    /// Paints the scene on the whole of `widget`. If the painter is redirected to a vector device or to an image of
+    /// another resolution, as for an export, the pixmaps are not used.
+    void paint(QPainter& p, const TopologyScene& scene, const ClientCardLayer& cards, const TopologyLayout& layout,
+               const Camera& camera, const Theme& theme, const QPaintDevice& widget);
 
     /// Returns the scene that was rendered last.
     const TopologyScene& scene() const { return m_scene; }
@@ -23,6 +24,11 @@ public:
     const std::vector<QRectF>& occupiedAreas() const { return m_occupied; }
 
 private:
+    const QPixmap& render(const TopologyScene& scene, const ClientCardLayer& cards, const TopologyLayout& layout,
+                          const Camera& camera, const Theme& theme, const QPaintDevice& device);
+    /// Paints everything above the links within `area`, and updates m_occupied.
+    void paintForeground(QPainter& p, const TopologyScene& scene, const ClientCardLayer& cards,
+                         const TopologyLayout& layout, const Theme& theme, const QRegion& area);
     QRegion dirtyRegion(const TopologyScene& scene, const ClientCardLayer& cards, const TopologyLayout& layout) const;
 
     TopologyScene m_scene;

@@ -3,16 +3,13 @@
 #include <QAction>
 #include <QApplication>
 #include <QClipboard>
-#include <QMessageBox>
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
-#include "app/common/save_file.h"
 #include "app/model/run/manual_delivery.h"
 #include "app/ui/style/fonts.h"
-#include "app/ui/widgets/file_dialog.h"
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
@@ -136,14 +133,6 @@ void TopologyCanvas::addViewActions() {
     });
     addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
-    addExport(tr("Sa&ve image..."), u"savePicture"_s, u"Ctrl+Alt+S"_s, [this] {
-        const QImage image = imageOf(*this);
-        const QString file =
-            FileDialog(this, tr("Save image"), tr("Images (*.png)"), u"quorumscope.png"_s).getFileName();
-        if (file.isEmpty()) return;
-        const QString problem = saveFile(file, [&image](QIODevice& out) { image.save(&out, "PNG"); });
-        if (!problem.isEmpty()) QMessageBox::warning(this, tr("Could not save image"), problem);
-    });
 }
 
 // --- Displayed state -----------------------------------------------------------------------------------------------
@@ -306,7 +295,7 @@ void TopologyCanvas::placeMessages() {
 void TopologyCanvas::paintEvent(QPaintEvent*) {
     refreshScene();
     QPainter p(this);
-    p.drawPixmap(0, 0, m_cache.render(m_scene, m_cards, m_layout, m_camera, m_theme, *this));
+    m_cache.paint(p, m_scene, m_cards, m_layout, m_camera, m_theme, *this);
     m_cards.setPaintedCards(m_scene.cards);
     p.save();
     p.setTransform(m_camera.transform(), true);

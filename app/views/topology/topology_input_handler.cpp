@@ -119,8 +119,7 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
     const TopologyCanvas::HitTestResult hit = m_canvas.hitTest(event.position());
     if (hit.message) {
         m_state.selectRecord(hit.message->sentSeq);
-        if (isLeft && event.type() == QEvent::MouseButtonDblClick && m_index.isLive())
-            m_commands.deliverMessage(*hit.message);
+        if (isLeft && event.type() == QEvent::MouseButtonDblClick) m_commands.deliverMessage(*hit.message);
     } else if (hit.proposal) {
         m_state.selectRecord(m_index.records().proposalSeqOf(hit.proposal->txn));
     } else if (hit.client) {

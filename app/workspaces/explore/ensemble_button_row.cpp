@@ -37,6 +37,7 @@ void EnsembleButtonRow::finishSetup() {
     });
     connect(&m_context.live, &LiveStatus::refreshRequested, this, &EnsembleButtonRow::refresh);
     connect(&m_context.run.index, &TraceIndex::cursorChanged, this, &EnsembleButtonRow::refresh);
+    connect(&m_context.live.branches(), &BranchState::changed, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live, &LiveStatus::armedTriggerChanged, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live, &LiveStatus::playbackChanged, this, [this, wasManual = false]() mutable {
         const bool manual = m_context.live.speedSetting().manualDelivery;
@@ -64,6 +65,8 @@ void EnsembleButtonRow::refresh() {
 
     const QString& trigger = m_context.live.armedTriggerText();
     if (!historyReason.isEmpty()) return setStatusText(historyStatusText());
+    if (!index.isLive() && m_context.live.branches().mode() != BranchState::Mode::Unavailable)
+        return setStatusText(tr("Any action starts a branch."));
     if (!trigger.isEmpty()) return setStatusText(tr("Armed: %1").arg(trigger));
     if (faults.isEmpty())
         return setStatusText(m_context.live.speedSetting().manualDelivery ? m_manualDeliveryText : QString());

@@ -7,15 +7,15 @@
 #include <QToolButton>
 
 #include "app/common/plain_text.h"
+#include "app/model/run/branch_comparison.h"
 #include "app/model/store/history_walk.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/history/sequence/sequence_diagram.h"
-#include "app/views/history/txn_log/log_pane.h"
-#include "app/views/topology/topology_canvas.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/views/run/pane/branch_panes.h"
 
 namespace qs::app {
 
@@ -23,8 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qreal MaxLogHeightRatio = 0.41;
-constexpr int MinLogHeight = 88;  ///< The title, the epoch headings and two rows.
 constexpr int ToolBarMargin = 4;
 constexpr int ZnodeButtonWidth = 180;
 constexpr std::size_t MaxZnodeMenuEntries = 12;
@@ -50,32 +48,25 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index) {
 
 }  // namespace
 
-ExploreView::ExploreView(const ViewContext& context, TopologyCanvas* topology, QWidget* parent)
+ExploreView::ExploreView(const ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_index(context.run.index),
       m_state(context.run.viewState),
-      m_topology(topology),
-      m_sequence(new SequenceDiagram(m_index, context.run.clients, m_state, this)) {
+      m_branches(context.live.branches()),
+      m_panes(new BranchPanes(context, true)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    QVBoxLayout* column = vbox(this, NoMargins, {createToolBar(), {m_topology, 1}, {m_sequence, 1}});
-    column->setSpacing(0);
-    m_topology->setSizePolicy(QSizePolicy::Preferred,
-                              QSizePolicy::Ignored);  // The log gets its preferred height first.
-    if (m_index.settings().protocol != Protocol::Paxos) {
-        m_log = new LogPane(m_index, m_state, this);
-        column->addWidget(m_log);
-    }
-    const auto applyTheme = [this, &live = context.live] {
-        m_sequence->setTheme(live.appearance().theme);
-        if (m_log) m_log->setTheme(live.appearance().theme);
-    };
-    connect(&context.live, &LiveStatus::appearanceChanged, this, applyTheme);
+    vbox(this, NoMargins, {createToolBar(), {m_panes, 1}})->setSpacing(0);
+    setFocusProxy(m_panes);
     connect(&m_state, &ViewState::mainViewChanged, this, &ExploreView::showMode);
+    connect(&m_branches, &BranchState::comparisonChanged, this, &ExploreView::showMode);
     connect(&m_state, &ViewState::selectionChanged, this, &ExploreView::showZnode);
-    applyTheme();
     showMode();
     showZnode();
+}
+
+TopologyCanvas& ExploreView::topology() const {
+    return m_panes->currentPane().topology();
 }
 
 QLayout* ExploreView::createToolBar() {
@@ -101,7 +92,7 @@ QLayout* ExploreView::createToolBar() {
     auto* pings = named(new QCheckBox(tr("Show pings"), this), u"showPings"_s);
     pings->setFocusPolicy(Qt::TabFocus);
     pings->setChecked(m_state.arePingsShown());
-    pings->setVisible(m_index.settings().protocol != Protocol::Paxos);
+    m_pings = pings;
     connect(pings, &QCheckBox::toggled, &m_state, &ViewState::setPingsShown);
     connect(&m_state, &ViewState::messageFilterChanged, pings,
             [this, pings] { pings->setChecked(m_state.arePingsShown()); });
@@ -112,10 +103,36 @@ QLayout* ExploreView::createToolBar() {
     m_znodeButton->setMenu(new QMenu(m_znodeButton));
     connect(m_znodeButton->menu(), &QMenu::aboutToShow, this, &ExploreView::fillZnodeMenu);
 
-    QHBoxLayout* row = hbox({m_topologyButton, m_sequenceButton, Spacer{1}, pings, m_znodeButton});
+    QHBoxLayout* row =
+        hbox({m_topologyButton, m_sequenceButton, {createDifferenceBanner(), 1}, Spacer{}, pings, m_znodeButton});
     row->setContentsMargins(10, ToolBarMargin, 10, 0);
     row->setSpacing(6);
     return row;
+}
+
+QWidget* ExploreView::createDifferenceBanner() {
+    auto* banner = new QWidget(this);
+    auto* text = named(new ElidedLabel, u"firstDifference"_s);
+    text->setForegroundRole(QPalette::Link);
+    QToolButton* go = makeToolButton(u"goToDifference"_s, tr("Go to difference"),
+                                     tr("Move the playhead to the first difference between the branches"), banner);
+    go->setFocusPolicy(Qt::TabFocus);
+    hbox(banner, {10, 0, 0, 0}, {{text, 1}, go});
+    connect(go, &QToolButton::clicked, this,
+            [this] { m_state.setCursor(m_branches.comparison()->firstDifference()->position); });
+    const auto showDifference = [this, text, go] {
+        text->setText(m_branches.comparison()->summary());
+        go->setEnabled(m_branches.comparison()->firstDifference().has_value());
+    };
+    const auto showComparison = [this, banner, showDifference] {
+        banner->setVisible(m_branches.comparison());
+        if (!m_branches.comparison()) return;
+        connect(m_branches.comparison(), &BranchComparison::differenceChanged, banner, showDifference);
+        showDifference();
+    };
+    connect(&m_branches, &BranchState::comparisonChanged, banner, showComparison);
+    showComparison();
+    return banner;
 }
 
 void ExploreView::fillZnodeMenu() {
@@ -134,16 +151,10 @@ void ExploreView::fillZnodeMenu() {
 
 void ExploreView::showMode() {
     const bool isSequence = m_state.isSequenceDiagramShown();
-    QWidget* shown = isSequence ? static_cast<QWidget*>(m_sequence) : m_topology;
-    QWidget* hidden = isSequence ? static_cast<QWidget*>(m_topology) : m_sequence;
-    const bool hadFocus = hidden->hasFocus();
+    const Protocol protocol = m_index.settings().protocol;
     (isSequence ? m_sequenceButton : m_topologyButton)->setChecked(true);
-    m_znodeButton->setVisible(!isSequence && traitsOf(m_index.settings().protocol).hasZnodes);
-    if (m_log) m_log->setVisible(!isSequence);
-    hidden->hide();
-    shown->show();
-    setFocusProxy(shown);
-    if (hadFocus) shown->setFocus();
+    m_pings->setVisible(protocol != Protocol::Paxos && !m_branches.comparison());
+    m_znodeButton->setVisible(!isSequence && traitsOf(protocol).hasZnodes && !m_branches.comparison());
 }
 
 void ExploreView::showZnode() {
@@ -151,14 +162,8 @@ void ExploreView::showZnode() {
     m_znodeButton->setText(path.empty() ? tr("Last written znode") : toButtonText(TxnText::elidedPath(path)));
 }
 
-/// The log scrolls rather than take the space that the topology needs.
 void ExploreView::resizeEvent(QResizeEvent*) {
     m_znodeButton->setFixedWidth(scaled(ZnodeButtonWidth));
-    if (!m_log) return;
-    const int spare =
-        height() - m_topologyButton->sizeHint().height() - ToolBarMargin - m_topology->minimumSceneHeight();
-    const int limit = std::min(spare, static_cast<int>(height() * MaxLogHeightRatio));
-    m_log->setMaximumHeight(std::max(scaled(MinLogHeight), limit));
 }
 
 }  // namespace qs::app

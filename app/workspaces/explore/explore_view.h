@@ -1,5 +1,5 @@
 // The main view of the Explore tab and of lessons. A switch selects either the topology, with the transaction log below
-// it, or the sequence diagram.
+// it, or the sequence diagram. While two branches are shown side by side, the tool bar names their first difference.
 #pragma once
 
 #include <QWidget>
@@ -10,33 +10,35 @@ class QToolButton;
 
 namespace qs::app {
 
-class LogPane;
-class SequenceDiagram;
+class BranchPanes;
 class TopologyCanvas;
 
 class ExploreView : public QWidget {
     Q_OBJECT
 public:
-    /// Takes ownership of `topology`.
-    ExploreView(const ViewContext& context, TopologyCanvas* topology, QWidget* parent = nullptr);
+    explicit ExploreView(const ViewContext& context, QWidget* parent = nullptr);
+
+    /// Returns the topology view of the current branch.
+    TopologyCanvas& topology() const;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     QLayout* createToolBar();
+    QWidget* createDifferenceBanner();
     void fillZnodeMenu();
     void showMode();
     void showZnode();
 
     const TraceIndex& m_index;
     ViewState& m_state;
+    const BranchState& m_branches;
     QToolButton* m_topologyButton = nullptr;
     QToolButton* m_sequenceButton = nullptr;
     QToolButton* m_znodeButton = nullptr;
-    TopologyCanvas* m_topology;
-    SequenceDiagram* m_sequence;
-    LogPane* m_log = nullptr;  ///< Null for Paxos.
+    QWidget* m_pings = nullptr;
+    BranchPanes* m_panes;
 };
 
 }  // namespace qs::app

@@ -69,7 +69,7 @@ QMenu* PaxosButtonRow::makeChallengeMenu() {
 }
 
 std::optional<command::Command> PaxosButtonRow::nextStep() const {
-    return app::nextManualStepCommand(m_context.run.index.liveState(), m_context.run.viewState.selectedRecord(),
+    return app::nextManualStepCommand(m_context.run.index.shownState(), m_context.run.viewState.selectedRecord(),
                                       m_context.live);
 }
 
@@ -77,7 +77,7 @@ std::optional<command::Command> PaxosButtonRow::nextStep() const {
 /// Messages panel instead.
 QString PaxosButtonRow::nextStepText() const {
     if (!m_context.live.hintedCommand().isEmpty()) return tr("Perform the step suggested in the Messages panel");
-    const ClusterState& cluster = m_context.run.index.liveState();
+    const ClusterState& cluster = m_context.run.index.shownState();
     const InFlightMessage* next = nextToDeliver(cluster, m_context.run.viewState.selectedRecord());
     if (!next) return {};
     const trace::Tables& tables = m_context.run.index.tables();
@@ -89,7 +89,7 @@ QString PaxosButtonRow::nextStepText() const {
 }
 
 NodeId PaxosButtonRow::crashTarget() const {
-    const ClusterState& cluster = m_context.run.index.liveState();
+    const ClusterState& cluster = m_context.run.index.shownState();
     const NodeId selected = m_context.run.viewState.selectedNode();
     if (selected && cluster.node(selected).isAlive) return selected;
     const auto& ballots = cluster.paxos().ballots();
@@ -102,7 +102,7 @@ NodeId PaxosButtonRow::crashTarget() const {
 void PaxosButtonRow::populateProposeMenu() {
     QMenu& menu = *m_propose->menu();
     menu.clear();
-    for (const NodeId node : m_context.run.index.liveState().paxos().rules().proposers.nodes()) {
+    for (const NodeId node : m_context.run.index.shownState().paxos().rules().proposers.nodes()) {
         if (!menu.isEmpty()) menu.addSeparator();
         m_proposing.fillMenu(menu, node);
     }
@@ -112,7 +112,7 @@ void PaxosButtonRow::populateCrashMenu() {
     const TraceIndex& index = m_context.run.index;
     QMenu& menu = *m_crash->menu();
     menu.clear();
-    for (const auto& [id, node] : index.liveState().nodes()) {
+    for (const auto& [id, node] : index.shownState().nodes()) {
         const command::Kill command{command::selectNode(id)};
         QAction* action = menu.addAction(nodeDisplayName(id, index.tables()), this,
                                          [this, command] { m_context.sink.submit(command); });

@@ -34,15 +34,10 @@ QString ruledLines(int lines) {
     return u"<p style='margin-top:16px; margin-bottom:0'>&nbsp;</p><hr>"_s.repeated(lines);
 }
 
-class IgnoringSink : public CommandSink {
-public:
-    void submit(const command::Command&) override {}
-};
-
 /// Returns an image of the topology at each question, in the light theme.
 Result<QList<QImage>> drawQuestions(const scenario::Scenario& lesson) {
     Run run(sim::Simulator(lesson.config).ensembleSettings());
-    IgnoringSink sink;
+    ReadOnlySink sink;
     TopologyCanvas canvas(run.index, run.viewState, sink);
     canvas.setRequestTracker(run.clients.requests);
     canvas.setReducedMotion(true);

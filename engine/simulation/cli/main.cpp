@@ -140,9 +140,9 @@ int run(const RunOptions& options) {
     if (options.seed) s.config.seed = *options.seed;
     std::vector<scenario::Scenario> branches = scenario::expandBranches(s);
     if (!options.branch.empty()) {
-        const auto chosen = std::ranges::find(s.branchNames, options.branch, &BilingualText::text);
-        if (chosen == s.branchNames.end()) return reportError(options.file + ": no such branch: " + options.branch);
-        branches = {branches[static_cast<std::size_t>(chosen - s.branchNames.begin())]};
+        const auto chosen = scenario::findBranch(s.branches, options.branch);
+        if (!chosen) return reportError(options.file + ": no such branch: " + options.branch);
+        branches = {branches[*chosen]};
     }
     if (branches.size() > 1 && (!options.trace.empty() || !options.traceJson.empty()))
         return reportError(options.file + ": a trace can record only one branch; select one with --branch");

@@ -37,8 +37,7 @@ public:
             return Error{m_scenario.file, "the model checker requires the zab protocol here"};
         if (plan.voterCount > static_cast<int>(ZabModel::MaxVoters) || m_scenario.config.observerCount > 0)
             return Error{m_scenario.file, "the model checker supports 1 to 5 replicas and no observers"};
-        if (!m_scenario.branchNames.empty())
-            return Error{m_scenario.file, "the model checker does not support branches"};
+        if (!m_scenario.branches.empty()) return Error{m_scenario.file, "the model checker does not support branches"};
         for (const scenario::ScenarioParameter& p : m_scenario.parameters)
             setBound(p);
         for (const scenario::ScenarioStep& step : m_scenario.steps) {

@@ -139,6 +139,17 @@ std::string formatQuotedText(const BilingualText& bilingual) {
     return quoteText(bilingual.text) + (bilingual.chinese.empty() ? "" : " zh_CN " + quoteText(bilingual.chinese));
 }
 
+std::string formatView(const SavedView& view, const std::vector<BranchHeader>& branches) {
+    std::string out = "view";
+    if (!branches.empty()) out += " branch " + quoteText(branches[view.branch].name.text);
+    if (view.besideBranch) out += " beside " + quoteText(branches[*view.besideBranch].name.text);
+    if (view.time) out += " at " + formatDuration(*view.time);
+    if (view.time && view.recordSeq != 0) out += fmt::format(" record {}", view.recordSeq);
+    if (!view.tab.empty()) out += " tab " + view.tab;
+    if (view.showsSequenceDiagram) out += " sequence";
+    return out + path(view.znode);
+}
+
 std::string format(const Scenario& s) {
     std::string out = "scenario " + formatQuotedText(s.name) + "\n";
     if (!s.question.text.empty()) out += "question " + formatQuotedText(s.question) + "\n";
@@ -148,19 +159,26 @@ std::string format(const Scenario& s) {
     std::size_t begun = 0;
     // Emits the header of each branch up to `upTo`, even if the branch has no steps.
     const auto beginBranches = [&](std::size_t upTo) {
-        for (; begun < upTo; ++begun)
-            out += "branch " + formatQuotedText(s.branchNames[begun]) + "\n";
+        for (; begun < upTo; ++begun) {
+            const BranchHeader& branch = s.branches[begun];
+            out += "branch " + formatQuotedText(branch.name);
+            if (branch.parent)
+                out += " from " + quoteText(s.branches[*branch.parent].name.text) + " at " +
+                       formatDuration(branch.forkTime);
+            out += "\n";
+        }
     };
     for (const ScenarioStep& step : s.steps) {
         beginBranches(step.branchNumber);
         const std::string indent(static_cast<std::size_t>(step.nestingDepth) * 2, ' ');
         out += fmt::format("{}{}\n", indent, text(step.action, indent + "  "));
     }
-    beginBranches(s.branchNames.size());
+    beginBranches(s.branches.size());
     if (!s.recap.summary.text.empty()) out += "recap " + formatQuotedText(s.recap.summary) + "\n";
     for (const LessonTerm& term : s.recap.terms)
         out += "term " + formatQuotedText(term.name) + " means " + formatQuotedText(term.definition) + "\n";
     if (!s.recap.source.text.empty()) out += "source " + formatQuotedText(s.recap.source) + "\n";
+    if (s.view) out += formatView(*s.view, s.branches) + "\n";
     return out;
 }
 

@@ -60,9 +60,10 @@ std::optional<Error> validateLesson(const Scenario& scenario) {
     const ScenarioStep* last = nullptr;
     for (const ScenarioStep& step : scenario.steps) {
         if (const char* problem = validator.problem(step.action)) return at(step, problem);
-        if (!isOneOf<AskQuestion>(step.action)) continue;
-        last = &step;
-        if (!scenario.branchNames.empty()) return at(step, "a lesson cannot have branches");
+        if (isOneOf<AskQuestion>(step.action)) last = &step;
+        if (isOneOf<AskQuestion, AssignTask, ShowExplanation>(step.action) && !scenario.branches.empty() &&
+            step.branchNumber != 1)
+            return at(step, "if a lesson has branches, its pages must be in the first one");
     }
     if (validator.isOpen()) return at(*last, "this question has no `explain`");
     return std::nullopt;

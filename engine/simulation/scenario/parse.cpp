@@ -19,7 +19,6 @@ constexpr VirtualTime DefaultTimeout = VirtualTime::ofMs(10000);
 constexpr std::uint64_t MaxEvents = 1'000'000'000;
 constexpr std::uint64_t MaxRepeats = 10000;
 constexpr std::size_t MaxParameters = 100;
-constexpr std::size_t MaxBranches = 100;
 constexpr std::size_t MaxTerms = 8;
 constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
@@ -46,11 +45,13 @@ public:
                             m_check == EnsembleCheck::None ? nullptr : &m_out.config, m_expansion);
             if (m_check != EnsembleCheck::KeywordsAndNodes) line.allowAnyNode();
             m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
-            // Branches count toward the size limit, because expandBranches() copies the whole scenario once per branch.
             const std::size_t size = text.size() + (line.expansionBytes() - m_expansion);
-            m_size += size;
-            line.tryAddExpansionBytes(line.peekToken(), size * m_out.branchNames.size());
+            const Token first = line.peekToken();
             parseLine(line);
+            if (m_branch == 0 && !line.error()) {  // expandBranches() copies a shared line once per branch.
+                m_size += size;
+                line.tryAddExpansionBytes(first, size * m_out.branches.size());
+            }
             if (line.hasAddedServer() && m_check == EnsembleCheck::KeywordsAndNodes) m_check = EnsembleCheck::Keywords;
             m_expansion = line.expansionBytes();
             if (line.error()) m_error = inFile(*line.error());
@@ -99,6 +100,7 @@ private:
         if (verb.text == "ensemble") return ensemble(in, verb);
         if (verb.text == "param") return parameter(in);
         if (verb.text == "branch") return branch(in, verb);
+        if (verb.text == "view") return view(in, verb);
         if (verb.text == "wait" && in.consume("client")) return add(in, WaitForClient{in.readClientName(), within(in)});
         if (verb.text == "wait") return add(in, DelayStep{false, in.readDuration()});
         if (verb.text == "say") return add(in, ShowCaption{nonEmptyText(in, "quoted text")});
@@ -239,16 +241,41 @@ private:
 
     void branch(LineReader& in, const Token& verb) {
         const Token first = in.peekToken();
-        const BilingualText name = bilingualText(in, "a branch name");
+        BranchHeader header{bilingualText(in, "a branch name")};
+        if (in.consume("from")) {
+            header.parent = earlierBranch(in);
+            if (!in.consume("at")) in.failAtNextToken("expected at TIME");
+            header.forkTime = in.readDuration();
+        }
         if (!m_blocks.empty()) return in.fail(verb, "`branch` must not be indented");
-        if (std::ranges::count(m_out.branchNames, name.text, &BilingualText::text) > 0)
-            return in.fail(first, "branch " + command::quote(name.text) + " is already defined");
-        if (m_out.branchNames.size() == MaxBranches)
+        if (findBranch(m_out.branches, header.name.text))
+            return in.fail(first, "branch " + command::quote(header.name.text) + " is already defined");
+        if (m_out.branches.size() == MaxBranches)
             return in.fail(verb, fmt::format("a scenario can have at most {} branches", MaxBranches));
         in.tryAddExpansionBytes(verb, m_size);
-        m_out.branchNames.push_back(name);
-        m_branch = m_out.branchNames.size();
+        m_out.branches.push_back(header);
+        m_branch = m_out.branches.size();
         m_blocks.push_back(m_indent);
+    }
+
+    std::size_t earlierBranch(LineReader& in) {
+        const Token name = in.nextToken("a branch name");
+        const auto index = findBranch(m_out.branches, name.text);
+        if (!index) in.failExpected(name, "the name of an earlier branch");
+        return index.value_or(0);
+    }
+
+    void view(LineReader& in, const Token& verb) {
+        if (m_out.view || !m_blocks.empty()) return in.fail(verb, "`view` must appear only once, without indentation");
+        SavedView& out = m_out.view.emplace();
+        if (in.consume("branch")) out.branch = earlierBranch(in);
+        if (in.consume("beside")) out.besideBranch = earlierBranch(in);
+        if (out.besideBranch == out.branch) in.fail(verb, "a branch cannot be shown beside itself");
+        if (in.consume("at")) out.time = in.readDuration();
+        if (out.time && in.consume("record")) out.recordSeq = in.readNumber("a record number", 1, UINT64_MAX);
+        if (in.consume("tab")) out.tab = in.readName();
+        out.showsSequenceDiagram = in.consume("sequence");
+        if (in.nextHasKey("path")) out.znode = in.readValue("path");
     }
 
     // --- Steps that wait -------------------------------------------------------------------------------------------
@@ -405,7 +432,7 @@ private:
     EnsembleCheck m_check;
     std::optional<Error> m_error;
     int m_line = 0;               ///< The number of the last line read.
-    std::size_t m_size = 0;       ///< Bytes read so far, including the values of parameters.
+    std::size_t m_size = 0;       ///< Bytes read outside branches, including the values of parameters.
     std::size_t m_expansion = 0;  ///< LineReader::expansionBytes() for the previous line.
     int m_indent = 1;
     std::vector<int> m_blocks;  ///< The indentation of the opening line of each enclosing block.
@@ -431,23 +458,6 @@ Result<Scenario> parse(std::string_view text, const std::string& file, const Par
     IncrementalParser incremental(text, file, settings, check);
     incremental.parseMore(text.size());
     return incremental.finish();
-}
-
-std::vector<Scenario> expandBranches(const Scenario& scenario) {
-    if (scenario.branchNames.empty()) return {scenario};
-    std::vector<Scenario> out;
-    for (std::size_t i = 0; i < scenario.branchNames.size(); ++i) {
-        Scenario& one = out.emplace_back(scenario);
-        const BilingualText& branch = scenario.branchNames[i];
-        if (!one.name.chinese.empty()) one.name.chinese += "：" + branch.chineseOrEnglish();
-        one.name.text += (one.name.text.empty() ? "" : ": ") + branch.text;
-        one.branchNames.clear();
-        std::erase_if(one.steps.detach(),
-                      [&](const ScenarioStep& s) { return s.branchNumber != 0 && s.branchNumber != i + 1; });
-        for (ScenarioStep& s : one.steps.detach())
-            s.branchNumber = 0;
-    }
-    return out;
 }
 
 }  // namespace qs::scenario

@@ -275,15 +275,38 @@ struct ScenarioParameter {
 /// Parameter overrides, keyed by name.
 using ParameterOverrides = std::map<std::string, std::string, std::less<>>;
 
+inline constexpr std::size_t MaxBranches = 100;
+
+/// The line `branch TEXT [from NAME at TIME]`. The origin only describes the branch, and does not affect its run.
+struct BranchHeader {
+    BilingualText name;
+    std::optional<std::size_t> parent = {};  ///< The index of the earlier branch that this one was forked from.
+    VirtualTime forkTime = {};
+    bool operator==(const BranchHeader&) const = default;
+};
+
+/// The `view` line of a saved run, which records what was on screen. It does not affect the run.
+struct SavedView {
+    std::size_t branch = 0;                        ///< An index into Scenario::branches, or 0 if that is empty.
+    std::optional<std::size_t> besideBranch = {};  ///< The branch that is shown side by side.
+    std::optional<VirtualTime> time = {};          ///< The position in history, or nullopt for the end of the run.
+    std::uint64_t recordSeq = 0;                   ///< The last record before that position, or 0 to use `time`.
+    std::string tab = {};                          ///< Such as "explore". May be empty.
+    bool showsSequenceDiagram = false;
+    std::string znode = {};  ///< The znode on the node cards. May be empty.
+    bool operator==(const SavedView&) const = default;
+};
+
 struct Scenario {
     std::string file;  ///< The file name, for error messages. May be empty.
     BilingualText name;
     BilingualText question;                     ///< The question that the run answers. May be empty.
     std::vector<ScenarioParameter> parameters;  ///< The declared parameters, with any overrides applied.
     sim::SimulatorConfig config;
-    std::vector<BilingualText> branchNames;  ///< The English names must be unique.
+    std::vector<BranchHeader> branches;  ///< The English names must be unique.
     StepList steps;
     LessonRecap recap = {};
+    std::optional<SavedView> view = {};
 };
 
 /// The maximum size of a scenario file, for both reading and writing. Saved runs can be large, because they contain
@@ -327,7 +350,17 @@ std::vector<LessonPage> lessonPages(const Scenario& scenario);
 std::optional<Error> validateLesson(const Scenario& scenario);
 /// Formats a TEXT token of the grammar: a quoted string and its optional translation.
 std::string formatQuotedText(const BilingualText& bilingual);
-/// Returns one complete scenario per branch, or the scenario itself if it has no branches.
+/// Formats the `view` line, without a line feed.
+std::string formatView(const SavedView& view, const std::vector<BranchHeader>& branches);
+
+/// Returns the index of the branch with this English name, or nullopt if there is none.
+std::optional<std::size_t> findBranch(const std::vector<BranchHeader>& branches, std::string_view name);
+/// Returns the complete scenario of the branch at `index`, without a view. Pass 0 if there are no branches.
+Scenario selectBranch(const Scenario& scenario, std::size_t index);
+/// Returns selectBranch() for every branch, and appends the name of each branch to the name of its scenario.
 std::vector<Scenario> expandBranches(const Scenario& scenario);
+/// Returns a scenario with one branch per run. The steps that all runs begin with appear only once. The name, question
+/// and ensemble are those of the first run. Requires: there is one header per run, and no run has branches.
+Scenario joinBranches(const std::vector<Scenario>& runs, std::vector<BranchHeader> headers);
 
 }  // namespace qs::scenario

@@ -38,11 +38,12 @@ ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const comma
     return {simulator.now(), simulator.handledEventCount(), next && *next <= simulator.now(), source, command};
 }
 
-ScenarioRunner::ScenarioRunner(Scenario scenario, TranscriptMode transcriptMode)
-    : m_scenario(std::move(scenario)),
+ScenarioRunner::ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode, std::uint64_t endSeq)
+    : m_scenario(selectBranch(scenario, 0)),
       m_simulator(m_scenario.config),
       m_suite(m_simulator.ensembleSettings()),
-      m_transcriptMode(transcriptMode) {
+      m_transcriptMode(transcriptMode),
+      m_endSeq(endSeq) {
     collectTrace();
 }
 

@@ -38,7 +38,10 @@ public:
     /// notable trace records.
     enum class TranscriptMode { Full, Narration };
 
-    explicit ScenarioRunner(Scenario scenario, TranscriptMode transcriptMode = TranscriptMode::Full);
+    /// If the scenario has branches, runs the first one. The scenario ends early after the event or command that
+    /// produces the record `endSeq`.
+    explicit ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode = TranscriptMode::Full,
+                            std::uint64_t endSeq = UINT64_MAX);
 
     /// Limits further growth of the trace to `records` records. Exceeding the limit fails the current step. Use this if
     /// the whole trace is kept in memory. `purpose` completes the error message, for example "for a screenshot".
@@ -53,7 +56,7 @@ public:
     /// is never(). Stops when a step fails or a limit is exceeded.
     void runUntil(VirtualTime until);
     /// Whether all steps are done, or one has failed.
-    bool finished() const { return m_next >= m_scenario.steps.size() || m_failure.has_value(); }
+    bool finished() const { return m_next >= m_scenario.steps.size() || m_failure || m_lastSeq >= m_endSeq; }
     /// Handles one simulator event, then runs all scenario steps that can proceed. If no event occurs before the
     /// current step's deadline, advances the clock to that deadline instead. The first call runs steps without handling
     /// an event. Returns false if there is nothing to do.
@@ -166,6 +169,7 @@ private:
     std::vector<client::ResponseWithClientName> m_responses;
     std::size_t m_responseBytes = 0;  ///< The payload of all responses since the last takeResponses().
     std::uint64_t m_lastSeq = 0;
+    std::uint64_t m_endSeq;
     TraceLimit m_traceLimit;
     std::function<bool()> m_isCanceled;
     trace::Batch m_pending;

@@ -42,7 +42,8 @@ private slots:
         QCOMPARE(host.winId(), windowId);
         QCOMPARE(host.geometry(), QRect(30, 40, 1100, 690));
         QCOMPARE(session->window().size(), QSize(1100, 690));
-        QCOMPARE(session->window().frame().currentView()->focusProxy(), host.focusWidget());
+        QCOMPARE(session->window().frame().currentView()->findChild<QWidget*>(QStringLiteral("picture")),
+                 host.focusWidget());
         int windows = 0;
         for (const QWidget* each : QApplication::topLevelWidgets())
             windows += each->isVisible() ? 1 : 0;

@@ -297,9 +297,9 @@ private slots:
         m_run->viewState.selectZnode(u"/"_s);
         QStringList triggered;
         for (QAction* each : m_window->findChildren<QAction*>()) {
-            const bool saves = each->objectName() == u"savePicture" || each->objectName() == u"exportConfigs" ||
-                               each->objectName() == u"znodeExport" || each->objectName() == u"znodeImport" ||
-                               each->text() == u"Save as &PNG..." || each->text().endsWith(u"as &CSV..."_s) ||
+            const bool saves = each->objectName() == u"exportConfigs" || each->objectName() == u"znodeExport" ||
+                               each->objectName() == u"znodeImport" || each->text() == u"Save as &PNG..." ||
+                               each->text().endsWith(u"as &CSV..."_s) ||
                                each->shortcut() == QKeySequence(u"Ctrl+O"_s) ||
                                each->shortcut() == QKeySequence(u"Ctrl+Shift+O"_s);
             if (!saves) continue;
@@ -307,7 +307,7 @@ private slots:
             QVERIFY2(each->isEnabled(), qPrintable(each->text()));
             QCOMPARE(QDir(initialFolder([each] { each->trigger(); })), QDir(folder.path()));
         }
-        QCOMPARE(triggered.size(), 8);
+        QCOMPARE(triggered.size(), 7);
         QCOMPARE(QDir(initialFolder([this] { m_window->runFiles().save(u"kill 1\n"_s); })), QDir(folder.path()));
     }
 

@@ -81,9 +81,9 @@ private slots:
         offered[1]->click();
         QCOMPARE(opened.count(), 1);
         const auto what = opened.takeFirst().at(0).value<OpenRequest>();
-        const scenario::Scenario& played = std::get<ScenarioFile>(what).scenario;
-        QCOMPARE(scenario::format(played.steps.front().action), std::string("freeze 1"));
-        QVERIFY(played.branchNames.empty());
+        const SimulatorBackendOptions played = withScenario({}, std::get<ScenarioFile>(what));
+        QCOMPARE(scenario::format(played.scenario->steps.front().action), std::string("freeze 1"));
+        QCOMPARE(played.branches.headers().size(), std::size_t{2});
     }
 
     /// The dialog restores the last settings, but preselects the protocol of the current run.

@@ -18,6 +18,7 @@ public:
 
     void setTheme(const Theme& theme);
     const SequenceIndex& sequenceIndex() const { return *m_sequence; }
+    bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
     SequenceGeometry sequenceGeometry() const;
 
 protected:

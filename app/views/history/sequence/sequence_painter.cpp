@@ -17,6 +17,11 @@ constexpr qreal LifelineHalfWidth = 4;
 constexpr qreal FutureRowOpacity = 0.35;
 constexpr int OneLineText = Qt::AlignVCenter | Qt::TextDontClip | Qt::TextSingleLine;
 
+/// A narrow diagram marks the phases only with brackets, so that the lifelines get the space.
+bool hasRoomForPhaseNames(QSize viewport) {
+    return viewport.width() >= scaled(700);
+}
+
 QColor colorOf(SequencePhase phase, const Theme& theme) {
     switch (phase) {
         case SequencePhase::None:
@@ -45,7 +50,8 @@ SequenceGeometry::SequenceGeometry(Protocol protocol, NodeSet nodes, QSize viewp
       headerHeight(scaled(34)),
       rowHeight(scaled(22)),
       left(scaled(76)),
-      right(viewport.width() - (protocol == Protocol::Eventual ? scaled(16) : scaled(156))) {
+      right(viewport.width() -
+            (protocol == Protocol::Eventual || !hasRoomForPhaseNames(viewport) ? scaled(16) : scaled(156))) {
     std::vector<NodeId> lanes = nodes.nodes();
     if (traitsOf(protocol).hasZnodes) lanes.insert(lanes.begin(), NodeId{});
     // The outer lifelines need only enough space for their headings.
@@ -71,13 +77,16 @@ std::optional<std::size_t> SequenceGeometry::rowAt(qreal y) const {
 }
 
 SequencePainter::SequencePainter(QPainter& p, const TraceIndex& index, const ClientInfo& clients,
-                                 const SequenceIndex& sequence, const SequenceGeometry& geometry, const Theme& theme)
+                                 const SequenceIndex& sequence, const SequenceGeometry& geometry, const Theme& theme,
+                                 std::optional<std::size_t> excerptEnd)
     : m_p(p),
       m_index(index),
       m_sequence(sequence),
-      m_text(index, clients),
+      m_text(index, clients, excerptEnd.has_value()),
       m_geometry(geometry),
       m_theme(theme),
+      m_rowCount(excerptEnd.value_or(sequence.rows().size())),
+      m_reachedRowCount(excerptEnd ? SIZE_MAX : sequence.rowCountAt(index.shownState().seq())),
       m_font(uiFont(FontSize::Small)),
       m_boldFont(uiFont(FontSize::Small, true)) {}
 
@@ -89,7 +98,7 @@ void SequencePainter::paint(const QRect& area) {
     m_p.fillRect(area, m_theme.surface);
     m_p.setRenderHint(QPainter::Antialiasing);
     const auto& rows = m_sequence.rows();
-    const std::size_t last = std::min(rows.size(), m_geometry.firstRow + m_geometry.rowsPerPage() + 1);
+    const std::size_t last = std::min(m_rowCount, m_geometry.firstRow + m_geometry.rowsPerPage() + 1);
     for (std::size_t begin = m_geometry.firstRow, end = begin; begin < last; begin = end) {
         const SequencePhase phase = rows[begin].phase;
         while (end < last && rows[end].phase == phase)
@@ -98,15 +107,14 @@ void SequencePainter::paint(const QRect& area) {
                    phase == SequencePhase::Election || phase == SequencePhase::Synchronization ||
                        phase == SequencePhase::Prepare);
     }
-    const std::size_t reached = m_sequence.rowCountAt(m_index.shownState().seq());
     for (std::size_t row = m_geometry.firstRow; row < last; ++row) {
         const QRectF rect = m_geometry.rowRect(row);
         if (!rect.intersects(area)) continue;
-        if (row + 1 == reached) {
+        if (row + 1 == m_reachedRowCount) {
             m_p.fillRect(QRectF(0, rect.top(), m_geometry.right, rect.height()), m_theme.selectionBackground);
             m_p.fillRect(QRectF(0, rect.top(), 3, rect.height()), m_theme.accent);
         }
-        m_p.setOpacity(row < reached ? 1 : FutureRowOpacity);
+        m_p.setOpacity(row < m_reachedRowCount ? 1 : FutureRowOpacity);
         paintLifelines(rows[row], rect);
         paintRow(rows[row], rect);
         m_p.setOpacity(1);
@@ -125,6 +133,7 @@ void SequencePainter::paintPhase(std::size_t begin, std::size_t end, bool isShad
     const qreal bottom = band.bottom() - 3;
     m_p.setPen(QPen(colorOf(phase, m_theme), 1.6));
     m_p.drawPolyline(QPolygonF{QPointF(x - 6, top), QPointF(x, top), QPointF(x, bottom), QPointF(x - 6, bottom)});
+    if (!hasRoomForPhaseNames(m_geometry.size)) return;
     QRectF label(x + scaled(8), band.top(), band.right() - x - scaled(10), m_geometry.rowHeight);
     m_p.setFont(m_boldFont);
     m_p.drawText(label, OneLineText, SequenceText::phaseName(phase));
@@ -215,7 +224,9 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
                                 : std::max(width / 2 + 4, m_geometry.lifelineSpacing / 2 - LifelineHalfWidth);
     const qreal left =
         std::max(m_geometry.left, std::min(start + direction * offset - width / 2, m_geometry.right - width));
-    QRectF label(left, rect.top() + (isStub ? 6 : 1), width, rect.height() - 7);
+    // If there is no room beside the stub, the label goes above it.
+    const bool isBesideStub = isStub && (direction > 0 ? left > end : left + width < end);
+    QRectF label(left, rect.top() + (isBesideStub ? 6 : 1), width, rect.height() - 7);
     QColor backdrop = m_theme.surface;
     backdrop.setAlpha(215);
     for (const auto& [node, x] : m_geometry.lifelines)
@@ -229,7 +240,7 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     m_p.setPen(content.delivery == Lost ? m_theme.statusError : m_theme.text);
     m_p.drawText(label.adjusted(nameWidth, 0, 0, 0), OneLineText, detail);
 
-    const qreal lineY = isStub ? label.center().y() : y;
+    const qreal lineY = isBesideStub ? label.center().y() : y;
     m_p.setPen(QPen(color, 1.2, content.delivery == InFlight ? Qt::DashLine : Qt::SolidLine));
     m_p.drawLine(QPointF(start, lineY), QPointF(end - direction * 4, lineY));
     if (!isStub) return paintArrowhead(m_p, {end - direction * 3.5, y}, direction > 0 ? 0 : M_PI, 7, color);
@@ -248,17 +259,15 @@ void SequencePainter::paintHeader() {
     m_p.setPen(m_theme.mutedText);
     m_p.drawText(QRectF(0, 0, m_geometry.left - scaled(8), header.height()), OneLineText | Qt::AlignRight,
                  tr("Time (s)"));
-    const std::size_t reached = m_sequence.rowCountAt(m_index.shownState().seq());
-    const bool showsRoles =
-        reached > m_geometry.firstRow && reached <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
+    const bool showsRoles = m_reachedRowCount > m_geometry.firstRow &&
+                            m_reachedRowCount <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
     const bool hasRoles = traitsOf(m_index.settings().protocol).hasLeader;
     for (const auto& [id, x] : m_geometry.lifelines) {
-        QStringList titles{tr("Clients")};
+        QStringList titles{m_text.lifelineName(id)};
         QColor color = m_theme.request;
         if (id) {
             const NodeState& node = m_index.node(id);
-            const QString name = nodeDisplayName(id, m_index.tables());
-            titles = {name.front().isDigit() ? tr("Node %1").arg(name) : name, name};
+            titles << nodeDisplayName(id, m_index.tables());
             if (showsRoles && (hasRoles || !node.isAlive || node.isFrozen))
                 titles.prepend(tr("%1: %2").arg(titles.first(), roleText(node)));
             color = !showsRoles ? m_theme.text

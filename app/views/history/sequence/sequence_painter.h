@@ -35,8 +35,9 @@ struct SequenceGeometry {
 class SequencePainter {
     Q_DECLARE_TR_FUNCTIONS(SequencePainter)
 public:
+    /// With `excerptEnd`, paints only the rows before that one, and does not show the cursor.
     SequencePainter(QPainter& p, const TraceIndex& index, const ClientInfo& clients, const SequenceIndex& sequence,
-                    const SequenceGeometry& geometry, const Theme& theme);
+                    const SequenceGeometry& geometry, const Theme& theme, std::optional<std::size_t> excerptEnd = {});
 
     /// Paints the header and the rows that intersect `area`.
     void paint(const QRect& area);
@@ -56,6 +57,8 @@ private:
     const SequenceText m_text;
     const SequenceGeometry m_geometry;
     const Theme& m_theme;
+    const std::size_t m_rowCount;
+    const std::size_t m_reachedRowCount;  ///< The number of rows up to the cursor, or SIZE_MAX in an excerpt.
     const QFont m_font;
     const QFont m_boldFont;
 };

@@ -34,6 +34,12 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         record.node, {}, {}, abbreviated(RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength)};
 }
 
+QString SequenceText::lifelineName(NodeId node) const {
+    if (!node) return tr("Clients");
+    const QString name = nodeDisplayName(node, m_index.tables());
+    return name.front().isDigit() ? tr("Node %1").arg(name) : name;
+}
+
 SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     using enum SequenceRowContent::Delivery;
     const auto* received = trace::as<trace::MessageReceived>(m_index.records().at(row.seq));
@@ -41,7 +47,8 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     const auto& message = std::get<trace::MessageSent>(record.event);
     SequenceRowContent out{record.node, message.to, messageName(message.kind), messageDetail(message),
                            messageCategoryOf(message.kind)};
-    const ClusterState& state = row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
+    const ClusterState& state =
+        !m_ignoresCursor && row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
     if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
         out.delivery = flight->second.isBlocked ? Blocked : InFlight;
     } else if (const auto* dropped =

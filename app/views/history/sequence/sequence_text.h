@@ -24,10 +24,14 @@ struct SequenceRowContent {
 class SequenceText {
     Q_DECLARE_TR_FUNCTIONS(SequenceText)
 public:
-    SequenceText(const TraceIndex& index, const ClientInfo& clients) : m_index(index), m_clients(clients) {}
+    /// If `ignoresCursor` is true, the cursor is taken to be at the end of the trace.
+    SequenceText(const TraceIndex& index, const ClientInfo& clients, bool ignoresCursor = false)
+        : m_index(index), m_clients(clients), m_ignoresCursor(ignoresCursor) {}
 
     /// A row after the cursor is described as it is at the end of the trace.
     SequenceRowContent contentOf(const SequenceRow& row) const;
+    /// Returns the heading of a lifeline, such as "Node 2". The null ID stands for the clients.
+    QString lifelineName(NodeId node) const;
     QString toolTip(const SequenceRow& row) const;
     /// Returns the name of a phase, or an empty string for None.
     static QString phaseName(SequencePhase phase);
@@ -42,6 +46,7 @@ private:
 
     const TraceIndex& m_index;
     const ClientInfo& m_clients;
+    const bool m_ignoresCursor;
 };
 
 }  // namespace qs::app

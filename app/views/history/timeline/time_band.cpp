@@ -37,6 +37,19 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     connect(&state, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
 }
 
+void TimeBand::setBranches(const BranchState& branches) {
+    m_branches = &branches;
+    connect(&branches, &BranchState::changed, this, qOverload<>(&QWidget::update));
+}
+
+std::vector<BranchFork> TimeBand::forks() const {
+    std::vector<BranchFork> out = m_branches ? m_branches->forksOfCurrent() : std::vector<BranchFork>();
+    std::erase_if(out, [this](const BranchFork& fork) {
+        return fork.time < m_index.records().checkpoint().time || fork.time > end();
+    });
+    return out;
+}
+
 void TimeBand::setShowLockHolders(bool on) {
     if (std::exchange(m_showsHolders, on) != on) update();
 }
@@ -56,7 +69,8 @@ TimeBandGeometry TimeBand::bandGeometry() const {
 void TimeBand::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    TimeBandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole())).paint(p, holderBars());
+    TimeBandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole()))
+        .paint(p, holderBars(), forks());
     if (!m_showsFocus) return;
     p.setPen(QPen(theme.accent, 2));
     p.setBrush(Qt::NoBrush);
@@ -201,6 +215,10 @@ QString TimeBand::toolTipAt(QPointF point) const {
     const TimeBandGeometry geometry = bandGeometry();
     if (const TimeBandEvent* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRowRect().top())
         return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->startTime));
+    for (const BranchFork& fork : forks()) {
+        if (std::abs(pixelOf(fork.time) - point.x()) < scaled(30) && point.y() > geometry.barRowRect().center().y())
+            return tr("Branch %1 starts at %2.").arg(BranchState::letterOf(fork.branch), toQString(fork.time));
+    }
     if (!holderBars().empty())
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
     const LeaderSpan* span = geometry.leaderSpanAt(point);

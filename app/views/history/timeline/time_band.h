@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "app/model/history/trace_index.h"
+#include "app/model/run/branch_state.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/time_strip.h"
 #include "app/views/history/timeline/holder_bars.h"
@@ -23,6 +24,8 @@ public:
     const TimeBandIndex& bandIndex() const { return m_band; }
     /// Labels clients with their current names from `clients`, which must outlive this widget.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
+    /// Marks the forks of the current branch. `branches` must outlive this widget.
+    void setBranches(const BranchState& branches);
     /// Shows the holders of the selected lock instead of the leaders. Call setClients() first.
     void setShowLockHolders(bool on);
     /// Returns the label of a mark.
@@ -52,6 +55,8 @@ private:
     TimeBandGeometry bandGeometry() const;
     TimeBandLabels text() const { return {m_index, m_clients}; }
     VirtualTime end() const { return m_index.liveState().now(); }
+    /// Returns the forks that are within the records in memory.
+    std::vector<BranchFork> forks() const;
     void readRecords();
     void ensureCursorVisible();
     void scrollTo(double scrollOffset);
@@ -64,6 +69,7 @@ private:
     /// Distance from the current time to the right edge of the view, in unscaled pixels.
     double m_scrollOffset = 0;
     const ClientInfo* m_clients = nullptr;  ///< Provides the names of clients. May be null.
+    const BranchState* m_branches = nullptr;
     bool m_showsHolders = false;
     /// A value that changes when a client name or an external client's lock bar changes. Used to detect the need for a
     /// repaint.

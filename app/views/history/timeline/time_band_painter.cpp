@@ -90,7 +90,8 @@ TimeBandPainter::TimeBandPainter(const TraceIndex& index, const TimeBandGeometry
     }
 }
 
-void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holders) const {
+void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holders,
+                            const std::vector<BranchFork>& forks) const {
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
     if (m_band.leaderSpans().back().ballot) {
@@ -100,8 +101,33 @@ void TimeBandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holde
     } else {
         paintLeaderSpans(p);
     }
+    std::map<VirtualTime, QStringList> letters;
+    for (const BranchFork& fork : forks)
+        letters[fork.time] << BranchState::letterOf(fork.branch);
+    for (const auto& [time, branches] : letters)
+        paintFork(p, time, branches.join(u' '));
     paintMarks(p);
     paintPlayhead(p);
+}
+
+/// Paints a dashed line with a flag, which stays below the labels of the bars.
+void TimeBandPainter::paintFork(QPainter& p, VirtualTime time, const QString& letters) const {
+    const double x = m_geometry.toWidgetX(m_band.positionOf(time, m_geometry.latestTime));
+    const QFont font = uiFont(FontSize::Small, true);
+    const double side = scaled(12);
+    const QRectF label(x, m_geometry.size.height() - side, side + QFontMetricsF(font).horizontalAdvance(letters) + 8,
+                       side);
+    p.save();
+    p.setPen(QPen(m_theme.accent, 1.5, Qt::DashLine));
+    p.drawLine(QPointF(x, 2), QPointF(x, m_geometry.size.height()));
+    p.setPen(Qt::NoPen);
+    p.setBrush(m_theme.accent);
+    p.drawRoundedRect(label, 3, 3);
+    paintIcon(p, Icon::Branch, {label.left() + 2, label.top(), side, side}, m_theme.textOnAccent);
+    p.setPen(m_theme.textOnAccent);
+    p.setFont(font);
+    p.drawText(label.adjusted(side, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip, letters);
+    p.restore();
 }
 
 void TimeBandPainter::paintLeaderSpans(QPainter& p) const {

@@ -1,6 +1,7 @@
 // Paints one frame of the time band.
 #pragma once
 
+#include "app/model/run/branch_state.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/time_strip.h"
 #include "app/views/history/timeline/holder_bars.h"
@@ -17,7 +18,7 @@ public:
 
     /// Paints the band. If `holders` is not empty, lock holder bars replace the leader bars, starting at the first
     /// holder.
-    void paint(QPainter& p, const std::vector<LockHolderBar>& holders) const;
+    void paint(QPainter& p, const std::vector<LockHolderBar>& holders, const std::vector<BranchFork>& forks) const;
 
 private:
     /// A gap in the bars that represents an idle period.
@@ -35,6 +36,7 @@ private:
                       const QStringList& labels) const;
     void paintThinFolds(QPainter& p) const;
     void paintFold(QPainter& p, const Fold& fold) const;
+    void paintFork(QPainter& p, VirtualTime time, const QString& letters) const;
     void paintMarks(QPainter& p) const;
     void paintSymbol(QPainter& p, const TimeBandEvent& event, double x) const;
     void paintPlayhead(QPainter& p) const;

@@ -154,6 +154,8 @@ void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus)
 
 void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
     const QRect body = m_grid.bodyRect();
+    // An SVG file is not clipped, so cover the cells that have scrolled out of view.
+    p.fillRect(QRect(0, body.y(), body.x(), body.height()), m_theme.surface);
     p.setClipRect(QRect(0, body.y(), m_grid.viewport.width(), body.height()));
     const int statusX = body.x() + std::min(body.width(), m_grid.contentWidth() - m_grid.scrollX) + 3 * CellPadding;
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {

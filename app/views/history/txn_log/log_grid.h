@@ -22,6 +22,7 @@ public:
 
     void setTheme(const Theme& theme);
     const LogContent& content() const { return *m_content; }
+    bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
     GridGeometry gridGeometry() const;
     /// Returns true if the grid scrolls automatically to the latest transaction at the cursor.
     bool isFollowing() const { return m_follow; }

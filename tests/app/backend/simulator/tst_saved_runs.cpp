@@ -5,8 +5,10 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "app/backend/api/branch_tree.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "engine/trace/stream/stream_hash.h"
+#include "engine/trace/stream/stream_writer.h"
 #include "tests/support/random_run.h"
 
 namespace tst_saved_runs {
@@ -37,6 +39,102 @@ QString digest(const trace::Batch& batch, const trace::EnsembleSettings& setting
         out += u" %1 %2 %3"_s.arg(each.at.us).arg(each.precedingSeq).arg(QString::fromStdString(each.message.text));
     return out;
 }
+
+/// Performs random actions in a random tree of branches, and remembers the trace that each branch had when it was live.
+class RandomTree {
+public:
+    explicit RandomTree(std::uint64_t seed) : m_rng(seed), m_live(std::in_place, seed) {
+        m_tree.rename(0, {"original"});
+        while (auto batch = m_live->advance())
+            append(m_trace, std::move(*batch));
+    }
+
+    /// Forks, switches or removes a branch. Returns a description of any fault.
+    QString change() {
+        const std::size_t other = m_rng.uniformBelow(m_traces.size());
+        const scenario::Scenario previous = m_live->run.toScenario().value();
+        m_traces[m_tree.current()] = bytes();
+        if (other == m_tree.current() || m_rng.withProbability(1, 3)) return fork(previous);
+        if (m_rng.withProbability(1, 4)) {
+            m_tree.remove(other);
+            m_traces.erase(m_traces.begin() + static_cast<std::ptrdiff_t>(other));
+            return {};
+        }
+        m_tree.switchTo(other, previous);
+        replay(m_tree.runOf(other));
+        if (bytes() != m_traces[other]) return u"a branch has changed while another one was current"_s;
+        work();
+        return {};
+    }
+
+    /// Saves the tree as text, reads it, and compares every branch.
+    QString reopen() {
+        m_traces[m_tree.current()] = bytes();
+        const std::string text = scenario::format(m_tree.toScenario(m_live->run.toScenario().value()));
+        const auto file = scenario::parse(text, "saved");
+        if (!file) return QString::fromStdString(file.error().message() + '\n' + text);
+        const BranchTree reopened(*file, 0);
+        if (reopened.headers() != m_tree.headers()) return u"the names or origins differ"_s;
+        for (std::size_t i = 0; i < m_traces.size(); ++i) {
+            replay(reopened.runOf(i));
+            if (bytes() != m_traces[i]) return u"branch %1 differs:\n"_s.arg(i) + QString::fromStdString(text);
+        }
+        return {};
+    }
+
+private:
+    QString fork(const scenario::Scenario& parent) {
+        const std::vector<trace::Record> before = m_trace.records;
+        const std::size_t count = 1 + m_rng.uniformBelow(before.size());
+        // The position is either at a record, or halfway to the next one.
+        const VirtualTime gap = (count < before.size() ? before[count].at : m_trace.endTime) - before[count - 1].at;
+        const Cursor end{before[count - 1].at + VirtualTime{m_rng.withProbability(1, 2) ? gap.us / 2 : 0}, count};
+        m_tree.fork(parent, end.time, {"a \"$name\" # \xe5\x88\x86\xe6\x94\xaf"});
+        m_traces.emplace_back();
+        replay(parent, end);
+        const std::vector<trace::Record>& after = m_trace.records;
+        if (m_trace.endTime != end.time || after.size() < count || after.size() > before.size())
+            return u"the child does not end at the fork"_s;
+        for (std::size_t i = 0; i < after.size(); ++i) {
+            if (after[i].at != before[i].at || after[i].event.index() != before[i].event.index())
+                return u"the child differs from its parent before the fork"_s;
+            if (i >= count && trace::as<trace::CommandIssued>(after[i])) return u"the child has a later command"_s;
+        }
+        work();
+        return {};
+    }
+
+    void replay(const scenario::Scenario& run, const std::optional<Cursor>& end = {}) {
+        m_live.emplace(m_rng.next() % 1'000'000);
+        std::destroy_at(&m_live->run);
+        std::construct_at(&m_live->run, run, end);
+        while (m_live->run.isPlayingScenario())
+            m_live->run.step();
+        m_trace = m_live->run.takeBatch();
+    }
+
+    void work() {
+        constexpr int MaxActions = 15;
+        for (int i = 0; i < MaxActions; ++i)
+            if (auto batch = m_live->advance()) {
+                append(m_trace, std::move(*batch));
+            } else {
+                return;
+            }
+    }
+
+    std::string bytes() const {
+        std::string out;
+        trace::StreamWriter(out, m_live->run.simulator().ensembleSettings()).write(m_trace);
+        return out;
+    }
+
+    Rng m_rng;
+    std::optional<test::RandomRun> m_live;
+    trace::Batch m_trace;  ///< The whole trace of the current branch.
+    BranchTree m_tree;
+    std::vector<std::string> m_traces{1};
+};
 
 }  // namespace
 
@@ -99,6 +197,35 @@ private slots:
         QVERIFY(saved.open(QIODevice::ReadOnly));
         const QByteArray text = saved.readAll();
         QVERIFY(text.contains("auth hashed") && !text.contains("secret"));
+    }
+
+    void branchesAreIndependentAndReopenUnchanged() {
+        for (std::uint64_t seed = 1; seed <= 500; ++seed) {
+            RandomTree tree(seed);
+            QString fault;
+            for (int i = 0; i < 5 && fault.isEmpty(); ++i)
+                fault = tree.change();
+            if (fault.isEmpty()) fault = tree.reopen();
+            QVERIFY2(fault.isEmpty(), qPrintable(u"seed %1: %2"_s.arg(seed).arg(fault)));
+        }
+    }
+
+    /// The parser limits the text that shared steps add, but that must not limit the size of a saved tree.
+    void largeTreeReopens() {
+        scenario::Scenario run;
+        for (int i = 0; i < 12; ++i)
+            run.steps.add(scenario::ShowCaption{{std::string(1U << 20U, 'x')}});
+        const scenario::Scenario tree = scenario::joinBranches({run, run, run}, {{{"a"}}, {{"b"}}, {{"c"}}});
+        const auto reopened = scenario::parse(scenario::format(tree), "f");
+        QVERIFY2(reopened.ok(), reopened ? "" : reopened.error().message().c_str());
+        QVERIFY(scenario::selectBranch(*reopened, 2).steps == run.steps);
+    }
+
+    void viewLineReportsUnknownBranch() {
+        const auto parsed = scenario::parse("branch a\n  kill 1\nview branch a beside b\n", "f");
+        QVERIFY(!parsed.ok());
+        QVERIFY2(parsed.error().message().starts_with("f:3:22: expected the name of an earlier branch"),
+                 parsed.error().message().c_str());
     }
 
     void replayProducesSameTrace() {

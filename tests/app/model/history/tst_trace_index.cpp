@@ -222,7 +222,8 @@ private slots:
         TraceIndex index({Membership::ofSize(3, 0)});
         for (const trace::Batch& batch : longRun(3))
             index.append(batch);
-        LiveCommandSink sink(target, index);
+        LiveStatus status;
+        LiveCommandSink sink(target, index, status);
         QSignalSpy refused(&sink, &LiveCommandSink::commandRejected);
         index.seekToRecord(5);
         sink.submit(command::HealAll{});
@@ -240,7 +241,8 @@ private slots:
             QStringList received;
         } target;
         TraceIndex index({Membership::ofSize(3, 0)});
-        LiveCommandSink sink(target, index);
+        LiveStatus status;
+        LiveCommandSink sink(target, index, status);
         const command::Command kill = command::Kill{{command::NodeSelector::leader()}};
         const command::Command cut = command::parse("cut minority<->majority").value();
         for (int i = 0; i < 2; ++i) {

@@ -289,15 +289,13 @@ private slots:
         QVERIFY(b.button(u"inboxRelease"_s)->toolTip().startsWith(u"heal "_s));
     }
 
-    void disablesActionsWhileViewingHistory() {
+    /// The sink decides whether an action in history starts a branch.
+    void offersActionsWhileViewingHistory() {
         Fixture b;
         b.executeCommand("hold PING all->all");
         b.pass(1200);
         b.index.seekToTime(b.simulator.now() - VirtualTime::ofMs(100));
         QVERIFY(b.select(InboxItem::State::Held));
-        QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
-        QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"viewing history"_s));
-        b.index.goLive();
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
     }
 

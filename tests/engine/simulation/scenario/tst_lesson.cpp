@@ -77,7 +77,8 @@ private slots:
         add("term without a definition", "term \"Quorum\"\n", "f:1:14: expected `means` and a definition");
         add("two recaps", "recap \"A\"\nrecap \"B\"\n", "f:2:1: a lesson can have only one `recap`");
         add("unknown diagram", Question + "expect leader\nexplain \"E\" with logs\n", "f:5:18: expected quorums");
-        add("branches", Question + end + "branch \"B\"\n  kill 1\n", "f:1:1: a lesson cannot have branches");
+        add("branches", Question + end + "branch \"B\"\n  kill 1\n",
+            "f:1:1: if a lesson has branches, its pages must be in the first one");
     }
     void reportsSyntaxErrors() {
         QFETCH(QString, text);

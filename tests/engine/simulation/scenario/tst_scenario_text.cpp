@@ -211,7 +211,7 @@ private slots:
         QVERIFY(first->steps == second->steps);
         QVERIFY(second->name == first->name);
         QVERIFY(second->question == first->question);
-        QVERIFY(second->branchNames == first->branchNames);
+        QVERIFY(second->branches == first->branches);
         QCOMPARE(format(*second), text);
         QVERIFY(text.find("\xe9\x80\x89\xe4\xb8\xbe") != std::string::npos);
     }
@@ -221,7 +221,7 @@ private slots:
         QVERIFY(first.ok());
         const auto second = parse(format(*first), "f");
         QVERIFY(second.ok());
-        QVERIFY(second->branchNames == first->branchNames);
+        QVERIFY(second->branches == first->branches);
         QVERIFY(second->steps == first->steps);
     }
 

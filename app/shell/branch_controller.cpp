@@ -1,0 +1,209 @@
+#include "app/shell/branch_controller.h"
+
+#include <QMessageBox>
+#include <QPushButton>
+
+#include "app/backend/simulator/simulator_backend.h"
+#include "app/common/plain_text.h"
+#include "app/model/run/branch_comparison.h"
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+std::vector<BranchInfo> branchInfosOf(const BranchTree& tree) {
+    std::vector<BranchInfo> out;
+    for (const scenario::BranchHeader& each : tree.headers())
+        out.push_back(
+            {each.name.text.empty() ? BilingualText{BranchController::tr("original").toStdString()} : each.name,
+             each.parent, each.forkTime});
+    return out;
+}
+
+/// Plays another branch a little ahead of the current one. After its last command, the branch continues on its own.
+class BranchController::ComparedRun {
+public:
+    ComparedRun(const BranchController& owner, std::size_t branch)
+        : m_handle(std::make_unique<SimulatorBackend>(optionsFor(owner.m_tree.runOf(branch)))),
+          m_comparison(owner.m_run, owner.m_live, branch) {
+        m_pager = std::make_unique<HistoryPager>(m_handle.backend(), owner.m_pagerOptions);
+        Run& run = m_comparison.context().run;
+        connect(m_pager.get(), &HistoryPager::updateReady, &m_comparison, [this, &run](const HistoryUpdatePtr& update) {
+            m_handle.backend().post([pager = m_pager.get()] { pager->acknowledge(); });
+            run.apply(*update);
+        });
+        connect(&run.viewState, &ViewState::cursorChanged, &m_comparison, [this, &run] {
+            m_handle.backend().post(
+                [pager = m_pager.get(), cursor = run.viewState.cursor()] { pager->setCursor(cursor); });
+        });
+        const auto keepAhead = [this, &index = owner.m_run.index] {
+            constexpr VirtualTime Lead = VirtualTime::ofMs(1000);
+            if (m_goal.time >= index.extent().endTime + Lead) return;
+            m_goal.time = index.extent().endTime + Lead + Lead;
+            m_handle.call(&TimeControl::runUntil, m_goal);
+        };
+        connect(&owner.m_run.index, &TraceIndex::updated, &m_comparison, keepAhead);
+        m_handle.start();
+        keepAhead();
+    }
+
+    BranchComparison& comparison() { return m_comparison; }
+
+private:
+    static SimulatorBackendOptions optionsFor(const scenario::Scenario& run) {
+        SimulatorBackendOptions out;
+        out.scenario = run;
+        out.clientPort = 0;
+        out.speed.paused = true;
+        out.speed.autoSlowMotion = false;
+        return out;
+    }
+
+    std::unique_ptr<HistoryPager> m_pager;  ///< Declared before m_handle, whose destructor stops the pager's thread.
+    BackendHandle m_handle;
+    BranchComparison m_comparison;
+    StopCondition m_goal;
+};
+
+BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& live, QWidget& window, BranchTree tree,
+                                   HistoryPagerOptions pagerOptions)
+    : m_handle(handle),
+      m_run(run),
+      m_live(live),
+      m_state(live.branches()),
+      m_window(window),
+      m_tree(std::move(tree)),
+      m_pagerOptions(std::move(pagerOptions)) {
+    m_tree.rename(0, branchInfosOf(m_tree).front().name);
+    connect(&m_state, &BranchState::forkRequested, this, &BranchController::fork);
+    connect(&m_state, &BranchState::switchRequested, this, [this](std::size_t index) {
+        request({index, {m_run.index.isLive() ? VirtualTime::never() : m_run.index.now()}});
+    });
+    connect(&m_state, &BranchState::removeRequested, this, &BranchController::remove);
+    connect(&m_state, &BranchState::comparisonRequested, this, &BranchController::compareWith);
+    connect(&m_state, &BranchState::renameRequested, this, [this](std::size_t index, const QString& name) {
+        m_isAwaitingName = m_isAwaitingName && index != m_tree.current();
+        m_tree.rename(index, {name.toStdString()});
+        m_run.markModified();
+        publish();
+    });
+    connect(&handle.backend(), &Backend::runReplaced, this, &BranchController::storePrevious);
+    connect(&handle.backend(), &Backend::runNotReplaced, this, [this](const Text& reason) {
+        m_change.reset();
+        m_state.setMode(BranchState::Mode::Ready);
+        emit m_state.replayFinished(false);
+        emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(translated(reason)));
+    });
+    connect(&live, &LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
+        if (ok && m_isAwaitingName) nameAfterCommand(command);
+    });
+    connect(&live, &LiveStatus::ensembleFailed, this, [this] { m_state.setMode(BranchState::Mode::Unavailable); });
+    publish();
+}
+
+BranchController::~BranchController() {
+    m_state.setComparison(nullptr);
+}
+
+void BranchController::publish() {
+    m_state.setBranches(branchInfosOf(m_tree), m_tree.current(), m_tree.isFull());
+}
+
+void BranchController::fork(bool isActionPending) {
+    request({std::nullopt, {m_run.index.now(), m_run.index.shownState().seq()}, isActionPending});
+}
+
+void BranchController::request(const Change& change) {
+    if (m_state.mode() != BranchState::Mode::Ready || change.target == m_tree.current()) return;
+    const auto clientCount = static_cast<int>(m_live.externalClients().size());
+    if (clientCount == 0) return start(change);
+    auto* box = new QMessageBox(QMessageBox::Question, tr("Disconnect external clients?"),
+                                tr("Changing the branch closes %n external connection(s). Clients will try to "
+                                   "reconnect, but their sessions and "
+                                   "writes may not exist in the other branch. A client that has seen a later write is "
+                                   "refused until you restart "
+                                   "it.\n\nThe current branch is kept, with everything that the clients have done.",
+                                   nullptr, clientCount),
+                                QMessageBox::Cancel, &m_window);
+    box->setObjectName(u"disconnectClients"_s);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    connect(box->addButton(tr("&Disconnect and continue"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
+            [this, change] { start(change); });
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
+}
+
+void BranchController::start(const Change& change) {
+    m_change = change;
+    m_isAwaitingName = false;
+    m_state.setMode(BranchState::Mode::Replaying);
+    emit m_state.replayStarted();
+    if (change.target) return m_handle.call(&BranchControl::switchTo, m_tree.runOf(*change.target));
+    m_handle.call(&BranchControl::rewindTo, change.position);
+}
+
+void BranchController::storePrevious(const scenario::Scenario& previous) {
+    m_change->previous = m_tree.current();
+    m_run.markAsReplay(lastExternalConnection(m_change->target ? m_tree.runOf(*m_change->target) : previous));
+    m_run.clients.setReplaying(true);
+    if (m_change->target) {
+        m_tree.switchTo(*m_change->target, previous);
+    } else {
+        const VirtualTime time = m_change->position.time;
+        m_tree.fork(previous, time, {tr("from %1").arg(toQString(time)).toStdString()});
+        m_run.markModified();
+    }
+    publish();
+}
+
+bool BranchController::finishReplay() {
+    if (!m_change || !m_change->previous) return false;
+    const Change change = *std::exchange(m_change, std::nullopt);
+    m_run.clients.setReplaying(false);
+    m_isAwaitingName = !change.target;
+    m_state.setMode(BranchState::Mode::Ready);
+    if (const BranchComparison* comparison = m_state.comparison())
+        compareWith(!change.target || change.target == comparison->branch() ? *change.previous : comparison->branch());
+    if (change.target && change.position.time < m_run.index.extent().endTime)
+        m_run.viewState.setCursor(change.position);
+    if (change.removesPrevious) remove(*change.previous);
+    if (m_live.isRecording()) m_handle.call(&RunRecorder::setRecording, true);
+    if (change.isActionPending) m_run.viewState.setCursor({});  // The user may have moved it during the replay.
+    emit m_state.replayFinished(change.isActionPending);
+    return true;
+}
+
+void BranchController::nameAfterCommand(const QString& command) {
+    constexpr qsizetype MaxCommandChars = 32;
+    // The GUI starts a client on its own before that client's first request.
+    const auto parsed = command::parse(command.toStdString());
+    if (parsed && std::holds_alternative<command::StartClient>(*parsed)) return;
+    m_isAwaitingName = false;
+    const QString name =
+        tr("%1 at %2").arg(abbreviated(command, MaxCommandChars), toQString(m_run.index.liveState().now()));
+    m_tree.rename(m_tree.current(), {name.toStdString()});
+    publish();
+}
+
+void BranchController::remove(std::size_t index) {
+    if (m_state.mode() != BranchState::Mode::Ready) return;
+    if (index == m_tree.current()) return request({m_state.closestRelative(), {VirtualTime::never()}, false, true});
+    std::optional<std::size_t> compared;
+    if (m_state.comparison() && m_state.comparison()->branch() != index) compared = m_state.comparison()->branch();
+    compareWith(std::nullopt);
+    m_tree.remove(index);
+    m_run.markModified();
+    publish();
+    if (compared) compareWith(*compared - (*compared > index ? 1 : 0));
+}
+
+void BranchController::compareWith(std::optional<std::size_t> index) {
+    auto next = index ? std::make_unique<ComparedRun>(*this, *index) : nullptr;
+    m_state.setComparison(next ? &next->comparison() : nullptr);
+    m_compared = std::move(next);
+}
+
+}  // namespace qs::app
+
+#include "moc_branch_controller.cpp"

@@ -1,0 +1,63 @@
+// Carries out the requests of BranchState. It keeps the branches that are not running, has the backend replace its run,
+// and runs a second simulator for the branch that is shown side by side.
+#pragma once
+
+#include <QObject>
+
+#include "app/backend/api/backend_handle.h"
+#include "app/backend/recording/history_pager.h"
+#include "app/model/run/live_status.h"
+#include "app/model/run/run.h"
+
+namespace qs::app {
+
+/// Describes the branches for the views. An unnamed branch is called "original".
+std::vector<BranchInfo> branchInfosOf(const BranchTree& tree);
+
+class BranchController : public QObject {
+    Q_OBJECT
+public:
+    /// `window` is the parent of dialogs. All references must outlive this object.
+    BranchController(BackendHandle& handle, Run& run, LiveStatus& live, QWidget& window, BranchTree tree,
+                     HistoryPagerOptions pagerOptions);
+    ~BranchController() override;
+
+    const BranchTree& tree() const { return m_tree; }
+    /// Call this when the backend has reached a goal and the run has all of its trace. Returns false unless that goal
+    /// was the end of a branch's replay.
+    bool finishReplay();
+
+private:
+    class ComparedRun;
+    /// A change of branch that is in progress.
+    struct Change {
+        std::optional<std::size_t> target;  ///< The branch to switch to, or nullopt for a new one.
+        Cursor position = {};               ///< Where the new branch starts, or what to show of the other one.
+        bool isActionPending = false;
+        bool removesPrevious = false;
+        std::optional<std::size_t> previous = {};  ///< Set once the backend has replaced its run.
+    };
+
+    void fork(bool isActionPending);
+    /// Starts the change. If external clients are connected, asks the user first.
+    void request(const Change& change);
+    void start(const Change& change);
+    void storePrevious(const scenario::Scenario& previous);
+    void remove(std::size_t index);
+    void compareWith(std::optional<std::size_t> index);
+    void nameAfterCommand(const QString& command);
+    void publish();
+
+    BackendHandle& m_handle;
+    Run& m_run;
+    LiveStatus& m_live;
+    BranchState& m_state;
+    QWidget& m_window;
+    BranchTree m_tree;
+    HistoryPagerOptions m_pagerOptions;
+    std::optional<Change> m_change;
+    bool m_isAwaitingName = false;  ///< The current branch is new, and will be named after its first command.
+    std::unique_ptr<ComparedRun> m_compared;
+};
+
+}  // namespace qs::app

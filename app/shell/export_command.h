@@ -1,0 +1,11 @@
+// The `export` subcommand.
+#pragma once
+
+#include "app/cli/options.h"
+
+namespace qs::app {
+
+/// Plays the scenario and writes the file. Returns the exit code. Requires: a QApplication exists.
+int runExport(const CommandLineOptions& options);
+
+}  // namespace qs::app

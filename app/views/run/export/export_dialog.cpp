@@ -1,0 +1,244 @@
+#include "app/views/run/export/export_dialog.h"
+
+#include <QApplication>
+#include <QButtonGroup>
+#include <QClipboard>
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QDoubleSpinBox>
+#include <QFormLayout>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QRadioButton>
+#include <cmath>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/file_dialog.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QSize PreviewSize(512, 288);
+
+double secondsOf(VirtualTime time) {
+    return static_cast<double>(time.us) / 1e6;
+}
+
+VirtualTime timeOf(const QDoubleSpinBox& seconds) {
+    return VirtualTime::ofMs(std::llround(seconds.value() * 1000));
+}
+
+}  // namespace
+
+ExportDialog::ExportDialog(const ViewContext& context, const TimeBandIndex& timeline, QWidget* view,
+                           const QString& title, QWidget* parent)
+    : QDialog(parent),
+      m_context(context),
+      m_title(title),
+      m_wasLive(context.run.index.isLive()),
+      m_slide(context, view),
+      m_contents(new QButtonGroup(this)),
+      m_format(named(new QComboBox, u"exportFormat"_s)),
+      m_spanBox(named(new QComboBox, u"exportSpan"_s)),
+      m_from(named(new QDoubleSpinBox, u"exportFrom"_s)),
+      m_to(named(new QDoubleSpinBox, u"exportTo"_s)),
+      m_preview(named(new Label, u"exportPreview"_s)),
+      m_message(named(wrappingLabel(this), u"exportMessage"_s)),
+      m_progress(new QProgressBar) {
+    setObjectName(u"exportDialog"_s);
+    setWindowTitle(tr("Export"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    const TraceIndex& index = context.run.index;
+    if (m_wasLive) context.run.viewState.setCursor(fixedCursorAt(index, index.now()));
+    m_preview->setFixedSize(PreviewSize * fontScale());
+    m_preview->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
+    m_preview->setFrameShape(QFrame::StyledPanel);
+    m_preview->setAccessibleName(tr("Preview"));
+    QDialogButtonBox* buttons = makeDialogButtons(this);
+    m_copy = named(buttons->addButton(tr("&Copy"), QDialogButtonBox::ActionRole), u"exportCopy"_s);
+    m_save = named(buttons->addButton(tr("&Save..."), QDialogButtonBox::ActionRole), u"exportSave"_s);
+    m_options = createOptions();
+    vbox(this, {hbox({{m_options, 1}, m_preview}), hbox({{m_message, 1}, {m_progress, 1}, buttons})});
+    m_save->setDefault(true);
+    addSpans(timeline);
+    showSpan();
+    connect(m_contents, &QButtonGroup::idToggled, this, [this](int, bool on) {
+        if (on) showContent();
+    });
+    connect(m_spanBox, &QComboBox::currentIndexChanged, this, &ExportDialog::showSpan);
+    for (QDoubleSpinBox* end : {m_from, m_to})
+        connect(end, &QDoubleSpinBox::valueChanged, this, [this] {
+            m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
+            updatePreview();
+        });
+    connect(m_copy, &QPushButton::clicked, this, [this] { start({}); });
+    connect(m_save, &QPushButton::clicked, this, &ExportDialog::save);
+    m_contents
+        ->button(static_cast<int>(context.run.viewState.isSequenceDiagramShown() && !view ? Content::SequenceDiagram
+                                                                                          : Content::View))
+        ->setChecked(true);
+}
+
+QWidget* ExportDialog::createOptions() {
+    auto* options = new QWidget;
+    auto* form = new QFormLayout(options);
+    form->setContentsMargins(0, 0, 12, 0);
+    for (const QString& text : {tr("Current &view with its caption"), tr("Se&quence diagram"), tr("&Animation"),
+                                tr("&Web page that steps through the events")}) {
+        auto* button = new QRadioButton(text);
+        m_contents->addButton(button, static_cast<int>(m_contents->buttons().size()));
+        form->addRow(button);
+    }
+    const TraceIndex& index = m_context.run.index;
+    for (QDoubleSpinBox* end : {m_from, m_to}) {
+        end->setDecimals(3);
+        end->setSingleStep(0.01);
+        end->setSuffix(tr(" s"));
+        end->setKeyboardTracking(false);
+        end->setRange(secondsOf(index.records().checkpoint().time),
+                      std::ceil(secondsOf(index.liveState().now()) * 1000) / 1000);
+    }
+    form->addRow(tr("F&ormat"), m_format);
+    form->addRow(tr("S&pan"), m_spanBox);
+    form->addRow(tr("Sta&rt"), m_from);
+    form->addRow(tr("&End"), m_to);
+    return options;
+}
+
+/// Offers the whole run and each election, and selects the last election before the cursor.
+void ExportDialog::addSpans(const TimeBandIndex& timeline) {
+    constexpr std::size_t MaxElections = 200;
+    constexpr VirtualTime LastFollowerDelay = VirtualTime::ofMs(50);  // Followers join after the leader is established.
+    const TraceIndex& index = m_context.run.index;
+    const VirtualTime end = index.liveState().now();
+    m_spans.push_back({index.records().checkpoint().time, end});
+    m_spanBox->addItem(index.hasEarlierHistory() || index.hasLaterHistory() ? tr("History in memory")
+                                                                            : tr("Whole run"));
+    const std::vector<LeaderSpan>& bars = timeline.leaderSpans();
+    const auto startOf = [&](std::size_t bar) { return timeline.events()[bars[bar].startEventIndex].startTime; };
+    const bool hasElections = traitsOf(index.settings().protocol).hasLeader;
+    for (std::size_t i = bars.size() - std::min(bars.size(), 2 * MaxElections); hasElections && i < bars.size(); ++i) {
+        if (bars[i].leader) continue;
+        const bool hasEnded = i + 1 < bars.size();
+        m_spans.push_back({startOf(i), hasEnded ? std::min(end, startOf(i + 1) + LastFollowerDelay) : end});
+        const QString start = toQString(startOf(i));
+        m_spanBox->addItem(hasEnded ? tr("Election at %1, won by node %2").arg(start, toQString(bars[i + 1].leader))
+                                    : tr("Election at %1, not finished").arg(start));
+        if (i > 0 && startOf(i) <= index.now()) m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
+    }
+    m_spanBox->addItem(tr("Custom"));
+}
+
+ExportDialog::Content ExportDialog::content() const {
+    return static_cast<Content>(m_contents->checkedId());
+}
+
+void ExportDialog::showContent() {
+    using enum ExportFormat;
+    m_format->clear();
+    const auto add = [this](const QString& name, ExportFormat format) {
+        m_format->addItem(name, static_cast<int>(format));
+    };
+    if (content() == Content::Animation) add(u"GIF"_s, Gif);
+    if (content() == Content::WebPage) add(u"HTML"_s, Html);
+    if (m_format->count() == 0)
+        for (const ExportFormat format : {Png, Svg, Pdf})
+            add(extensionOf(format).toUpper(), format);
+    if (content() == Content::SequenceDiagram) add(u"Mermaid"_s, Mermaid);
+    for (QWidget* field : std::initializer_list<QWidget*>{m_spanBox, m_from, m_to})
+        field->setEnabled(content() != Content::View);
+    showBusy(false);
+    updatePreview();
+}
+
+void ExportDialog::showSpan() {
+    const auto index = static_cast<std::size_t>(m_spanBox->currentIndex());
+    if (index >= m_spans.size()) return;
+    const QSignalBlocker fromBlocker(m_from);
+    const QSignalBlocker toBlocker(m_to);
+    m_from->setValue(std::floor(secondsOf(m_spans[index].from) * 1000) / 1000);
+    m_to->setValue(std::ceil(secondsOf(m_spans[index].to) * 1000) / 1000);
+    if (m_contents->checkedButton()) updatePreview();
+}
+
+ExportRequest ExportDialog::request() const {
+    const VirtualTime from = timeOf(*m_from);
+    const VirtualTime to = timeOf(*m_to);
+    return {static_cast<ExportFormat>(m_format->currentData().toInt()), content() == Content::SequenceDiagram,
+            std::min(from, to), std::max(from, to), m_title};
+}
+
+/// The preview of an animation or a web page is the current view.
+void ExportDialog::updatePreview() {
+    ExportRequest picture = request();
+    picture.format = ExportFormat::Png;
+    m_message->clear();
+    m_previewJob = std::make_unique<ExportJob>(m_context, m_slide, picture, QString());
+    connect(m_previewJob.get(), &ExportJob::finished, this, [this](const QString& error) {
+        if (!error.isEmpty()) return m_preview->setText(tr("No preview is available."));
+        QPixmap image = QPixmap::fromImage(QImage::fromData(m_previewJob->bytes())
+                                               .scaled(m_preview->contentsRect().size() * devicePixelRatioF(),
+                                                       Qt::KeepAspectRatio, Qt::SmoothTransformation));
+        image.setDevicePixelRatio(devicePixelRatioF());
+        m_preview->setPixmap(image);
+    });
+}
+
+void ExportDialog::save() {
+    const QString extension = extensionOf(request().format);
+    const QString filter = u"%1 (*.%2)"_s.arg(m_format->currentText(), extension);
+    auto* dialog = new FileDialog(this, tr("Export"), filter, u"quorumscope."_s + extension);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QFileDialog::fileSelected, this, &ExportDialog::start);
+    dialog->open();
+}
+
+void ExportDialog::start(const QString& file) {
+    ExportRequest wanted = request();
+    if (wanted.title.isEmpty()) wanted.title = QFileInfo(file).completeBaseName();
+    const bool isText = wanted.format == ExportFormat::Mermaid;
+    if (file.isEmpty() && !isText) wanted.format = ExportFormat::Png;
+    m_previewJob.reset();
+    m_job = std::make_unique<ExportJob>(m_context, m_slide, wanted, file);
+    showBusy(true);
+    connect(m_job.get(), &ExportJob::progressed, m_progress, &QProgressBar::setValue);
+    connect(m_job.get(), &ExportJob::finished, this, [this, file, isText](const QString& error) {
+        showBusy(false);
+        if (!error.isEmpty()) return m_message->setText(tr("Export failed: %1").arg(error));
+        if (file.isEmpty() && isText) QApplication::clipboard()->setText(QString::fromUtf8(m_job->bytes()));
+        if (file.isEmpty() && !isText) QApplication::clipboard()->setImage(QImage::fromData(m_job->bytes()));
+        accept();
+        emit m_context.live.noticePosted(file.isEmpty() ? tr("Copied to the clipboard.") : tr("Saved: %1").arg(file));
+    });
+}
+
+void ExportDialog::showBusy(bool isBusy) {
+    m_options->setEnabled(!isBusy);
+    m_save->setEnabled(!isBusy);
+    m_copy->setEnabled(!isBusy && (content() == Content::View || content() == Content::SequenceDiagram));
+    m_message->setVisible(!isBusy);
+    m_progress->setVisible(isBusy);
+    m_progress->setValue(0);
+}
+
+void ExportDialog::reject() {
+    if (m_progress->isHidden()) return QDialog::reject();
+    m_job.reset();
+    showBusy(false);
+    m_message->setText(tr("The export was canceled."));
+}
+
+void ExportDialog::done(int result) {
+    m_previewJob.reset();
+    if (m_wasLive) m_context.run.viewState.setCursor({});
+    QDialog::done(result);
+}
+
+}  // namespace qs::app
+
+#include "moc_export_dialog.cpp"

@@ -1,0 +1,50 @@
+// Produces the bytes of an exported file in short steps, so that the GUI thread stays responsive. The exporters of an
+// animation and of a web page move the run's cursor through the span, and paint a Slide at each position.
+#pragma once
+
+#include <QByteArray>
+#include <memory>
+
+#include "app/views/run/export/slide.h"
+#include "engine/base/result.h"
+
+namespace qs::app {
+
+enum class ExportFormat { Png, Svg, Pdf, Mermaid, Gif, Html };
+
+/// Returns the usual extension of the format, without a period.
+QString extensionOf(ExportFormat format);
+/// Returns the format that a file's extension names, or nullopt if there is none.
+std::optional<ExportFormat> exportFormatOf(const QString& file);
+
+struct ExportRequest {
+    ExportFormat format = ExportFormat::Png;
+    /// For PNG, SVG and PDF: exports the sequence diagram of the span instead of the slide at the cursor.
+    bool isSequenceDiagram = false;
+    VirtualTime from = {};  ///< The span includes both ends.
+    VirtualTime to = {};
+    QString title = {};  ///< The title of the document.
+};
+
+class Exporter {
+public:
+    virtual ~Exporter() = default;
+
+    /// Returns the next bytes of the file, which may be none. Requires: isDone() is false, and Slide::isReady() is
+    /// true.
+    virtual Result<QByteArray> next() = 0;
+    bool isDone() const { return m_isDone; }
+    int percentDone() const { return m_percentDone; }
+
+protected:
+    bool m_isDone = false;
+    int m_percentDone = 0;
+};
+
+/// `slide` must outlive the exporter. The exporter becomes invalid when the run's TraceIndex restarts.
+std::unique_ptr<Exporter> makeExporter(const ViewContext& context, Slide& slide, const ExportRequest& request);
+
+/// Returns a cursor for `time` that stays in history, even if `time` is the end of the trace.
+Cursor fixedCursorAt(const TraceIndex& index, VirtualTime time);
+
+}  // namespace qs::app

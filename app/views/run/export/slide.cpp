@@ -1,0 +1,64 @@
+#include "app/views/run/export/slide.h"
+
+#include <QAbstractScrollArea>
+#include <QPainter>
+
+#include "app/model/run/branch_comparison.h"
+#include "app/ui/style/fonts.h"
+
+namespace qs::app {
+
+namespace {
+
+// A slide is laid out smaller than it is projected, so that its text is legible from a distance.
+constexpr QSize SlideSize(1024, 576);
+constexpr QSize SideBySideSlideSize(1280, 720);
+
+}  // namespace
+
+Slide::Slide(const ViewContext& context, QWidget* view)
+    : m_context(context), m_view(view), m_captions(context), m_panes(context, false) {
+    const QSize whole = (context.live.branches().comparison() ? SideBySideSlideSize : SlideSize) * fontScale();
+    m_captionBar.setFixedSize(whole.width(), scaled(CaptionBar::Height));
+    m_panes.setFixedSize(whole.width(), whole.height() - m_captionBar.height());
+    for (QAbstractScrollArea* area : m_panes.findChildren<QAbstractScrollArea*>()) {
+        area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        area->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    }
+    // The views update only while they are visible.
+    for (QWidget* widget : std::initializer_list<QWidget*>{&m_panes, &m_captionBar}) {
+        widget->setAttribute(Qt::WA_DontShowOnScreen);
+        widget->setAttribute(Qt::WA_QuitOnClose, false);
+        widget->setAttribute(Qt::WA_ShowWithoutActivating);
+        widget->show();
+    }
+}
+
+QSize Slide::size(bool hasCaption) const {
+    return m_panes.size() + QSize(0, hasCaption ? m_captionBar.height() : 0);
+}
+
+CaptionContent Slide::caption() {
+    if (const BranchComparison* comparison = m_context.live.branches().comparison(); comparison && !m_view)
+        return {{}, comparison->summary(), {}};
+    m_captions.refreshNow();
+    const CaptionController::CaptionParts& text = m_captions.captionText();
+    return {text.title, text.description, text.explanation};
+}
+
+void Slide::paint(QPainter& p, bool hasCaption) {
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    QWidget& view = m_view ? *m_view : static_cast<QWidget&>(m_panes);
+    const QSizeF fitted = QSizeF(view.size()).scaled(m_panes.size(), Qt::KeepAspectRatio);
+    p.fillRect(m_panes.rect(), m_panes.palette().base());
+    p.save();
+    p.translate((m_panes.width() - fitted.width()) / 2, (m_panes.height() - fitted.height()) / 2);
+    p.scale(fitted.width() / view.width(), fitted.width() / view.width());
+    view.render(&p);
+    p.restore();
+    if (!hasCaption) return;
+    m_captionBar.setCaption(caption());
+    m_captionBar.render(&p, QPoint(0, m_panes.height()));
+}
+
+}  // namespace qs::app

@@ -1,0 +1,35 @@
+// Paints the displayed moment of a run in a 16:9 format, with its caption. A slide consists of the window's own views,
+// which are never shown on screen.
+#pragma once
+
+#include <QPointer>
+
+#include "app/ui/frame/caption_bar.h"
+#include "app/views/playback/caption_controller.h"
+#include "app/views/run/pane/branch_panes.h"
+
+namespace qs::app {
+
+class Slide {
+public:
+    /// If `view` is not null, the slide shows that widget, scaled to fit, instead of the topology or sequence diagram.
+    explicit Slide(const ViewContext& context, QWidget* view = nullptr);
+
+    /// Returns the size in device-independent pixels.
+    QSize size(bool hasCaption = true) const;
+    /// Returns false while a view is still reading a long trace, which needs the event loop.
+    bool isReady() const { return m_view || !m_panes.isCatchingUp(); }
+    /// Side by side, the caption names the first difference, because each pane has its own caption.
+    CaptionContent caption();
+    /// Paints the slide at the origin.
+    void paint(QPainter& p, bool hasCaption = true);
+
+private:
+    const ViewContext m_context;
+    const QPointer<QWidget> m_view;
+    CaptionController m_captions;
+    BranchPanes m_panes;
+    CaptionBar m_captionBar{CaptionBar::Actions{}};
+};
+
+}  // namespace qs::app

@@ -1,0 +1,34 @@
+// Shows the current branch of a run, and beside it the branch that it is compared with, if any. Side by side, each pane
+// has a header with the name of its branch and the caption at the shared playhead.
+#pragma once
+
+#include "app/views/run/pane/run_pane.h"
+
+class QBoxLayout;
+
+namespace qs::app {
+
+class BranchPanes : public QWidget {
+    Q_OBJECT
+public:
+    /// If `hasButtons` is false, the headers have only text.
+    BranchPanes(const ViewContext& context, bool hasButtons, QWidget* parent = nullptr);
+
+    RunPane& currentPane() const { return *m_currentPane; }
+    /// See RunPane::isCatchingUp().
+    bool isCatchingUp() const;
+
+private:
+    void showComparison();
+    QWidget* createHeader(const ViewContext& context, std::size_t branch);
+
+    const ViewContext m_context;
+    const bool m_hasButtons;
+    RunPane* m_currentPane;
+    QBoxLayout* m_row;
+    QBoxLayout* m_currentColumn;
+    /// The widgets that exist only while two branches are shown.
+    std::vector<QWidget*> m_comparisonWidgets;
+};
+
+}  // namespace qs::app

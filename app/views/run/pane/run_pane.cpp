@@ -1,0 +1,117 @@
+#include "app/views/run/pane/run_pane.h"
+
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
+#include "app/views/history/sequence/sequence_diagram.h"
+#include "app/views/history/txn_log/log_pane.h"
+#include "app/views/topology/topology_canvas.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qreal MaxLogHeightRatio = 0.44;
+constexpr int MinLogHeight = 88;  ///< The title, the epoch headings and two rows.
+
+std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
+    constexpr double Mebi = 1 << 20;
+    std::map<NodeId, QString> notes;
+    for (const auto& [node, used] : usage) {
+        notes[node] = RunPane::tr("%1% CPU · %2 MiB")
+                          .arg(used.cpuCores * 100, 0, 'f', 1)
+                          .arg(static_cast<double>(used.residentBytes) / Mebi, 0, 'f', 1);
+    }
+    return notes;
+}
+
+/// Creates the topology view, which displays the trace. The theme, pause state, server resource usage and live time
+/// come from LiveStatus.
+TopologyCanvas* createTopologyView(const ViewContext& context) {
+    TraceIndex& index = context.run.index;
+    LiveStatus& live = context.live;
+    auto* canvas = new TopologyCanvas(index, context.run.viewState, context.sink);
+    canvas->setObjectName(u"picture"_s);
+    canvas->setRequestTracker(context.run.clients.requests);
+    const auto connectTo = [&](auto signal, auto refresh) {
+        QObject::connect(&live, signal, canvas, refresh);
+        refresh();
+    };
+    connectTo(&LiveStatus::appearanceChanged, [canvas, &live] {
+        canvas->setTheme(live.appearance().theme);
+        canvas->setReducedMotion(live.appearance().reducedMotion);
+    });
+    connectTo(&LiveStatus::playbackChanged,
+              [canvas, &live] { canvas->setPaused(live.speed().currentSpeed == 0, live.speedSetting().paused); });
+    const auto updateManualDelivery = [canvas, &live] {
+        canvas->setManualDelivery(live.speedSetting().manualDelivery, live.hintedCommand().isEmpty());
+    };
+    connectTo(&LiveStatus::playbackChanged, updateManualDelivery);
+    connectTo(&LiveStatus::hintChanged, updateManualDelivery);
+    connectTo(&LiveStatus::replicaUsageChanged,
+              [canvas, &live] { canvas->setNodeToolTipNotes(usageLabels(live.replicaUsage())); });
+    connectTo(&LiveStatus::displayTimeChanged, [canvas, &live, &index] {
+        if (index.isLive()) canvas->setTime(live.displayTime());
+    });
+    const auto showHistory = [canvas, &index] {
+        if (!index.isLive()) canvas->setTime(index.now());
+    };
+    QObject::connect(&index, &TraceIndex::cursorChanged, canvas, showHistory);
+    showHistory();
+    return canvas;
+}
+
+}  // namespace
+
+RunPane::RunPane(const ViewContext& context, QWidget* parent)
+    : QWidget(parent),
+      m_state(context.run.viewState),
+      m_topology(createTopologyView(context)),
+      m_sequence(new SequenceDiagram(context.run.index, context.run.clients, context.run.viewState)) {
+    QVBoxLayout* column = vbox(this, NoMargins, {{m_topology, 1}, {m_sequence, 1}});
+    column->setSpacing(0);
+    // The log gets its preferred height first.
+    m_topology->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    if (context.run.index.settings().protocol != Protocol::Paxos) {
+        m_log = new LogPane(context.run.index, context.run.viewState, this);
+        column->addWidget(m_log);
+    }
+    const auto applyTheme = [this, &live = context.live] {
+        m_sequence->setTheme(live.appearance().theme);
+        if (m_log) m_log->setTheme(live.appearance().theme);
+    };
+    connect(&context.live, &LiveStatus::appearanceChanged, this, applyTheme);
+    connect(&m_state, &ViewState::mainViewChanged, this, &RunPane::showMode);
+    applyTheme();
+    showMode();
+}
+
+bool RunPane::isCatchingUp() const {
+    const auto* grid = findChild<LogGrid*>();
+    return m_sequence->isCatchingUp() || (grid && grid->isCatchingUp());
+}
+
+void RunPane::showMode() {
+    const bool isSequence = m_state.isSequenceDiagramShown();
+    QWidget* shown = isSequence ? static_cast<QWidget*>(m_sequence) : m_topology;
+    QWidget* hidden = isSequence ? static_cast<QWidget*>(m_topology) : m_sequence;
+    const bool hadFocus = hidden->hasFocus();
+    if (m_log) m_log->setVisible(!isSequence);
+    hidden->hide();
+    shown->show();
+    setFocusProxy(shown);
+    if (hadFocus) shown->setFocus();
+}
+
+/// The log scrolls rather than take the space that the topology needs.
+void RunPane::resizeEvent(QResizeEvent*) {
+    if (!m_log) return;
+    const int limit =
+        std::min(height() - m_topology->minimumSceneHeight(), static_cast<int>(height() * MaxLogHeightRatio));
+    m_log->setMaximumHeight(std::max(scaled(MinLogHeight), limit));
+}
+
+}  // namespace qs::app
+
+#include "moc_run_pane.cpp"

@@ -1,0 +1,35 @@
+// Shows one run: either the topology with the transaction log below it, or the sequence diagram.
+#pragma once
+
+#include <QWidget>
+
+#include "app/model/run/view_context.h"
+
+namespace qs::app {
+
+class LogPane;
+class SequenceDiagram;
+class TopologyCanvas;
+
+class RunPane : public QWidget {
+    Q_OBJECT
+public:
+    explicit RunPane(const ViewContext& context, QWidget* parent = nullptr);
+
+    TopologyCanvas& topology() const { return *m_topology; }
+    /// Returns true while a view is still reading a long trace.
+    bool isCatchingUp() const;
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void showMode();
+
+    const ViewState& m_state;
+    TopologyCanvas* m_topology;
+    SequenceDiagram* m_sequence;
+    LogPane* m_log = nullptr;  ///< Null for Paxos.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,240 @@
+// Tests branches and the export dialog in a live session with a real simulator.
+#include <QClipboard>
+#include <QComboBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QMessageBox>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QTabBar>
+#include <QTcpSocket>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "app/model/run/branch_comparison.h"
+#include "app/shell/host_window.h"
+#include "app/shell/live_session.h"
+#include "app/shell/main_window.h"
+#include "app/shell/run_files.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/views/playback/playback_controller.h"
+#include "tests/support/temporary_settings.h"
+
+namespace tst_branches {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TestBranches : public QObject {
+    Q_OBJECT
+
+    /// Opens a scenario as a saved run.
+    void open(const std::string& text, quint16 port = 0) {
+        const scenario::Scenario file = scenario::parse(text, {}).value();
+        SimulatorBackendOptions options;
+        options.clientPort = port;
+        m_session.emplace(withScenario(options, {file, true, 1, file.view ? file.view->branch : 0}), m_host, m_theme,
+                          m_language, LiveSession::ReopenCallback());
+        QTRY_VERIFY_WITH_TIMEOUT(isReady(), TimeoutMs);
+    }
+    ViewContext context() { return m_session->window().context(); }
+    BranchState& branches() { return context().live.branches(); }
+    const TraceIndex& index() { return m_session->run().index; }
+    bool isReady() { return branches().mode() == BranchState::Mode::Ready; }
+    void seek(int ms) { context().run.viewState.setCursor(Cursor{VirtualTime::ofMs(ms)}); }
+    template <class T>
+    T* find(const QString& name = {}) {
+        return m_host.findChild<T*>(name);
+    }
+    /// Returns the commands in the trace, each with its time in ms.
+    QStringList commands() {
+        QStringList out;
+        for (std::uint64_t seq = 1; seq <= index().records().lastSeq(); ++seq) {
+            const trace::Record& record = index().records().at(seq);
+            if (const auto* issued = trace::as<trace::CommandIssued>(record))
+                out << u"%1 %2"_s.arg(record.at.ms()).arg(QString::fromStdString(index().tables().text(issued->text)));
+        }
+        return out;
+    }
+
+private slots:
+    void cleanup() { m_session.reset(); }
+
+    void actionInHistoryStartsBranch_data() {
+        QTest::addColumn<QString>("ensemble");
+        for (const char* protocol : {"zab", "multipaxos", "paxos", "eventual"})
+            QTest::newRow(protocol) << u"ensemble %1\n"_s.arg(QLatin1String(protocol));
+    }
+    void actionInHistoryStartsBranch() {
+        QFETCH(QString, ensemble);
+        open(ensemble.toStdString() + "at 2s kill 1\nat 3s\n");
+        const QStringList original = commands();
+        const std::uint64_t recordCount = index().records().lastSeq();
+        seek(1500);
+        context().sink.submit(command::Kill{command::selectNode(NodeId{2})});
+        QTRY_COMPARE(branches().all().size(), std::size_t{2});
+        QTRY_VERIFY2(branches().labelOf(1).endsWith(u"at 1.500 s"), qPrintable(branches().labelOf(1)));
+        QTRY_VERIFY2(commands().size() == 1 && commands().first().startsWith(u"1500 kill"),
+                     qPrintable(commands().join(u'\n')));
+        QVERIFY(index().isLive() && index().node(NodeId{1}).isAlive && !index().node(NodeId{2}).isAlive);
+        QCOMPARE(context().live.displayTime().ms(), 1500);
+
+        find<QTabBar>(u"branchTabs"_s)->setCurrentIndex(0);
+        QTRY_VERIFY(isReady());
+        QCOMPARE(commands(), original);
+        QCOMPARE(index().records().lastSeq(), recordCount);
+        QCOMPARE(index().now().ms(), 3000);
+    }
+
+    /// In the past, neither the GUI's client nor the znode exists yet.
+    void writeInHistoryUsesStateAtCursor() {
+        open("at 2s\n");
+        find<QAbstractButton>(u"largeWrite"_s)->click();
+        QTRY_COMPARE(commands().size(), 2);
+        QStringList expected = commands();
+        seek(1000);
+        find<QAbstractButton>(u"largeWrite"_s)->click();
+        QTRY_COMPARE(commands(), expected.replaceInStrings(u"2000"_s, u"1000"_s));
+    }
+
+    void savedTreeReopensAtSameMomentAndView() {
+        open("at 2s kill 3\nat 3s\n");
+        seek(1500);
+        context().sink.submit(command::Kill{command::selectNode(NodeId{2})});
+        QTRY_COMPARE(commands(), QStringList{u"1500 kill 2"_s});
+        emit branches().renameRequested(1, u"early"_s);
+        find<QAction>(u"sideBySide"_s)->trigger();
+        context().run.viewState.setSequenceDiagramShown(true);
+        seek(1200);
+        bool isKept = false;
+        RunFiles& files = m_session->window().runFiles();
+        files.confirmEndRun([&isKept] { isKept = true; });
+        QTRY_VERIFY(isKept);
+        QFile saved(files.recentFiles().first().path);
+        QVERIFY(saved.open(QIODevice::ReadOnly));
+
+        open(saved.readAll().toStdString());
+        QCOMPARE(branches().labelOf(branches().current()), u"B: early"_s);
+        QCOMPARE(index().now().ms(), 1200);
+        QVERIFY(context().run.viewState.isSequenceDiagramShown());
+        QTRY_COMPARE(find<QLabel>(u"firstDifference"_s)->text().section(u',', 0, 0),
+                     u"First difference at 1.500 s: B runs \"kill 2\""_s);
+        const TraceIndex& other = branches().comparison()->context().run.index;
+        QTRY_COMPARE(other.now().ms(), 1200);
+        find<QAbstractButton>(u"goToDifference"_s)->click();
+        QCOMPARE(other.now().ms(), 1500);
+        QVERIFY(!index().node(NodeId{2}).isAlive && other.node(NodeId{2}).isAlive);
+    }
+
+    void savingDuringReplayWaitsForNewBranch() {
+        open("at 2s kill 3\nat 3s\n");
+        seek(1500);
+        context().run.markModified();
+        context().sink.submit(command::Kill{command::selectNode(NodeId{2})});
+        bool isKept = false;
+        RunFiles& files = m_session->window().runFiles();
+        files.confirmEndRun([&isKept] { isKept = true; });
+        QTRY_VERIFY(isKept);
+        const scenario::Scenario saved = readScenario(files.recentFiles().first().path).value();
+        QCOMPARE(saved.branches.size(), std::size_t{2});
+        const std::string child = scenario::format(scenario::selectBranch(saved, 1));
+        QVERIFY2(child.ends_with("kill 2\n") && child.find("kill 3") == std::string::npos, child.c_str());
+    }
+
+    void deletingCurrentBranchReturnsToParent() {
+        open(
+            "branch a\n  at 1s\nbranch b from a at 1s\n  at 2s\nbranch c from b at 2s\n  at 3s\n"
+            "view branch b beside c\n");
+        emit branches().removeRequested(1);
+        QTRY_VERIFY(isReady());
+        QCOMPARE(index().now().ms(), 1000);
+        QCOMPARE(branches().all().size(), std::size_t{2});
+        QCOMPARE(branches().labelOf(branches().comparison()->branch()), u"B: c"_s);
+        QCOMPARE(branches().forksOfCurrent().front().time.ms(), 1000);
+    }
+
+    void externalClientsAreDisconnectedOnlyAfterConfirmation() {
+        open("at 2s\n", 22910);
+        QTRY_VERIFY(!context().live.endpoints().isEmpty());
+        const quint16 port = context().live.endpoints().first().port;
+        QTcpSocket client;
+        client.connectToHost(QHostAddress::LocalHost, port);
+        QTRY_COMPARE(context().live.externalClients().size(), 1);
+        seek(1000);
+        context().sink.submit(command::HealAll{});
+        QVERIFY(isReady() && !index().isLive());
+        find<QAction>(u"forkBranch"_s)->trigger();
+        QVERIFY(isReady());
+        const auto buttons = find<QMessageBox>(u"disconnectClients"_s)->buttons();
+        (*std::ranges::find(buttons, u"&Disconnect and continue"_s, &QAbstractButton::text))->click();
+        QTRY_VERIFY(isReady() && branches().current() == 1);
+        QTRY_COMPARE(client.state(), QAbstractSocket::UnconnectedState);
+        QCOMPARE(context().live.endpoints().first().port, port);
+    }
+
+    void lessonEndsWithBothOutcomes() {
+        SimulatorBackendOptions options;
+        options.clientPort = 0;
+        options.speed.autoSlowMotion = false;
+        const auto lesson = readScenario(u":/scenarios/uncommitted_writes.scenario"_s);
+        m_session.emplace(withScenario(options, {*lesson, false, 3}), m_host, m_theme, m_language,
+                          LiveSession::ReopenCallback());
+        auto* state = m_session->window().lesson();
+        QTRY_COMPARE(state->position().pageNumber, std::size_t{3});
+        QVERIFY(!branches().comparison());
+        state->selectChoice(1);
+        state->advance();
+        QTRY_VERIFY(branches().comparison());
+        const auto valueIn = [](const TraceIndex& branch) {
+            const tree::Znode* znode = branch.node(NodeId{2}).tree.find("/hello");
+            return znode ? std::string(*znode->data) : std::string();
+        };
+        QTRY_COMPARE(valueIn(branches().comparison()->context().run.index), std::string("b"));
+        QCOMPARE(valueIn(index()), std::string("a"));
+    }
+
+    void copiesLastElection() {
+        open("at 2s kill leader\nat 4s\n");
+        find<QAction>(u"exportView"_s)->trigger();
+        find<QDialog>(u"exportDialog"_s)->findChildren<QRadioButton*>().at(1)->click();
+        QCOMPARE(find<QComboBox>(u"exportSpan"_s)->currentText(), u"Election at 2.000 s, won by node 2"_s);
+        find<QComboBox>(u"exportFormat"_s)->setCurrentText(u"Mermaid"_s);
+        find<QPushButton>(u"exportCopy"_s)->click();
+        QTRY_VERIFY(!find<QDialog>(u"exportDialog"_s));
+        const QString text = QApplication::clipboard()->text();
+        QVERIFY2(text.contains(u"Note over n3: crashed") && text.count(u"UPTODATE"_s) == 1, qPrintable(text));
+        QVERIFY(index().isLive());
+    }
+
+    void canceledExportLeavesNoFile() {
+        const QTemporaryDir folder;
+        open("at 2s kill leader\nat 4s\n");
+        seek(3000);
+        find<QAction>(u"exportView"_s)->trigger();
+        auto* dialog = find<QDialog>(u"exportDialog"_s);
+        dialog->findChildren<QRadioButton*>().at(2)->click();
+        find<QPushButton>(u"exportSave"_s)->click();
+        emit find<QFileDialog>()->fileSelected(folder.filePath(u"election.gif"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->findChild<QProgressBar*>()->value() > 0, TimeoutMs);
+        dialog->reject();
+        QVERIFY(QDir(folder.path()).isEmpty(QDir::Files | QDir::Hidden));
+        QCOMPARE(index().now().ms(), 3000);
+    }
+
+private:
+    static constexpr int TimeoutMs = 60'000;
+
+    test::TemporarySettings m_settings;
+    ThemeManager m_theme;
+    LanguageManager m_language{u"en"_s};
+    HostWindow m_host;
+    std::optional<LiveSession> m_session;
+};
+
+QTEST_MAIN(TestBranches)
+
+}  // namespace tst_branches
+
+#include "tst_branches.moc"

@@ -1,0 +1,71 @@
+// Measures how long it takes to branch near the end of a ten-minute run: from the request until the window has painted
+// the new branch. The target is 200 ms. The figures are informative, and never fail the test.
+#include <QApplication>
+#include <QElapsedTimer>
+#include <algorithm>
+#include <cstdio>
+
+#include "app/shell/host_window.h"
+#include "app/shell/live_session.h"
+#include "app/shell/main_window.h"
+#include "tests/support/temporary_settings.h"
+
+namespace {
+
+using namespace qs;
+using namespace qs::app;
+
+constexpr int RunSeconds = 600;
+
+/// Returns a run with a write at the given interval, and a leader crash every two minutes.
+scenario::Scenario tenMinuteRun(int nodeCount, int writeIntervalSeconds) {
+    std::string text =
+        "ensemble zab replicas=" + std::to_string(nodeCount) + "\nat 1s client c at all\nclient c: create /a\n";
+    for (int second = 2; second <= RunSeconds; ++second) {
+        text += "at " + std::to_string(second) + "s\n";
+        if (second % writeIntervalSeconds == 0) text += "client c: set /a " + std::to_string(second) + "\n";
+        if (second % 120 == 61) text += "kill leader\nafter 500ms restart all\n";
+    }
+    return scenario::parse(text, {}).value();
+}
+
+void measure(int nodeCount, int writeIntervalSeconds) {
+    ThemeManager theme;
+    LanguageManager language(QStringLiteral("en"));
+    HostWindow host;
+    SimulatorBackendOptions options;
+    options.clientPort = 0;
+    LiveSession session(withScenario(options, {tenMinuteRun(nodeCount, writeIntervalSeconds), true}), host, theme,
+                        language, {});
+    const ViewContext& context = session.window().context();
+    const auto waitUntilReady = [&context] {
+        while (context.live.branches().mode() != BranchState::Mode::Ready)
+            QApplication::processEvents(QEventLoop::WaitForMoreEvents);
+        QApplication::processEvents();
+    };
+    waitUntilReady();
+    std::vector<qint64> times;
+    for (int i = 1; i <= 7; ++i) {
+        context.run.viewState.setCursor(Cursor{VirtualTime::ofMs(RunSeconds * 1000 - i)});
+        QApplication::processEvents();
+        QElapsedTimer timer;
+        timer.start();
+        emit context.live.branches().forkRequested(false);
+        waitUntilReady();
+        times.push_back(timer.elapsed());
+    }
+    std::ranges::sort(times);
+    std::printf("%d nodes, a write every %d s, %llu records: median %lld ms, maximum %lld ms\n", nodeCount,
+                writeIntervalSeconds, static_cast<unsigned long long>(context.run.newestSeq()), times[times.size() / 2],
+                times.back());
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    const QApplication application(argc, argv);
+    const qs::test::TemporarySettings settings;
+    measure(3, 10);
+    measure(3, 1);
+    measure(5, 1);
+}
