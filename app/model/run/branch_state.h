@@ -48,7 +48,7 @@ public:
     QString labelOf(std::size_t index) const;
     /// Returns the parent of the current branch, or else the newest other branch. Requires: there are two branches.
     std::size_t closestRelative() const;
-    /// Returns the forks that lie on the history of the current branch.
+    /// Returns the forks in the history of the current branch.
     std::vector<BranchFork> forksOfCurrent() const;
 
     void setBranches(std::vector<BranchInfo> branches, std::size_t current, bool isFull);
