@@ -192,10 +192,12 @@ void ExportDialog::updatePreview() {
 void ExportDialog::save() {
     const QString extension = extensionOf(request().format);
     const QString filter = u"%1 (*.%2)"_s.arg(m_format->currentText(), extension);
-    auto* dialog = new FileDialog(this, tr("Export"), filter, u"quorumscope."_s + extension);
+    // The file dialog is not a child of this one, which could be deleted while the prompt to overwrite a file is open.
+    auto* dialog = new FileDialog(parentWidget(), tr("Export"), filter, u"quorumscope."_s + extension);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QFileDialog::fileSelected, this, &ExportDialog::start);
-    dialog->open();
+    dialog->setModal(true);
+    dialog->show();
 }
 
 void ExportDialog::start(const QString& file) {
