@@ -42,6 +42,8 @@ struct HistoryUpdate : trace::WindowPart {
     HistoryExtent extent;
     /// Whether the update starts the trace of another branch, which replaces the whole run. It has a checkpoint.
     bool isNewRun = false;
+    /// For a new run, the last record that it shares with the previous one. Violations up to there are not sent again.
+    std::uint64_t sharedSeq = 0;
 };
 using HistoryUpdatePtr = std::shared_ptr<const HistoryUpdate>;
 

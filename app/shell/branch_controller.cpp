@@ -98,12 +98,27 @@ BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& 
     connect(&live, &LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
         if (ok && m_isAwaitingName) nameAfterCommand(command);
     });
+    // Painting the states that a short replay passes through would flicker, and would triple the replay's duration.
+    constexpr int MaxUnpaintedMs = 400;
+    m_paintDelay.setSingleShot(true);
+    m_paintDelay.setInterval(MaxUnpaintedMs);
+    connect(&m_paintDelay, &QTimer::timeout, this, [this] { setPainting(true); });
+    connect(&m_state, &BranchState::changed, this, [this] {
+        if (m_state.mode() != BranchState::Mode::Replaying) setPainting(true);
+    });
     connect(&live, &LiveStatus::ensembleFailed, this, [this] { m_state.setMode(BranchState::Mode::Unavailable); });
     publish();
 }
 
 BranchController::~BranchController() {
     m_state.setComparison(nullptr);
+    setPainting(true);
+}
+
+void BranchController::setPainting(bool on) {
+    m_window.setUpdatesEnabled(on);
+    if (on) return m_paintDelay.stop();
+    m_paintDelay.start();
 }
 
 void BranchController::publish() {
@@ -138,6 +153,7 @@ void BranchController::start(const Change& change) {
     m_change = change;
     m_isAwaitingName = false;
     m_state.setMode(BranchState::Mode::Replaying);
+    setPainting(false);
     emit m_state.replayStarted();
     if (change.target) return m_handle.call(&BranchControl::switchTo, m_tree.runOf(*change.target));
     m_handle.call(&BranchControl::rewindTo, change.position);

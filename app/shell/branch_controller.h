@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QObject>
+#include <QTimer>
 
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/recording/history_pager.h"
@@ -47,6 +48,7 @@ private:
     void compareWith(std::optional<std::size_t> index);
     void nameAfterCommand(const QString& command);
     void publish();
+    void setPainting(bool on);
 
     BackendHandle& m_handle;
     Run& m_run;
@@ -58,6 +60,7 @@ private:
     std::optional<Change> m_change;
     bool m_isAwaitingName = false;  ///< The current branch is new, and will be named after its first command.
     std::unique_ptr<ComparedRun> m_compared;
+    QTimer m_paintDelay;  ///< Active while the window is not painted.
 };
 
 }  // namespace qs::app

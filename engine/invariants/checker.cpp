@@ -220,6 +220,7 @@ void CheckerSuite::observe(trace::Batch& batch, const trace::Tables& tables) {
 
 std::vector<trace::CheckerStatus> CheckerSuite::statuses() const {
     std::vector<trace::CheckerStatus> out;
+    out.reserve(m_checkers.size());
     for (const auto& check : m_checkers) {
         out.push_back(check->status());
         if (m_partial) out.back().evaluationCount = out.back().exercisedCount = 0;

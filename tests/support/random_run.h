@@ -42,9 +42,8 @@ public:
         if (m_left-- == 0) return std::nullopt;
         act();
         trace::Batch out = run.takeBatch();
-        if (!out.records.empty()) m_lastSeq = out.records.back().seq;
         if (!m_narration.empty())
-            out.narrations.push_back({run.simulator().now(), m_lastSeq, {std::exchange(m_narration, {})}});
+            out.narrations.push_back({run.simulator().now(), run.lastSeq(), {std::exchange(m_narration, {})}});
         return out;
     }
 
@@ -197,7 +196,6 @@ private:
     Rng m_rng;
     std::uint64_t m_left;  ///< number of remaining actions
     std::uint64_t m_xid = 0;
-    std::uint64_t m_lastSeq = 0;
     std::string m_narration;
 
 public:

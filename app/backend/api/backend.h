@@ -98,7 +98,7 @@ signals:
     void goalReached(quint64 recordSeq);
     /// The result of RunRecorder::requestRunScenario(): a scenario that reproduces the run up to now.
     void runScenarioReady(const QString& text);
-    /// A new trace begins with the next batch. `previous` reproduces the run that has ended. See BranchControl.
+    /// Emitted just before TraceStore::beginRun(). `previous` reproduces the run that has ended. See BranchControl.
     void runReplaced(const qs::scenario::Scenario& previous);
     void runNotReplaced(const qs::Text& reason);
     /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is a

@@ -5,6 +5,7 @@
 #include <QString>
 
 #include "app/backend/api/branch_tree.h"
+#include "app/backend/api/trace_store.h"
 #include "app/common/history_extent.h"
 #include "app/common/speed_settings.h"
 #include "app/common/stop_condition.h"
@@ -67,12 +68,14 @@ public:
 };
 
 /// Replaces the run with another branch. Each function disconnects external clients and emits Backend::runReplaced().
-/// The backend then replays the new run from its start, pauses, and emits Backend::goalReached(). If the current run is
+/// The backend then replays the new run, pauses, and emits Backend::goalReached(). If the current run is
 /// too long to keep, it emits Backend::runNotReplaced() instead.
 class BranchControl {
 public:
     virtual ~BranchControl() = default;
 
+    /// Must be called before the backend starts, if the other functions are used. `store` must outlive the run.
+    virtual void setTraceStore(TraceStore& store) = 0;
     /// Replays the current run up to `end`. An event or command is never split, so the new run may end a few records
     /// after `end.recordSeq`, which must be the last record at that position.
     virtual void rewindTo(const Cursor& end) = 0;

@@ -37,10 +37,7 @@ HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
     (void)m_window->read(0);  // The GUI starts with an empty window.
     moveToThread(backend.thread());
     connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) { append(*batch); });
-    connect(&backend, &Backend::runReplaced, this, [this] {
-        startRecording();
-        m_isNewRun = true;
-    });
+    if (auto* branches = dynamic_cast<BranchControl*>(&backend)) branches->setTraceStore(*this);
     connect(&backend, &Backend::recordingOpened, this, &HistoryPager::open);
     connect(&backend, &Backend::traceDamaged, this,
             [this](const Text& reason) { reportProblem(makeText<Phrase::RecordingIncomplete>(reason)); });
@@ -48,20 +45,30 @@ HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
 
 // --- Input -----------------------------------------------------------------------------------------------------------
 
-/// Forgets any previous trace.
 void HistoryPager::startRecording() {
-    m_window.reset();
     m_recorder.reset();
     m_recording = std::make_shared<trace::Recording>(
         m_options.header, [directory = m_options.directory] { return createTemporaryRecordingFile(directory); },
         bytesOf(m_options.limits.diskMiB));
     m_recorder.emplace(*m_recording, m_options.segmentRecords);
+    m_isIncomplete = false;
+}
+
+bool HistoryPager::beginRun(const trace::Recorder::Mark* shared) {
+    m_window.reset();
     m_cursor.reset();
     m_newestSentSeq = 0;
     m_unsent.reset();
     m_summaries.reset();
-    m_isIncomplete = false;
     m_damagedSegments.clear();
+    m_isNewRun = true;
+    m_sharedSeq = shared && m_recorder->truncate(*shared) ? shared->summary.lastSeq : 0;
+    if (m_sharedSeq == 0) {
+        startRecording();
+        return false;
+    }
+    sendUpdates();  // The GUI loads the shared history while the simulator replays the rest.
+    return true;
 }
 
 void HistoryPager::append(const trace::Batch& batch) {
@@ -177,7 +184,8 @@ trace::WindowPart HistoryPager::restartAt(std::size_t segment) {
 
 void HistoryPager::sendUpdates() {
     // A throttled backend's records are sent at once, so that they arrive before the signals that refer to them.
-    while (m_unackedUpdates < MaxUnackedUpdates || (m_options.throttlesBackend && m_unsent)) {
+    const auto isUrgent = [this] { return m_options.throttlesBackend && (m_unsent || m_newestSentSeq < m_sharedSeq); };
+    while (m_unackedUpdates < MaxUnackedUpdates || isUrgent()) {
         const std::optional<std::size_t> wanted = wantedSegment();
         if (!wanted && !m_unsent && !canRead()) break;
         auto update = std::make_shared<HistoryUpdate>();
@@ -189,7 +197,7 @@ void HistoryPager::sendUpdates() {
         } else if (canRead()) {
             const std::uint64_t backlog = endSeq() - m_window->lastSeq();
             const bool isLarge =
-                (m_options.throttlesBackend && m_unsent) || (!m_cursor && backlog > NoticeableBacklogRecords);
+                isUrgent() || (!m_cursor && backlog > NoticeableBacklogRecords);
             part = m_window->read(isLarge ? RecordsPerLargeUpdate : RecordsPerUpdate);
         }
         if (m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second)
@@ -202,6 +210,7 @@ void HistoryPager::sendUpdates() {
         m_newestSentSeq = std::max(m_newestSentSeq, m_window->lastSeq());
         update->extent = currentExtent();
         update->isNewRun = std::exchange(m_isNewRun, false);
+        update->sharedSeq = m_sharedSeq;
         ++m_unackedUpdates;
         handoff::releaseFence();
         emit updateReady(update);

@@ -23,7 +23,7 @@ struct HistoryPagerOptions {
     std::size_t segmentRecords = trace::Recorder::DefaultSegmentRecords;
 };
 
-class HistoryPager : public QObject {
+class HistoryPager : public QObject, private TraceStore {
     Q_OBJECT
 public:
     /// Becomes the consumer of the backend's batches, and moves to the backend's thread. Requires: the backend has not
@@ -45,6 +45,8 @@ signals:
     void problemFound(const qs::Text& text);
 
 private:
+    trace::Recorder::Mark mark() const override { return m_recorder->mark(); }
+    bool beginRun(const trace::Recorder::Mark* shared) override;
     void startRecording();
     void append(const trace::Batch& batch);
     void open(const std::shared_ptr<trace::Recording>& recording);
@@ -76,6 +78,7 @@ private:
     std::shared_ptr<const std::vector<trace::SegmentSummary>> m_summaries;
     bool m_isIncomplete = false;
     bool m_isNewRun = false;  ///< Set for the next update if the backend has replaced its run.
+    std::uint64_t m_sharedSeq = 0;  ///< The last record that the run shares with the previous one, or 0.
     /// The segments that could not be read. No window starts with one of them.
     std::set<std::size_t> m_damagedSegments;
 };

@@ -34,29 +34,30 @@ CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& 
                scenario::formatEnsembleLine(config) + "\n") {}
 
 void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
-    m_undo = {m_steps.size(), m_last, m_recorded};
     const bool isExplicit = !executed.isSettle && executed.source != trace::CommandSource::ExternalClient;
     if (m_recording && isExplicit && !m_recorded) m_recorded = m_steps.size();
-    std::string step = stepTo(executed, m_last.at, m_last.events);
-    m_last.at = executed.executionTime;
-    m_last.events = executed.handledEventCount;
+    std::string step = stepTo(executed, m_end.at, m_end.events);
+    m_end.at = executed.executionTime;
+    m_end.events = executed.handledEventCount;
     if (executed.isSettle) {
         step += "settle\n";
     } else if (!executed.narration.text.empty()) {
         step += "say " + scenario::formatQuotedText(executed.narration) + "\n";
     } else {
-        if (executed.source != m_last.source)
+        if (executed.source != m_end.source)
             step += "by " + scenario::keywordFor(scenario::SourceKeywords, executed.source) + "\n";
-        m_last.source = executed.source;
+        m_end.source = executed.source;
         step += command::formatRedacted(executed.command) + (keepAlive ? "  # keep-alive\n" : "\n");
     }
     m_steps.append(step);
+    m_end.bytes = m_steps.size();
+    m_end.stepCount += static_cast<std::size_t>(std::ranges::count(step, '\n'));
 }
 
-void CommandLog::dropLast() {
-    m_steps.truncate(m_undo.size);
-    m_last = m_undo.last;
-    m_recorded = m_undo.recorded;
+void CommandLog::truncate(const Mark& mark) {
+    m_steps.truncate(mark.bytes);
+    m_end = mark;
+    if (m_recorded >= mark.bytes) m_recorded.reset();
 }
 
 void CommandLog::setRecording(bool on) {
@@ -74,7 +75,7 @@ std::string CommandLog::textWithEnd(const BilingualText& name, const std::string
 }
 
 std::string CommandLog::toScenarioText(const BilingualText& name, const scenario::ExecutedCommand& end) const {
-    return textWithEnd(name, stepTo(end, m_last.at, m_last.events));
+    return textWithEnd(name, stepTo(end, m_end.at, m_end.events));
 }
 
 QString CommandLog::writeFailureReport(const std::string& headline) const {

@@ -16,12 +16,22 @@ namespace qs::app {
 
 class CommandLog {
 public:
+    /// The end of the log: its length, and the position and source of its last command.
+    struct Mark {
+        std::size_t bytes = 0;
+        std::size_t stepCount = 0;
+        VirtualTime at;
+        std::uint64_t events = 0;
+        trace::CommandSource source = trace::CommandSource::Scenario;
+    };
+
     /// `question` is the scenario's `question` line, and may be empty.
     explicit CommandLog(const sim::SimulatorConfig& config, const BilingualText& question = {});
 
     void add(const scenario::ExecutedCommand& executed, bool keepAlive = false);
-    /// Removes the last command, which the simulator rejected. Call this at most once per add().
-    void dropLast();
+    const Mark& mark() const { return m_end; }
+    /// Removes everything that was added after mark() returned `mark`.
+    void truncate(const Mark& mark);
     /// Turns recording on or off. While recording is on, toScenarioText() inserts a comment that marks where the
     /// recording starts. The comment precedes the first later command that is not from an external client.
     void setRecording(bool on);
@@ -34,24 +44,11 @@ public:
     QString writeFailureReport(const std::string& headline) const;
 
 private:
-    /// The position and source of the last command.
-    struct Position {
-        VirtualTime at;
-        std::uint64_t events = 0;
-        trace::CommandSource source = trace::CommandSource::Scenario;
-    };
-    /// State before the last command, for dropLast().
-    struct UndoState {
-        std::size_t size = 0;
-        Position last;
-        std::optional<std::size_t> recorded;
-    };
     std::string textWithEnd(const BilingualText& name, const std::string& end) const;
 
     std::string m_header;  ///< the scenario's `question` and `ensemble` lines
     SpooledText m_steps;
-    Position m_last;
-    UndoState m_undo;
+    Mark m_end;
     bool m_recording = false;
     /// Offset in m_steps of the comment that marks the start of the recording, or nullopt if no command has been
     /// recorded yet.

@@ -29,6 +29,10 @@ bool isLocalStep(const trace::Record& record) {
            trace::as<trace::SlotAccepted>(record) || (persisted && persisted->what == trace::PersistedKind::Txn);
 }
 
+qint64 elapsedUs(const QElapsedTimer& timer) {
+    return timer.nsecsElapsed() / 1000;
+}
+
 /// Limits how long the simulation runs without returning to the event loop.
 QDeadlineTimer timeSlice() {
     return QDeadlineTimer(std::chrono::milliseconds{12}, Qt::PreciseTimer);
@@ -88,9 +92,13 @@ void SimulatorBackend::start() {
     }
 }
 
-void SimulatorBackend::createRun(const std::optional<Cursor>& end) {
+void SimulatorBackend::createRun(const std::optional<Cursor>& end, const SimulatorRun::Checkpoint* start) {
     if (m_options.scenario) {
-        m_run.emplace(*m_options.scenario, end);
+        if (start) {
+            m_run.emplace(*m_options.scenario, *end, *start, CommandLog(std::move(m_run->commandLog())));
+        } else {
+            m_run.emplace(*m_options.scenario, end);
+        }
         if (m_options.isReplay) {
             m_goal = StopCondition{StopCondition::Kind::ScenarioEnd};
             m_clock.setSpeed(SpeedSettings{false, true, m_options.speed.factor});
@@ -123,7 +131,7 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
         m_gateway.reset();
         emit clientsChanged({});
         emit runReplaced(*previous);
-        createRun(end);
+        createRun(end, m_checkpoints->rewind(end ? end->recordSeq : 0));
         if (next && !next->file.empty()) m_run->limitReplayTraceSize();
         openPorts();
         m_timer->start(TickMs);
@@ -336,7 +344,7 @@ void SimulatorBackend::tick() {
     guarded([this] {
         pump();
         if (!replaying()) m_gateway->tick(simulator().now());
-        const qint64 now = wallUs();
+        const qint64 now = elapsedUs(m_wall);
         if (isConsumerBehind()) return;
         collect();
         const trace::Batch& pending = m_reporter->pendingBatch();
@@ -353,6 +361,7 @@ void SimulatorBackend::tick() {
         const bool slowMotion = !speed.paused && (speed.autoSlowMotion || speed.factor < 1);
         m_reporter->reportClientWait(slowMotion, m_gateway->longestWaitMs(), now);
         m_reporter->publish();
+        if (m_checkpoints) m_checkpoints->update(*m_run);
     });
 }
 
@@ -374,7 +383,7 @@ void SimulatorBackend::onRequestsPending() {
 }
 
 void SimulatorBackend::pump() {
-    const qint64 now = wallUs();
+    const qint64 now = elapsedUs(m_wall);
     const qint64 passed = now - std::exchange(m_lastPumpUs, now);
     const SpeedSettings& speed = m_clock.speed();
     if (speed.paused || m_unread != 0 || isConsumerBehind()) return m_clock.discardBudget();

@@ -12,6 +12,7 @@
 
 #include "app/backend/api/backend.h"
 #include "app/backend/simulator/gateway_bridge.h"
+#include "app/backend/simulator/run_checkpoints.h"
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/backend/simulator/simulator_reporter.h"
 #include "app/common/challenge.h"
@@ -75,11 +76,13 @@ public:
     void setRecording(bool on) override;
     void showCaption(const QString& sentence) override;
 
+    void setTraceStore(TraceStore& store) override { m_checkpoints.emplace(store); }
     void rewindTo(const Cursor& end) override { replaceRun(std::nullopt, end); }
     void switchTo(const scenario::Scenario& run) override { replaceRun(run, std::nullopt); }
 
 private:
-    void createRun(const std::optional<Cursor>& end = {});
+    /// With `start`, the new run takes over the command log of the current one.
+    void createRun(const std::optional<Cursor>& end = {}, const SimulatorRun::Checkpoint* start = nullptr);
     /// Replays `next`, or the current run if `next` is nullopt, up to `end`.
     void replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end);
     /// Opens the client ports. If the ports are required but unavailable, stops the backend and returns false.
@@ -119,12 +122,12 @@ private:
     void flush();
 
     bool replaying() const { return m_goal && m_goal->kind == StopCondition::Kind::ScenarioEnd; }
-    qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
     sim::Simulator& simulator() { return m_run->simulator(); }
 
     SimulatorBackendOptions m_options;  ///< describes the current branch
     SimulatorClock m_clock;
     std::optional<StopCondition> m_goal;
+    std::optional<RunCheckpoints> m_checkpoints;  ///< set by setTraceStore()
     // start() creates the run, reporter, gateway, bridge and timer on the backend's thread.
     std::optional<SimulatorRun> m_run;
     std::optional<SimulatorReporter> m_reporter;

@@ -17,7 +17,6 @@ SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
         if (const auto report = m_run.takeReport()) emit m_backend.scenarioEnded(*report);
     }
     m_rateRecords += m_pending.records.size() - records;
-    if (!m_pending.records.empty()) m_lastSeq = m_pending.records.back().seq;
     return {std::span(m_pending.records).subspan(records), std::span(m_pending.violations).subspan(violations)};
 }
 
@@ -34,7 +33,7 @@ void SimulatorReporter::reportEarlyEnd() {
 }
 
 void SimulatorReporter::addCaption(const std::string& caption) {
-    m_pending.narrations.push_back({m_run.simulator().now(), m_lastSeq, {caption}});
+    m_pending.narrations.push_back({m_run.simulator().now(), m_run.lastSeq(), {caption}});
 }
 
 void SimulatorReporter::publish() {

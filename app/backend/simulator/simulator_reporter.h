@@ -49,7 +49,6 @@ private:
     const QString m_scenarioFile;
     const BatchSink m_send;
     trace::Batch m_pending;
-    std::uint64_t m_lastSeq = 0;  ///< sequence number of the last collected record, or 0
     std::optional<VirtualTime> m_publishedUpTo;
     bool m_earlyEndReported = false;
     LessonPosition m_lesson;

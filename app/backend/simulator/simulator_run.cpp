@@ -7,6 +7,21 @@
 
 namespace qs::app {
 
+namespace {
+
+/// Returns true for client commands, as opposed to commands that affect nodes, links or timers.
+bool isClientCommand(const command::Command& command) {
+    const auto isOne = [&]<class... Of>() { return (std::holds_alternative<Of>(command) || ...); };
+    return isOne.operator()<command::StartClient, command::ClientRequest, command::ClientAction, command::NameClient,
+                            command::RunRecipe, command::Propose>();
+}
+
+bool isInterruptionRequested() {
+    return QThread::currentThread()->isInterruptionRequested();
+}
+
+}  // namespace
+
 void append(trace::Batch& to, trace::Batch from) {
     const auto move = [](auto& source, auto& target) {
         target.insert(target.end(), std::make_move_iterator(source.begin()), std::make_move_iterator(source.end()));
@@ -40,8 +55,24 @@ SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const std::option
                end ? end->recordSeq : UINT64_MAX),
       m_log(scenario.config, scenario.question),
       m_scenarioEndTime(end.value_or(Cursor()).time) {
-    m_runner->setCancelPredicate([] { return QThread::currentThread()->isInterruptionRequested(); });
+    m_runner->setCancelPredicate(isInterruptionRequested);
     if (end) checkScenarioEnd();
+}
+
+SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const Cursor& end, const Checkpoint& start, CommandLog log)
+    : m_runner(std::in_place, scenario, scenario::ScenarioRunner::TranscriptMode::Narration, end.recordSeq, &start.state),
+      m_log(std::move(log)),
+      m_lastSeq(start.state.lastSeq),
+      m_scenarioEndTime(end.time) {
+    m_log.truncate(start.log);
+    m_log.setRecording(false);
+    m_runner->setCancelPredicate(isInterruptionRequested);
+    checkScenarioEnd();
+}
+
+SimulatorRun::Checkpoint SimulatorRun::checkpoint() {
+    const CommandLog::Mark& log = commandLog().mark();
+    return {{simulator(), m_runner ? m_runner->checkers() : *m_suite, m_lastSeq, log.stepCount, log.events, log.source}, log};
 }
 
 void SimulatorRun::limitReplayTraceSize() {
@@ -105,9 +136,8 @@ void SimulatorRun::releaseRunner() {
     m_report = m_runner->report();
     m_isInterrupted = m_hasUserCommand && !m_isLesson && (m_failure || !m_runner->finished());
     m_lessonPosition = m_runner->lessonPosition();
-    auto [simulator, suite] = std::move(*m_runner).release();
-    m_simulator.emplace(std::move(simulator));
-    m_suite.emplace(std::move(suite));
+    m_simulator.emplace(std::move(m_runner->simulator()));
+    m_suite.emplace(m_runner->checkers());
     m_runner.reset();
     if (m_simulator->now() < m_scenarioEndTime) m_simulator->runUntil(m_scenarioEndTime);
 }
@@ -179,26 +209,16 @@ bool SimulatorRun::step() {
     return moved;
 }
 
-namespace {
-
-/// Returns true for client commands, as opposed to commands that affect nodes, links or timers.
-bool isClientCommand(const command::Command& command) {
-    const auto isOne = [&]<class... Of>() { return (std::holds_alternative<Of>(command) || ...); };
-    return isOne.operator()<command::StartClient, command::ClientRequest, command::ClientAction, command::NameClient,
-                            command::RunRecipe, command::Propose>();
-}
-
-}  // namespace
-
 Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
     const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     if (m_runner && source == trace::CommandSource::User && m_runner->isOffTask(resolved))
         return Error{{}, scenario::OffTaskError};
     takeCommands();
+    const CommandLog::Mark before = m_log.mark();
     // Log the command before executing it, so that a failure report ends with the command that caused it.
     m_log.add(scenario::makeExecutedCommand(simulator(), command, source), keepAlive);
     auto response = simulator().execute(command, source);
-    if (!response) m_log.dropLast();
+    if (!response) m_log.truncate(before);
     if (response) recordRename(command, source);
     if (!m_runner) return response;
     m_runner->collectTrace();
@@ -233,11 +253,12 @@ trace::Batch SimulatorRun::takeBatch() {
     trace::Batch out = std::exchange(m_batch, {});
     if (m_runner) {
         append(out, m_runner->takeBatch());
-        return out;
+    } else {
+        trace::Batch fresh = m_simulator->takeBatch();
+        m_suite->observe(fresh, m_simulator->tables());
+        append(out, std::move(fresh));
     }
-    trace::Batch fresh = m_simulator->takeBatch();
-    m_suite->observe(fresh, m_simulator->tables());
-    append(out, std::move(fresh));
+    if (!out.records.empty()) m_lastSeq = out.records.back().seq;
     return out;
 }
 

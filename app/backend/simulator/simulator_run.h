@@ -13,10 +13,18 @@ namespace qs::app {
 
 class SimulatorRun {
 public:
+    struct Checkpoint {
+        scenario::RunnerCheckpoint state;
+        CommandLog::Mark log;
+    };
+
     explicit SimulatorRun(const sim::SimulatorConfig& config);
     /// The scenario must have no branches. With `end`, it ends there, as described in BranchControl::rewindTo().
     /// Calling QThread::requestInterruption() on the current thread cancels the scenario.
     explicit SimulatorRun(const scenario::Scenario& scenario, const std::optional<Cursor>& end = {});
+    /// Like the previous constructor, but skips everything before `start`. `scenario`, `start` and `log` are the
+    /// toScenario(), checkpoint() and commandLog() of one run. Requires: `start` precedes the record of `end`.
+    SimulatorRun(const scenario::Scenario& scenario, const Cursor& end, const Checkpoint& start, CommandLog log);
     SimulatorRun(SimulatorRun&&) = default;
 
     sim::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
@@ -88,6 +96,10 @@ public:
     }
     /// Returns a scenario that reproduces the run up to now, or an error if the run is too long.
     Result<scenario::Scenario> toScenario();
+    /// Copies the state of the run. Requires: nothing has run since takeBatch().
+    Checkpoint checkpoint();
+    /// Returns the sequence number of the last record that takeBatch() has returned, or 0.
+    std::uint64_t lastSeq() const { return m_lastSeq; }
 
 private:
     void takeCommands();
@@ -101,6 +113,7 @@ private:
     std::optional<sim::Simulator> m_simulator;
     std::optional<check::CheckerSuite> m_suite;
     CommandLog m_log;
+    std::uint64_t m_lastSeq = 0;
     VirtualTime m_scenarioEndTime;    ///< the time to advance to when the scenario ends
     LessonPosition m_lessonPosition;  ///< position at which the lesson ended
     trace::Batch m_batch;             ///< the scenario's final trace batch, kept until takeBatch() returns it

@@ -3,8 +3,6 @@
 #include <QDir>
 #include <algorithm>
 
-#include "engine/base/check.h"
-
 namespace qs::app {
 
 void SpooledText::append(std::string_view text) {
@@ -13,7 +11,7 @@ void SpooledText::append(std::string_view text) {
 }
 
 void SpooledText::truncate(std::size_t size) {
-    QS_CHECK(size >= m_spooled);
+    m_spooled = std::min(m_spooled, size);
     m_tail.resize(size - m_spooled);
 }
 

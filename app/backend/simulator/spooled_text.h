@@ -18,7 +18,7 @@ public:
 
     std::size_t size() const { return m_spooled + m_tail.size(); }
     void append(std::string_view text);
-    /// Truncates the text to `size` bytes, which must be its size before the last append().
+    /// Requires: `size` is at most size().
     void truncate(std::size_t size);
     /// Returns the whole text, or only the in-memory tail if the file cannot be read.
     std::string read() const;

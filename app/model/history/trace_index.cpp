@@ -35,7 +35,7 @@ void TraceIndex::applyUpdate(const HistoryUpdate& update) {
     m_extent = update.extent;
     if (update.isNewRun) {
         m_past.reset();
-        m_violations.clear();
+        std::erase_if(m_violations, [&](const trace::Violation& each) { return each.recordSeq > update.sharedSeq; });
         m_appliedAfter = UINT64_MAX;  // No projection may keep its state.
     }
     if (update.checkpoint) {

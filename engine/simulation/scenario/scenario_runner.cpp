@@ -38,13 +38,22 @@ ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const comma
     return {simulator.now(), simulator.handledEventCount(), next && *next <= simulator.now(), source, command};
 }
 
-ScenarioRunner::ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode, std::uint64_t endSeq)
+ScenarioRunner::ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode, std::uint64_t endSeq, const RunnerCheckpoint* start)
     : m_scenario(selectBranch(scenario, 0)),
-      m_simulator(m_scenario.config),
-      m_suite(m_simulator.ensembleSettings()),
+      m_simulator(start ? start->simulator : sim::Simulator(m_scenario.config)),
+      m_suite(start ? start->checkers : check::CheckerSuite(m_simulator.ensembleSettings())),
       m_transcriptMode(transcriptMode),
       m_endSeq(endSeq) {
+    if (start) {
+        m_lastSeq = start->lastSeq;
+        m_next = start->nextStep;
+        m_started = true;
+        m_stepStart = m_simulator.now();
+        m_stepStartEvents = start->stepStartEvents;
+        m_source = start->source;
+    }
     collectTrace();
+    if (start) runSteps();
 }
 
 ScenarioReport ScenarioRunner::report() const {

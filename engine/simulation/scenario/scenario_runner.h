@@ -32,6 +32,17 @@ struct ExecutedCommand {
 ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
                                     trace::CommandSource source);
 
+/// A point from which a runner can continue a scenario. The scenario must consist only of commands, captions and steps
+/// that advance the simulation, because the state of expectations and lessons is not saved.
+struct RunnerCheckpoint {
+    sim::Simulator simulator;
+    check::CheckerSuite checkers;
+    std::uint64_t lastSeq = 0;          ///< The last trace record before this point.
+    std::size_t nextStep = 0;           ///< The index of the first step that is not done.
+    std::uint64_t stepStartEvents = 0;  ///< The number of events that had been handled when that step began.
+    trace::CommandSource source = trace::CommandSource::Scenario;
+};
+
 class ScenarioRunner {
 public:
     /// Selects what the transcript includes. Narration includes only the scenario's own lines. Full adds violations and
@@ -39,9 +50,9 @@ public:
     enum class TranscriptMode { Full, Narration };
 
     /// If the scenario has branches, runs the first one. The scenario ends early after the event or command that
-    /// produces the record `endSeq`.
+    /// produces the record `endSeq`. With `start`, the trace and the transcript begin there.
     explicit ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode = TranscriptMode::Full,
-                            std::uint64_t endSeq = UINT64_MAX);
+                            std::uint64_t endSeq = UINT64_MAX, const RunnerCheckpoint* start = nullptr);
 
     /// Limits further growth of the trace to `records` records. Exceeding the limit fails the current step. Use this if
     /// the whole trace is kept in memory. `purpose` completes the error message, for example "for a screenshot".
@@ -99,9 +110,7 @@ public:
     const sim::Simulator& simulator() const { return m_simulator; }
     /// Returns the simulator, so that the caller can execute its own commands between steps.
     sim::Simulator& simulator() { return m_simulator; }
-    /// Releases the simulator and its checkers so that they can continue without the scenario. The runner must not be
-    /// used afterward.
-    std::pair<sim::Simulator, check::CheckerSuite> release() && { return {std::move(m_simulator), std::move(m_suite)}; }
+    const check::CheckerSuite& checkers() const { return m_suite; }
     const Scenario& scenario() const { return m_scenario; }
     /// Returns the commands and narrations since the last call. A failure message counts as a narration.
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }

@@ -1,6 +1,7 @@
 #include "engine/trace/recording/recorder.h"
 
 #include <algorithm>
+#include <span>
 
 #include "engine/trace/record/fields.h"
 #include "engine/trace/recording/compaction.h"
@@ -125,6 +126,43 @@ void Recorder::startSegment() {
     m_recording.startSegment(std::move(next));
     while (m_sizes.size() > m_recording.lastSegment() - m_recording.firstSegment())
         m_sizes.pop_front();
+}
+
+// --- Truncation ------------------------------------------------------------------------------------------------------
+
+Recorder::Mark Recorder::mark() const {
+    const Segment& current = m_recording.currentSegment();
+    return {m_recording.lastSegment(), current.summary, current.checkerStatuses, current.tables.texts().size(),
+            current.tables.txns().size(), current.narrations.size(), current.violations.size(), m_defined, m_bytes, m_checkpointBytes};
+}
+
+bool Recorder::truncate(const Mark& mark) {
+    if (mark.segment < m_recording.firstSegment()) return false;
+    const auto source = m_recording.segment(mark.segment);
+    const auto previous = mark.segment > m_recording.firstSegment() ? m_recording.segment(mark.segment - 1) : Result<SegmentPtr>(SegmentPtr());
+    if (!source || !previous) return false;
+    const Segment& whole = **source;
+    auto kept = std::make_shared<Segment>();
+    kept->summary = mark.summary;
+    kept->checkpoint = whole.checkpoint;
+    kept->checkerStatuses = mark.checkerStatuses;
+    for (const TextDefinition& text : std::span(whole.tables.texts()).first(mark.textCount))
+        kept->tables.add(text);
+    for (const TxnDefinition& txn : std::span(whole.tables.txns()).first(mark.txnCount))
+        kept->tables.add(txn);
+    const auto copyFirst = [](const auto& from, std::size_t count, auto& to) {
+        to.assign(from.begin(), from.begin() + static_cast<std::ptrdiff_t>(count));
+    };
+    copyFirst(whole.records, mark.summary.lastSeq + 1 - mark.summary.firstSeq, kept->records);
+    copyFirst(whole.narrations, mark.narrationCount, kept->narrations);
+    copyFirst(whole.violations, mark.violationCount, kept->violations);
+    m_sizes.resize(m_sizes.size() - (m_recording.lastSegment() - mark.segment));
+    m_recording.replaceFrom(mark.segment, std::move(kept));
+    m_previous = *previous;
+    m_defined = mark.defined;
+    m_bytes = mark.bytes;
+    m_checkpointBytes = mark.checkpointBytes;
+    return true;
 }
 
 // --- Table entries ---------------------------------------------------------------------------------------------------

@@ -11,6 +11,27 @@ class Recorder {
 public:
     static constexpr std::size_t DefaultSegmentRecords = 8'192;
 
+    /// The number of texts and transactions that the trace has defined up to some point.
+    struct TableSizes {
+        std::uint32_t texts = 0;
+        std::uint32_t txns = 0;
+    };
+    /// The state of the recorder between two batches.
+    struct Mark {
+        std::size_t segment = 0;
+        SegmentSummary summary;
+        std::vector<CheckerStatus> checkerStatuses;
+        // The lengths of the segment's lists.
+        std::size_t textCount = 0;
+        std::size_t txnCount = 0;
+        std::size_t narrationCount = 0;
+        std::size_t violationCount = 0;
+        // The values of the recorder's members.
+        TableSizes defined;
+        std::size_t bytes = 0;
+        std::size_t checkpointBytes = 0;
+    };
+
     /// A segment ends after about `segmentRecords` records. It ends earlier if its transactions are large, and later if
     /// its checkpoint is large, so that the cost of checkpoints stays proportional to the length of the trace.
     /// Requires: `recording` is new and outlives the recorder.
@@ -19,13 +40,12 @@ public:
     /// Requires: the caller appends every batch of the trace, in order.
     void append(const Batch& batch);
 
-private:
-    /// The number of texts and transactions that the trace had defined at the end of a segment.
-    struct TableSizes {
-        std::uint32_t texts = 0;
-        std::uint32_t txns = 0;
-    };
+    Mark mark() const;
+    /// Discards everything after `mark`, so that the trace can continue from there. Returns false and changes nothing if
+    /// the mark's segment has been dropped or cannot be read. Invalidates later marks and all TraceWindows.
+    bool truncate(const Mark& mark);
 
+private:
     void appendRecord(const Record& record);
     void startSegment();
     /// Adds the next new entry of the batch to the current segment.

@@ -150,6 +150,14 @@ void Recording::startSegment(std::shared_ptr<Segment> next) {
     dropOldSegments();
 }
 
+void Recording::replaceFrom(std::size_t number, std::shared_ptr<Segment> current) {
+    m_recent.resize(m_recent.size() - std::min(m_recent.size(), lastSegment() + 1 - number));
+    m_entries.resize(number - m_firstSegment);
+    m_entries.push_back({current->summary, {}});
+    m_recent.push_back(std::move(current));
+    m_lastRead.reset();
+}
+
 std::optional<Error> Recording::store(const Segment& segment, FileRange& block) {
     const auto bytes = encodeBlock(segment);
     if (!bytes) return bytes.error();

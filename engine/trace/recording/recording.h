@@ -69,6 +69,8 @@ public:
     /// Writes the current segment to disk, and makes `next` the current one. After a write error, all files are
     /// released, because the servers may need the space. Only the newest segments are kept from then on.
     void startSegment(std::shared_ptr<Segment> next);
+    /// Replaces the segment `number` and all later ones with `current`. Their blocks keep their space in the files.
+    void replaceFrom(std::size_t number, std::shared_ptr<Segment> current);
     void setMaxDiskBytes(std::uint64_t bytes);
 
     /// Returns the bytes of a file that contains the recording as it is now. Another thread may read them.

@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include "app/backend/api/branch_tree.h"
+#include "app/backend/simulator/run_checkpoints.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "engine/trace/stream/stream_hash.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -136,6 +137,52 @@ private:
     std::vector<std::string> m_traces{1};
 };
 
+/// Records a trace in memory. Its segments are so short that most truncations must read one back from a file.
+class MemoryStore : public TraceStore {
+public:
+    explicit MemoryStore(const trace::EnsembleSettings& settings) : m_header{settings} { clear(); }
+
+    void append(const trace::Batch& batch) { m_recorder->append(batch); }
+    trace::Recorder::Mark mark() const override { return m_recorder->mark(); }
+    bool beginRun(const trace::Recorder::Mark* shared) override {
+        if (shared && m_recorder->truncate(*shared)) return true;
+        clear();
+        return false;
+    }
+    /// Returns the trace and the results of the checkers, as a user who saves and opens the recording would get them.
+    std::string contents() const {
+        const trace::RecordingFilePtr file = trace::makeMemoryFile();
+        for (const auto ranges = m_recording->contents(); const trace::FileRange& range : *ranges)
+            (void)file->append(range.file->read(range.offset, range.size).value());
+        auto saved = trace::Recording::open(file, check::initialStatuses(m_header.settings.protocol)).value();
+        std::string out;
+        const trace::Batch all = trace::TraceWindow(saved, 0).read(SIZE_MAX).batch;
+        trace::StreamWriter(out, m_header.settings).write(all);
+        out += digest(all, m_header.settings).toStdString() + std::to_string(saved.violations().size());
+        for (const trace::CheckerStatus& status : mark().checkerStatuses)
+            out += ' ' + std::to_string(status.evaluationCount);
+        return out;
+    }
+
+private:
+    void clear() {
+        constexpr std::size_t SegmentRecords = 100;
+        m_recording.emplace(m_header, [] { return Result<trace::RecordingFilePtr>(trace::makeMemoryFile()); }, UINT64_MAX);
+        m_recorder.emplace(*m_recording, SegmentRecords);
+    }
+
+    trace::RecordingHeader m_header;
+    std::optional<trace::Recording> m_recording;
+    std::optional<trace::Recorder> m_recorder;
+};
+
+/// Sanitizers make the simulator about twenty times slower.
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+constexpr std::uint64_t PropertyRuns = 25;
+#else
+constexpr std::uint64_t PropertyRuns = 500;
+#endif
+
 }  // namespace
 
 class TstSavedRuns : public QObject {
@@ -200,7 +247,7 @@ private slots:
     }
 
     void branchesAreIndependentAndReopenUnchanged() {
-        for (std::uint64_t seed = 1; seed <= 500; ++seed) {
+        for (std::uint64_t seed = 1; seed <= PropertyRuns; ++seed) {
             RandomTree tree(seed);
             QString fault;
             for (int i = 0; i < 5 && fault.isEmpty(); ++i)
@@ -208,6 +255,57 @@ private slots:
             if (fault.isEmpty()) fault = tree.reopen();
             QVERIFY2(fault.isEmpty(), qPrintable(u"seed %1: %2"_s.arg(seed).arg(fault)));
         }
+    }
+
+    /// Forks each run three times. A branch that starts from a checkpoint must have the same trace and the same command
+    /// log as a branch that is replayed from the start.
+    void checkpointsDoNotChangeBranches() {
+        std::uint64_t resumedCount = 0;
+        for (std::uint64_t seed = 1; seed <= PropertyRuns / 2; ++seed) {
+            Rng rng(seed);
+            std::optional<test::RandomRun> live(seed);
+            const trace::EnsembleSettings settings = live->run.simulator().ensembleSettings();
+            MemoryStore store(settings);
+            RunCheckpoints checkpoints(store, 1 + rng.uniformBelow(100));
+            std::vector<VirtualTime> times;  // of each record
+            const auto record = [&](const trace::Batch& batch, SimulatorRun& run) {
+                store.append(batch);
+                for (const trace::Record& each : batch.records)
+                    times.push_back(each.at);
+                checkpoints.update(run);
+            };
+            for (int fork = 0; fork < 3; ++fork) {
+                while (const auto batch = live->advance())
+                    record(*batch, live->run);
+                const std::size_t seq = times.size() - rng.uniformBelow(times.size() / 2);
+                const Cursor end{times[seq - 1], seq};
+                const scenario::Scenario parent = live->run.toScenario().value();
+                const SimulatorRun::Checkpoint* start = checkpoints.rewind(seq);
+                times.resize(start ? start->state.lastSeq : 0);
+                resumedCount += start ? 1 : 0;
+                SimulatorRun child = start ? SimulatorRun(parent, end, *start, std::move(live->run.commandLog()))
+                                           : SimulatorRun(parent, end);
+                do {
+                    for (std::uint64_t i = rng.uniformBelow(30); i > 0 && child.isPlayingScenario(); --i)
+                        child.step();
+                    record(child.takeBatch(), child);
+                } while (child.isPlayingScenario());
+                record(child.takeBatch(), child);
+
+                SimulatorRun expected(parent, end);
+                while (expected.isPlayingScenario())
+                    expected.step();
+                MemoryStore expectedStore(settings);
+                expectedStore.append(expected.takeBatch());
+                const QString where = u"seed %1, fork %2"_s.arg(seed).arg(fork);
+                QVERIFY2(store.contents() == expectedStore.contents(), qPrintable(where));
+                QVERIFY2(child.toScenario()->steps == expected.toScenario()->steps, qPrintable(where));
+                live.emplace(rng.next() % 1'000'000);
+                std::destroy_at(&live->run);
+                std::construct_at(&live->run, std::move(child));
+            }
+        }
+        QVERIFY2(resumedCount > PropertyRuns / 2, "too few branches started from a checkpoint");
     }
 
     /// The parser limits the text that shared steps add, but that must not limit the size of a saved tree.

@@ -179,7 +179,8 @@ private slots:
         ScenarioRunner ended(read(Writes));
         ended.run();
         (void)ended.takeBatch();
-        auto [simulator, suite] = std::move(ended).release();
+        sim::Simulator simulator = ended.simulator();
+        check::CheckerSuite suite = ended.checkers();
         simulator.runUntil(end);
         auto rest = simulator.takeBatch();
         suite.observe(rest, simulator.tables());
