@@ -32,8 +32,8 @@ qs_module(backend/local USES engine/base engine/base/io engine/base/platform eng
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
           common backend/api backend/net)
 qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config common backend/net backend/local)
-qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants backend/api
-          backend/net backend/local backend/cluster)
+qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants common
+          backend/api backend/net backend/local backend/cluster)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net)
 qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/invariants common
           backend/api backend/net)

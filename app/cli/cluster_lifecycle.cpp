@@ -9,6 +9,7 @@
 #include "app/backend/daemon/daemon_backend.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
+#include "app/common/plain_error.h"
 #include "app/model/store/text.h"
 #include "engine/base/phrases.h"
 

@@ -13,6 +13,7 @@
 #include "app/backend/net/client_socket.h"
 #include "app/backend/net/listen_address.h"
 #include "app/cli/diagnostic.h"
+#include "app/common/plain_error.h"
 #include "engine/base/platform/platform.h"
 #include "engine/base/printable.h"
 
@@ -247,7 +248,7 @@ void HeadlessRun::endAfterProgram(int status) {
         std::vector<scenario::ScenarioStep>& steps = played.steps.detach();
         steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(report.completedStepCount),
                      {0, 0, scenario::RunCommand{m_program.arguments.first().toStdString()}});
-        report.failure = Error{{}, m_programFailure.toStdString()};
+        report.failure = plainError(m_programFailure);
         report.isRealTime = !m_capabilities.hasTimeControl;
     } else if (!m_programFailure.isEmpty()) {
         printError(m_programFailure.toStdString());

@@ -12,12 +12,10 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-std::vector<BranchInfo> branchInfosOf(const BranchTree& tree) {
-    std::vector<BranchInfo> out;
-    for (const scenario::BranchHeader& each : tree.headers())
-        out.push_back(
-            {each.name.text.empty() ? BilingualText{BranchController::tr("original").toStdString()} : each.name,
-             each.parent, each.forkTime});
+std::vector<BranchHeader> namedHeadersOf(const BranchTree& tree) {
+    std::vector<BranchHeader> out = tree.headers();
+    for (BranchHeader& each : out)
+        if (each.name.text.empty()) each.name = {BranchController::tr("original").toStdString()};
     return out;
 }
 
@@ -75,7 +73,7 @@ BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& 
       m_window(window),
       m_tree(std::move(tree)),
       m_pagerOptions(std::move(pagerOptions)) {
-    m_tree.rename(0, branchInfosOf(m_tree).front().name);
+    m_tree.rename(0, namedHeadersOf(m_tree).front().name);
     connect(&m_state, &BranchState::forkRequested, this, &BranchController::fork);
     connect(&m_state, &BranchState::switchRequested, this, [this](std::size_t index) {
         request({index, {m_run.index.isLive() ? VirtualTime::never() : m_run.index.now()}});
@@ -122,7 +120,7 @@ void BranchController::setPainting(bool on) {
 }
 
 void BranchController::publish() {
-    m_state.setBranches(branchInfosOf(m_tree), m_tree.current(), m_tree.isFull());
+    m_state.setBranches(namedHeadersOf(m_tree), m_tree.current(), m_tree.isFull());
 }
 
 void BranchController::fork(bool isActionPending) {

@@ -13,7 +13,7 @@
 namespace qs::app {
 
 /// Describes the branches for the views. An unnamed branch is called "original".
-std::vector<BranchInfo> branchInfosOf(const BranchTree& tree);
+std::vector<BranchHeader> namedHeadersOf(const BranchTree& tree);
 
 class BranchController : public QObject {
     Q_OBJECT

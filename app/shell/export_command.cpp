@@ -43,16 +43,16 @@ Result<ExportRequest> requestFor(const CommandLineOptions& options) {
 /// Returns the saved view, with the changes that the options ask for.
 Result<scenario::SavedView> viewFor(const CommandLineOptions& options, const scenario::Scenario& file) {
     for (const QString& name : {options.branch, options.besideBranch}) {
-        if (name.isEmpty() || findBranch(file.branches, name.toStdString())) continue;
+        if (name.isEmpty() || scenario::findBranch(file.branches, name.toStdString())) continue;
         std::string known;
-        for (const scenario::BranchHeader& each : file.branches)
+        for (const BranchHeader& each : file.branches)
             known += (known.empty() ? "; the branches are " : ", ") + scenario::formatQuotedText({each.name.text});
         return Error{file.file, "no such branch: " + name.toStdString() + known};
     }
     scenario::SavedView out = file.view.value_or(scenario::SavedView());
-    if (!options.branch.isEmpty()) out = {*findBranch(file.branches, options.branch.toStdString())};
+    if (!options.branch.isEmpty()) out = {*scenario::findBranch(file.branches, options.branch.toStdString())};
     if (!options.besideBranch.isEmpty())
-        out.besideBranch = findBranch(file.branches, options.besideBranch.toStdString());
+        out.besideBranch = scenario::findBranch(file.branches, options.besideBranch.toStdString());
     if (out.besideBranch == out.branch) return Error{{}, "a branch cannot be shown beside itself"};
     if (options.exportTime) out.time = options.exportTime;
     if (options.exportTime) out.recordSeq = 0;
@@ -105,7 +105,7 @@ int runExport(const CommandLineOptions& options) {
     LiveStatus live;
     ReadOnlySink sink;
     live.setAppearance({theme.theme(), false});
-    live.branches().setBranches(branchInfosOf(tree), tree.current(), false);
+    live.branches().setBranches(namedHeadersOf(tree), tree.current(), false);
     run.viewState.setSequenceDiagramShown(view->showsSequenceDiagram);
     run.viewState.displayZnode(toQString(view->znode));
     QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] { run.seekToCursor(); });

@@ -182,7 +182,7 @@ private slots:
         if (!file.contains("/resources/")) return;
         const scenario::Scenario s = read(file);
         std::vector<BilingualText> texts{s.name, s.question};
-        for (const scenario::BranchHeader& branch : s.branches)
+        for (const BranchHeader& branch : s.branches)
             texts.push_back(branch.name);
         std::size_t textCount = 0;
         for (const scenario::ScenarioStep& step : s.steps) {

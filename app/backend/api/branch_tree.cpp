@@ -40,9 +40,9 @@ void BranchTree::rename(std::size_t index, const BilingualText& name) {
 
 void BranchTree::remove(std::size_t index) {
     // The children move to the parent. If there is none, the first child becomes the parent of the others.
-    scenario::BranchHeader origin = m_headers[index];
+    BranchHeader origin = m_headers[index];
     for (std::size_t i = index + 1; i < m_headers.size(); ++i) {
-        scenario::BranchHeader& child = m_headers[i];
+        BranchHeader& child = m_headers[i];
         if (child.parent != index) continue;
         child.parent = origin.parent;
         if (!origin.parent) origin = {{}, i, child.forkTime};
@@ -50,7 +50,7 @@ void BranchTree::remove(std::size_t index) {
     }
     m_headers.erase(m_headers.begin() + static_cast<std::ptrdiff_t>(index));
     m_runs.erase(m_runs.begin() + static_cast<std::ptrdiff_t>(index));
-    for (scenario::BranchHeader& each : m_headers)
+    for (BranchHeader& each : m_headers)
         if (each.parent && *each.parent > index) --*each.parent;
     if (m_current > index) --m_current;
 }

@@ -15,7 +15,7 @@ public:
     /// Requires: `current` is the index of a branch of `file`, or 0 if it has no branches.
     BranchTree(const scenario::Scenario& file, std::size_t current);
 
-    const std::vector<scenario::BranchHeader>& headers() const { return m_headers; }
+    const std::vector<BranchHeader>& headers() const { return m_headers; }
     std::size_t current() const { return m_current; }
     /// The run of the current branch is outdated once the simulator has continued it.
     const scenario::Scenario& runOf(std::size_t index) const { return m_runs[index]; }
@@ -35,7 +35,7 @@ public:
     scenario::Scenario toScenario(const scenario::Scenario& currentRun) const;
 
 private:
-    std::vector<scenario::BranchHeader> m_headers{1};
+    std::vector<BranchHeader> m_headers{1};
     std::vector<scenario::Scenario> m_runs{1};  ///< One for each header.
     std::size_t m_current = 0;
 };

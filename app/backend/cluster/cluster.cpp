@@ -14,6 +14,7 @@
 #include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/server_files.h"
 #include "app/backend/net/port_block.h"
+#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/io/read_file.h"

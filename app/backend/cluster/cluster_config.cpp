@@ -8,6 +8,7 @@
 #include <set>
 
 #include "app/backend/net/port_block.h"
+#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/io/read_file.h"
@@ -95,7 +96,7 @@ Result<QString> applyChange(const QString& text, const ConfigChange& change, int
     for (const QString& setting : std::as_const(settings)) {
         const auto match = assignment.match(setting);
         if (!match.hasMatch() || config::continuesOnNextLine(setting.toStdString()))
-            return Error{{}, ClusterConfig::tr("expected KEY=VALUE, found '%1'").arg(setting).toStdString()};
+            return plainError(ClusterConfig::tr("expected KEY=VALUE, found '%1'").arg(setting));
         const QString key = bareKey(match.captured(1).toStdString());
         if (!isEditableKey(key)) return fixedKeyError(key);
         const int port = key == AdminPortKey || key == MetricsPortKey ? match.captured(2).toUShort() : 0;

@@ -5,6 +5,7 @@
 
 #include "app/backend/daemon/socket_address.h"
 #include "app/backend/net/listen_address.h"
+#include "app/common/plain_error.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
@@ -16,7 +17,7 @@ std::optional<Error> DaemonConnection::checkRunning(const Cluster& cluster) {
         state == Cluster::State::Stopped
             ? tr("cluster '%1' is stopped; start it with 'quorumscope cluster start %1'")
             : tr("the daemon of cluster '%1' exited unexpectedly; start it with 'quorumscope cluster start %1'");
-    return Error{{}, message.arg(cluster.name()).toStdString()};
+    return plainError(message.arg(cluster.name()));
 }
 
 Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& cluster, int timeoutMs) {

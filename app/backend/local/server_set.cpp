@@ -209,10 +209,6 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
 
 }  // namespace
 
-Error plainError(const QString& message) {
-    return {{}, message.toStdString()};
-}
-
 Error fileError(const QString& path, const QString& what) {
     return {path.toStdString(), what.toStdString()};
 }

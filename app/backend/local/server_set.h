@@ -77,8 +77,6 @@ struct ServerSet {
     QStringList urls(QUrl ServerEntry::*which) const;
 };
 
-/// Returns an error without a location.
-Error plainError(const QString& message);
 /// Returns an error about `path`.
 Error fileError(const QString& path, const QString& what);
 /// Returns the server configurations in `directory` or up to three levels below it. They are recognized by their

@@ -196,8 +196,7 @@ void HistoryPager::sendUpdates() {
             if (!part.checkpoint) continue;
         } else if (canRead()) {
             const std::uint64_t backlog = endSeq() - m_window->lastSeq();
-            const bool isLarge =
-                isUrgent() || (!m_cursor && backlog > NoticeableBacklogRecords);
+            const bool isLarge = isUrgent() || (!m_cursor && backlog > NoticeableBacklogRecords);
             part = m_window->read(isLarge ? RecordsPerLargeUpdate : RecordsPerUpdate);
         }
         if (m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second)

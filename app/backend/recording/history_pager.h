@@ -77,7 +77,7 @@ private:
     std::optional<trace::Batch> m_unsent;
     std::shared_ptr<const std::vector<trace::SegmentSummary>> m_summaries;
     bool m_isIncomplete = false;
-    bool m_isNewRun = false;  ///< Set for the next update if the backend has replaced its run.
+    bool m_isNewRun = false;        ///< Set for the next update if the backend has replaced its run.
     std::uint64_t m_sharedSeq = 0;  ///< The last record that the run shares with the previous one, or 0.
     /// The segments that could not be read. No window starts with one of them.
     std::set<std::size_t> m_damagedSegments;

@@ -59,8 +59,10 @@ SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const std::option
     if (end) checkScenarioEnd();
 }
 
-SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const Cursor& end, const Checkpoint& start, CommandLog log)
-    : m_runner(std::in_place, scenario, scenario::ScenarioRunner::TranscriptMode::Narration, end.recordSeq, &start.state),
+SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const Cursor& end, const Checkpoint& start,
+                           CommandLog log)
+    : m_runner(std::in_place, scenario, scenario::ScenarioRunner::TranscriptMode::Narration, end.recordSeq,
+               &start.state),
       m_log(std::move(log)),
       m_lastSeq(start.state.lastSeq),
       m_scenarioEndTime(end.time) {
@@ -72,7 +74,8 @@ SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const Cursor& end
 
 SimulatorRun::Checkpoint SimulatorRun::checkpoint() {
     const CommandLog::Mark& log = commandLog().mark();
-    return {{simulator(), m_runner ? m_runner->checkers() : *m_suite, m_lastSeq, log.stepCount, log.events, log.source}, log};
+    return {{simulator(), m_runner ? m_runner->checkers() : *m_suite, m_lastSeq, log.stepCount, log.events, log.source},
+            log};
 }
 
 void SimulatorRun::limitReplayTraceSize() {

@@ -35,7 +35,7 @@ std::vector<BranchFork> BranchState::forksOfCurrent() const {
     return out;
 }
 
-void BranchState::setBranches(std::vector<BranchInfo> branches, std::size_t current, bool isFull) {
+void BranchState::setBranches(std::vector<BranchHeader> branches, std::size_t current, bool isFull) {
     m_branches = std::move(branches);
     m_current = current;
     m_isFull = isFull;

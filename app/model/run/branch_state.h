@@ -5,18 +5,11 @@
 #include <optional>
 #include <vector>
 
-#include "engine/base/bilingual_text.h"
-#include "engine/base/virtual_time.h"
+#include "engine/base/branch_header.h"
 
 namespace qs::app {
 
 class BranchComparison;
-
-struct BranchInfo {
-    BilingualText name;
-    std::optional<std::size_t> parent = {};  ///< The index of the branch that this one was forked from.
-    VirtualTime forkTime = {};
-};
 
 /// The time at which `branch` was forked from its parent.
 struct BranchFork {
@@ -34,7 +27,7 @@ public:
     };
 
     /// There is always at least one branch.
-    const std::vector<BranchInfo>& all() const { return m_branches; }
+    const std::vector<BranchHeader>& all() const { return m_branches; }
     std::size_t current() const { return m_current; }
     Mode mode() const { return m_mode; }
     /// Returns true if no further branch can be created.
@@ -51,7 +44,7 @@ public:
     /// Returns the forks in the history of the current branch.
     std::vector<BranchFork> forksOfCurrent() const;
 
-    void setBranches(std::vector<BranchInfo> branches, std::size_t current, bool isFull);
+    void setBranches(std::vector<BranchHeader> branches, std::size_t current, bool isFull);
     void setMode(Mode mode);
     /// The caller may destroy the previous comparison as soon as this function returns.
     void setComparison(BranchComparison* comparison);
@@ -75,7 +68,7 @@ signals:
     void comparisonRequested(std::optional<std::size_t> index);
 
 private:
-    std::vector<BranchInfo> m_branches{1};
+    std::vector<BranchHeader> m_branches{1};
     std::size_t m_current = 0;
     Mode m_mode = Mode::Unavailable;
     bool m_isFull = false;

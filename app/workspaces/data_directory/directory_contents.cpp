@@ -3,6 +3,8 @@
 #include <QDir>
 #include <algorithm>
 
+#include "app/common/plain_error.h"
+
 namespace qs::app {
 
 namespace {
@@ -35,7 +37,7 @@ public:
         QFile file(m_paths.at(name));
         const bool isReady = file.open(QIODevice::ReadOnly | QIODevice::Unbuffered) && file.seek(qint64(offset));
         const qint64 count = isReady ? file.read(into.data(), std::ssize(into)) : -1;
-        if (count < 0) return Error{{}, file.errorString().toStdString()};
+        if (count < 0) return plainError(file.errorString());
         return static_cast<std::size_t>(count);
     }
 
@@ -55,7 +57,7 @@ bool isDataDirectoryPath(const QString& path) {
 std::optional<Error> DirectoryContents::search(const QString& path) {
     const QFileInfo start(path);
     QStringList level{start.isDir() ? start.absoluteFilePath() : start.absolutePath()};
-    if (!QDir(level.first()).isReadable()) return Error{{}, tr("Cannot read %1.").arg(level.first()).toStdString()};
+    if (!QDir(level.first()).isReadable()) return plainError(tr("Cannot read %1.").arg(level.first()));
     bool isFound = false;
     for (qsizetype searched = 0; !isFound && !level.isEmpty() && searched < MaxSearchedDirectories;) {
         QStringList next;
@@ -79,7 +81,7 @@ std::optional<Error> DirectoryContents::search(const QString& path) {
         level = next;
     }
     if (isFound) return std::nullopt;
-    return Error{{}, tr("No ZooKeeper snapshots or transaction logs were found in %1.").arg(path).toStdString()};
+    return plainError(tr("No ZooKeeper snapshots or transaction logs were found in %1.").arg(path));
 }
 
 Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,

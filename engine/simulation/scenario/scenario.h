@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "engine/base/bilingual_text.h"
+#include "engine/base/branch_header.h"
 #include "engine/base/lesson.h"
 #include "engine/base/result.h"
 #include "engine/simulation/simulator/simulator.h"
@@ -276,14 +277,6 @@ struct ScenarioParameter {
 using ParameterOverrides = std::map<std::string, std::string, std::less<>>;
 
 inline constexpr std::size_t MaxBranches = 100;
-
-/// The line `branch TEXT [from NAME at TIME]`. The origin only describes the branch, and does not affect its run.
-struct BranchHeader {
-    BilingualText name;
-    std::optional<std::size_t> parent = {};  ///< The index of the earlier branch that this one was forked from.
-    VirtualTime forkTime = {};
-    bool operator==(const BranchHeader&) const = default;
-};
 
 /// The `view` line of a saved run, which records what was on screen. It does not affect the run.
 struct SavedView {

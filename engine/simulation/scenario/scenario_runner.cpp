@@ -38,7 +38,8 @@ ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const comma
     return {simulator.now(), simulator.handledEventCount(), next && *next <= simulator.now(), source, command};
 }
 
-ScenarioRunner::ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode, std::uint64_t endSeq, const RunnerCheckpoint* start)
+ScenarioRunner::ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode, std::uint64_t endSeq,
+                               const RunnerCheckpoint* start)
     : m_scenario(selectBranch(scenario, 0)),
       m_simulator(start ? start->simulator : sim::Simulator(m_scenario.config)),
       m_suite(start ? start->checkers : check::CheckerSuite(m_simulator.ensembleSettings())),

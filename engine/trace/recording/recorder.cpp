@@ -132,14 +132,23 @@ void Recorder::startSegment() {
 
 Recorder::Mark Recorder::mark() const {
     const Segment& current = m_recording.currentSegment();
-    return {m_recording.lastSegment(), current.summary, current.checkerStatuses, current.tables.texts().size(),
-            current.tables.txns().size(), current.narrations.size(), current.violations.size(), m_defined, m_bytes, m_checkpointBytes};
+    return {m_recording.lastSegment(),
+            current.summary,
+            current.checkerStatuses,
+            current.tables.texts().size(),
+            current.tables.txns().size(),
+            current.narrations.size(),
+            current.violations.size(),
+            m_defined,
+            m_bytes,
+            m_checkpointBytes};
 }
 
 bool Recorder::truncate(const Mark& mark) {
     if (mark.segment < m_recording.firstSegment()) return false;
     const auto source = m_recording.segment(mark.segment);
-    const auto previous = mark.segment > m_recording.firstSegment() ? m_recording.segment(mark.segment - 1) : Result<SegmentPtr>(SegmentPtr());
+    const auto previous = mark.segment > m_recording.firstSegment() ? m_recording.segment(mark.segment - 1)
+                                                                    : Result<SegmentPtr>(SegmentPtr());
     if (!source || !previous) return false;
     const Segment& whole = **source;
     auto kept = std::make_shared<Segment>();

@@ -41,8 +41,8 @@ public:
     void append(const Batch& batch);
 
     Mark mark() const;
-    /// Discards everything after `mark`, so that the trace can continue from there. Returns false and changes nothing if
-    /// the mark's segment has been dropped or cannot be read. Invalidates later marks and all TraceWindows.
+    /// Discards everything after `mark`, so that the trace can continue from there. Returns false and changes nothing
+    /// if the mark's segment has been dropped or cannot be read. Invalidates later marks and all TraceWindows.
     bool truncate(const Mark& mark);
 
 private:

@@ -46,7 +46,7 @@ BranchBar::BranchBar(BranchState& branches, BranchActions& branchActions, QWidge
 }
 
 void BranchBar::refresh() {
-    const std::vector<BranchInfo>& all = m_branches.all();
+    const std::vector<BranchHeader>& all = m_branches.all();
     const QSignalBlocker blocker(m_tabs);
     while (m_tabs->count() > std::ssize(all))
         m_tabs->removeTab(m_tabs->count() - 1);

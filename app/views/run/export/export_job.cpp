@@ -1,5 +1,6 @@
 #include "app/views/run/export/export_job.h"
 
+#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
 
@@ -26,7 +27,7 @@ void ExportJob::step() {
 }
 
 std::optional<Error> ExportJob::writeMore() {
-    if (m_hasTraceRestarted) return Error{{}, tr("the history in memory has changed; try again").toStdString()};
+    if (m_hasTraceRestarted) return plainError(tr("the history in memory has changed; try again"));
     if (!m_file && !m_path.isEmpty()) {
         auto file = io::OutputFile::create(nativePath(m_path));
         if (!file) return file.error();

@@ -8,6 +8,7 @@
 #include <QSvgGenerator>
 #include <array>
 
+#include "app/common/plain_error.h"
 #include "app/model/store/text.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/run/export/gif_encoder.h"
@@ -28,10 +29,6 @@ constexpr int SlidePixelWidth = 1920;
 constexpr int DotsPerInch = 96;
 
 using PagePainter = std::function<void(QPainter&, int page)>;
-
-Error exportError(const QString& text) {
-    return {{}, text.toStdString()};
-}
 
 QImage paintImage(QSize size, int pixelWidth, const PagePainter& paint) {
     const qreal ratio = static_cast<qreal>(pixelWidth) / size.width();
@@ -99,9 +96,9 @@ public:
     Result<QByteArray> next() override {
         if (!m_excerpt.readMore()) return QByteArray();
         const std::size_t maxRows = m_request.format == ExportFormat::Png ? 300 : 2000;
-        if (m_excerpt.rowCount() == 0) return exportError(ExportText::tr("nothing happens in this span"));
+        if (m_excerpt.rowCount() == 0) return plainError(ExportText::tr("nothing happens in this span"));
         if (m_excerpt.rowCount() > maxRows)
-            return exportError(
+            return plainError(
                 ExportText::tr("the diagram would have %1 rows, but this format allows %2; select a shorter span")
                     .arg(m_excerpt.rowCount())
                     .arg(maxRows));
@@ -167,10 +164,10 @@ public:
             durationMs);
         m_totalMs += durationMs;
         if (m_totalMs > MaxMinutes * 60'000)
-            return exportError(
+            return plainError(
                 ExportText::tr("the animation would last more than %1 minutes; select a shorter span").arg(MaxMinutes));
         m_isDone = m_isAtEnd;
-        if (m_isDone && !m_gif.finish()) return exportError(ExportText::tr("the animation could not be encoded"));
+        if (m_isDone && !m_gif.finish()) return plainError(ExportText::tr("the animation could not be encoded"));
         if (!m_isDone) advance(FrameMs);
         return QByteArray::fromStdString(m_gif.takeBytes());
     }
@@ -204,7 +201,7 @@ public:
     Result<QByteArray> next() override {
         constexpr int MaxSteps = 500;
         if (++m_stepCount > MaxSteps)
-            return exportError(
+            return plainError(
                 ExportText::tr("the page would have more than %1 steps; select a shorter span").arg(MaxSteps));
         QByteArray out = (m_stepCount == 1 ? templatePart(0) : QByteArray()) + figure();
         const std::uint64_t seq = m_index.shownState().seq();

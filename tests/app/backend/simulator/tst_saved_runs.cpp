@@ -8,6 +8,7 @@
 #include "app/backend/api/branch_tree.h"
 #include "app/backend/simulator/run_checkpoints.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "engine/trace/recording/trace_window.h"
 #include "engine/trace/stream/stream_hash.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "tests/support/random_run.h"
@@ -167,7 +168,8 @@ public:
 private:
     void clear() {
         constexpr std::size_t SegmentRecords = 100;
-        m_recording.emplace(m_header, [] { return Result<trace::RecordingFilePtr>(trace::makeMemoryFile()); }, UINT64_MAX);
+        m_recording.emplace(
+            m_header, [] { return Result<trace::RecordingFilePtr>(trace::makeMemoryFile()); }, UINT64_MAX);
         m_recorder.emplace(*m_recording, SegmentRecords);
     }
 

@@ -1,0 +1,15 @@
+// Converts a message that Qt has already translated into the engine's error type.
+#pragma once
+
+#include <QString>
+
+#include "engine/base/result.h"
+
+namespace qs::app {
+
+/// Returns an error without a location.
+inline Error plainError(const QString& message) {
+    return {{}, message.toStdString()};
+}
+
+}  // namespace qs::app
