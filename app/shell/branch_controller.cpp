@@ -114,9 +114,12 @@ BranchController::~BranchController() {
 }
 
 void BranchController::setPainting(bool on) {
+    if (m_window.updatesEnabled() == on) return;
     m_window.setUpdatesEnabled(on);
-    if (on) return m_paintDelay.stop();
-    m_paintDelay.start();
+    if (!on) return m_paintDelay.start();
+    m_paintDelay.stop();
+    // If Qt has dropped an update request in the meantime, it posts no other one until the window is repainted.
+    QTimer::singleShot(0, &m_window, qOverload<>(&QWidget::repaint));
 }
 
 void BranchController::publish() {

@@ -88,6 +88,48 @@ private slots:
         QCOMPARE(index().now().ms(), 3000);
     }
 
+    /// The run is long enough to have checkpoints, so the branch reuses the recording of its parent.
+    void branchInLongRunKeepsEarlierHistory() {
+        const auto file =
+            readScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/wiped_disk_loses_a_write.scenario"));
+        open(scenario::format(file.value()) + "at 400s kill 1\nat 401s\n");
+        const std::size_t violationCount = index().violations().size();
+        QVERIFY(violationCount > 0 && index().records().lastSeq() > 10'000);
+        QStringList expected = commands();
+        expected.last() = u"399000 kill 2"_s;
+        seek(399'000);
+        context().sink.submit(command::Kill{command::selectNode(NodeId{2})});
+        QTRY_COMPARE_WITH_TIMEOUT(commands(), expected, TimeoutMs);
+        QCOMPARE(index().violations().size(), violationCount);
+
+        seek(1);
+        emit branches().forkRequested(false);
+        QTRY_VERIFY(isReady());
+        QVERIFY(index().violations().empty());
+    }
+
+    /// The window is not painted during a short replay. An update that was pending must not block all later ones.
+    void windowIsPaintedAfterReplay() {
+        struct Probe : QWidget {
+            using QWidget::QWidget;
+            void paintEvent(QPaintEvent*) override { ++paintCount; }
+            int paintCount = 0;
+        };
+        open("at 3s\n");
+        Probe probe(&m_host);
+        probe.show();
+        QTRY_VERIFY(probe.paintCount > 0);
+        seek(1500);
+        m_host.update();
+        emit branches().forkRequested(false);
+        QTRY_VERIFY(isReady());
+        for (int round = 0; round < 2; ++round) {
+            probe.paintCount = 0;
+            probe.update();
+            QTRY_VERIFY(probe.paintCount > 0);
+        }
+    }
+
     /// In the past, neither the GUI's client nor the znode exists yet.
     void writeInHistoryUsesStateAtCursor() {
         open("at 2s\n");
