@@ -2,6 +2,8 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Svg Charts LinguistTools)
 find_package(CLI11 REQUIRED)
 find_package(GIF 5.1 REQUIRED GLOBAL)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(libgsasl REQUIRED IMPORTED_TARGET GLOBAL libgsasl)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends most of its time in Qt and in the engine. -O1 compiles much faster than -O2.
@@ -34,7 +36,8 @@ qs_module(backend/local USES engine/base engine/base/io engine/base/platform eng
 qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config common backend/net backend/local)
 qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants common
           backend/api backend/net backend/local backend/cluster)
-qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net)
+qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net
+          LINKS PkgConfig::libgsasl)
 qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/invariants common
           backend/api backend/net)
 qs_module(backend USES engine/base backend/simulator backend/local backend/daemon backend/recording)
@@ -46,8 +49,8 @@ qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/co
 qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* model/store model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/client/recipes model/store model/state model/history)
-qs_module(model/recipes USES engine/zookeeper/tree engine/trace/record engine/client/recipes model/store model/state
-          model/clients)
+qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/client/recipes common
+          model/store model/state model/clients)
 qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
 qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
           model/text)
@@ -55,7 +58,8 @@ qs_module(model/run USES engine/base engine/trace/* common model/store model/sta
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/trace/* ui/style model/*)
 qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
-qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/widgets model/*)
+qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*
+          LINKS PkgConfig::libdeflate)
 qs_module(views/znodes/actions USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command common
           ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
@@ -90,12 +94,12 @@ qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_ch
           views/topology views/faults views/playback views/run/pane)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)
-qs_module(workspaces/recipes USES engine/trace/command ui/* model/*)
-qs_module(workspaces/debug USES engine/base engine/trace/command common ui/* model/* views/common views/topology
+qs_module(workspaces/recipes USES engine/trace/command common ui/* model/*)
+qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* views/common views/topology
           views/clients views/faults)
 qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common
           ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
-          views/history/charts)
+          views/history/charts views/topology)
 qs_module(workspaces/clusters USES engine/base/platform engine/simulation/simulator common ui/* backend/net
           backend/cluster backend/daemon backend/remote model/store workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree engine/trace/record engine/server/storage common ui/*

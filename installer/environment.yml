@@ -17,6 +17,7 @@ dependencies:
   - kazoo=2.10.0
   - libdeflate=1.25
   - libgl-devel=1.7.0
+  - libgsasl=2.2.2
   - mimalloc=3.4.1
   - nettle=3.10.1
   - ninja=1.13.2

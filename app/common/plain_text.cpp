@@ -1,5 +1,6 @@
 #include "app/common/plain_text.h"
 
+#include <QRegularExpression>
 #include <QTextBoundaryFinder>
 #include <algorithm>
 
@@ -28,6 +29,16 @@ QString abbreviated(const QString& text, qsizetype maxLength) {
 
 QString toButtonText(const QString& name) {
     return abbreviated(name).simplified().replace(u'&', QLatin1String("&&"));
+}
+
+QString percentDecoded(const QString& name) {
+    static const QRegularExpression strayPercent(QStringLiteral("%(?![0-9A-Fa-f]{2})"));
+    if (!name.contains(u'%') || name.contains(strayPercent)) return name;
+    const QByteArray bytes = QByteArray::fromPercentEncoding(name.toUtf8());
+    const QString out = QString::fromUtf8(bytes);
+    const bool isText =
+        out.toUtf8() == bytes && std::ranges::all_of(out, [](QChar c) { return c.isPrint() || c.isSurrogate(); });
+    return isText ? out : name;
 }
 
 QString toWrappableText(const QString& text, qsizetype maxLength) {

@@ -18,6 +18,10 @@ QString abbreviated(const QString& text, qsizetype maxLength = MaxNameLength);
 /// Returns `name` for use in a menu item, button or tab: abbreviated, on one line, and with each ampersand escaped.
 QString toButtonText(const QString& name);
 
+/// Decodes the percent escapes in a znode name, which Dubbo and others use to store a URL as a name. Returns `name`
+/// unchanged if the result would not be printable text.
+QString percentDecoded(const QString& name);
+
 /// Returns `text` prepared for word wrapping. Shortens the text to `maxLength` code units and inserts zero-width spaces
 /// into long words. Each line break counts toward `maxLength` as a full line of characters. The function is idempotent.
 QString toWrappableText(const QString& text, qsizetype maxLength);

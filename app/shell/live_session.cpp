@@ -87,6 +87,7 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
       m_theme(theme),
       m_language(language) {
     m_info.comparison = hostWindow.sharedComparison();
+    m_info.remotes = hostWindow.remoteEnsembles();
     m_wall.start();
     m_pager = std::make_unique<HistoryPager>(m_handle.backend(), pagerOptionsOf(backendOptions));
     connectPager();
@@ -351,13 +352,29 @@ void LiveSession::connectBackendSignals() {
     connect(&backend, &Backend::startFailed, this, &LiveSession::showFailure);
     connect(&backend, &Backend::lessonAdvanced, this, &LiveSession::followLesson);
     connect(&backend, &Backend::endpointsChanged, &m_live, &LiveStatus::setEndpoints);
-    connect(&backend, &Backend::clientsChanged, &m_live, &LiveStatus::setExternalClients);
+    connect(&backend, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& clients) {
+        m_live.setExternalClients(clients);
+        if (!clients.isEmpty() && !std::exchange(m_hasAdaptedSpeed, true)) switchToRealTime();
+    });
+}
+
+/// An external client measures its timeouts in real time. A paused run stays paused.
+void LiveSession::switchToRealTime() {
+    SpeedSettings speed = m_live.speedSetting();
+    if (!m_info.capabilities.hasTimeControl || (!speed.autoSlowMotion && speed.factor == 1)) return;
+    speed.autoSlowMotion = false;
+    speed.factor = 1;
+    m_window->playbackController().requestSpeed(speed);
+    emit m_live.noticePosted(MainWindow::tr(
+        "An external client has connected, so the speed is now real time. At other speeds, clients may time out."));
 }
 
 void LiveSession::connectWindowSignals() {
     const PlaybackController& time = m_window->playbackController();
-    connect(&time, &PlaybackController::speedRequested, this,
-            [this](const SpeedSettings& pace) { m_handle.call(&TimeControl::setSpeed, pace); });
+    connect(&time, &PlaybackController::speedRequested, this, [this](const SpeedSettings& pace) {
+        m_hasAdaptedSpeed = !m_live.externalClients().isEmpty();
+        m_handle.call(&TimeControl::setSpeed, pace);
+    });
     connect(&time, &PlaybackController::stepEventRequested, this, [this] { m_handle.call(&TimeControl::stepEvent); });
     connect(&time, &PlaybackController::stepMessageRequested, this,
             [this] { m_handle.call(&TimeControl::stepMessage); });

@@ -84,6 +84,7 @@ private:
     void applyNextUpdate();
     /// Lets the displayed time go back, to the end of another branch.
     void resetClock();
+    void switchToRealTime();
     void stopAt(quint64 record);
     /// Allows branches, unless a saved run is being replayed, or a lesson or a challenge controls the run.
     void updateBranchMode();
@@ -110,6 +111,8 @@ private:
     std::optional<scenario::SavedView> m_savedView;  ///< The view to restore when the saved run has been replayed.
     bool m_started = false;
     bool m_isReplaying = false;  ///< Whether a saved run is still being replayed.
+    /// An external client has been connected since the speed was last chosen, so a reconnect must not change it.
+    bool m_hasAdaptedSpeed = false;
     /// Whether an undo is waiting for the backend to return the scenario text of the current run.
     bool m_isUndoPending = false;
     /// The challenge attempt to start after the backend returns the scenario text of the current run.

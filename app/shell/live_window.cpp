@@ -20,7 +20,6 @@
 #include "app/shell/theme_manager.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/workspaces/data_directory/data_directory_window.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
@@ -102,18 +101,14 @@ int runGuiApplication(const CommandLineOptions& options) {
             if (!workspace.isEmpty()) session->window().frame().open(workspace);
         });
     };
-    const bool startsImmediately = QSettings().value(u"window/started"_s).toBool();
-    saveStartupMode(backendOptions);
+    const bool isRemote = !options.connectString.isEmpty();
+    const bool startsImmediately = !isRemote && QSettings().value(u"window/started"_s).toBool();
+    if (!isRemote) saveStartupMode(backendOptions);
     const bool chosen = options.hasEnsembleOptions || simulator.scenario || !capabilitiesOf(backendOptions).isInMemory;
     session = std::make_unique<LiveSession>(
         backendOptions, screen, ui.theme, ui.language, reopen,
         startsImmediately || chosen ? LiveSession::StartMode::Immediately : LiveSession::StartMode::OnDemand, port);
-    return QApplication::exec();
-}
-
-int runGuiForExternalEnsemble(const CommandLineOptions& options) {
-    const UiSettings ui(options);
-    openRemoteEnsembleWindow(options.connectString);
+    if (isRemote) screen.remoteEnsembles()->connectTo(options.connectString, &screen);
     return QApplication::exec();
 }
 

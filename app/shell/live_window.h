@@ -9,8 +9,4 @@ namespace qs::app {
 /// Requires: a QApplication exists and its event loop is not running yet.
 int runGuiApplication(const CommandLineOptions& options);
 
-/// Like runGuiApplication(), but connects to the external ensemble at `options.connect`. Requires: the address is
-/// valid.
-int runGuiForExternalEnsemble(const CommandLineOptions& options);
-
 }  // namespace qs::app

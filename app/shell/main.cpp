@@ -139,7 +139,7 @@ int window(int argc, char** argv, const CommandLineOptions& options) {
     if (displayMissing()) return failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
     const QApplication application(argc, argv);
     importIniSettings();
-    return options.connectString.isEmpty() ? runGuiApplication(options) : runGuiForExternalEnsemble(options);
+    return runGuiApplication(options);
 }
 
 int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {

@@ -39,7 +39,6 @@
 #include "app/workspaces/explore/explore.h"
 #include "app/workspaces/recipes/recipe_page.h"
 #include "app/workspaces/recipes/recipes.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
@@ -202,17 +201,25 @@ void MainWindow::addWorkspaces() {
     // A lesson owns its run, so recipes need another one.
     const bool canRunRecipes = hasLeader && !m_info.lesson;
     m_frame->addWorkspace(canRunRecipes ? recipes : recipesPlaceholderWorkspace(startZab));
-    const DebugHooks debug{advertisedHost(m_info.listenAddress),
-                           [this] { return m_frame->panelColumn().releasePanel(u"znodes"_s); },
-                           [this](const std::string& path) { m_panels->znodePanel().revealZnode(path); },
-                           [this](const std::string& path) {
-                               m_frame->open(u"recipes"_s);
-                               if (auto* page = qobject_cast<RecipePage*>(m_frame->currentView())) page->showLock(path);
-                           }};
+    const DebugHooks debug{
+        advertisedHost(m_info.listenAddress), [this] { return m_frame->panelColumn().releasePanel(u"znodes"_s); },
+        [this](const std::string& path) { m_panels->znodePanel().revealZnode(path); },
+        [this](const std::string& path) { emit m_run.viewState.recipeRequested(command::Recipe::Lock, path); }};
+    connect(&m_run.viewState, &ViewState::recipeRequested, this,
+            [this, canRunRecipes](command::Recipe recipe, const std::string& path) {
+                if (!canRunRecipes) return emit m_live.noticePosted(tr("The Recipes tab cannot show this run."));
+                m_frame->open(u"recipes"_s);
+                qobject_cast<RecipePage*>(m_frame->currentView())->showPath(recipe, path);
+            });
     m_frame->addWorkspace(hasLeader ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
     constexpr int ClustersTabNumber = 7;
     m_frame->addWorkspace(
         {u"clusters"_s, tr("Clusters"), ClustersTabNumber, [this] { return makeClustersTab(); }, {}, false, false});
+    connect(m_files, &RunFiles::connectDialogRequested, this, [this] { m_info.remotes->showConnectDialog(this); });
+    connect(m_info.remotes.get(), &RemoteEnsembles::showRequested, this, [this](const QString& address) {
+        m_frame->open(u"clusters"_s);
+        qobject_cast<ClustersTab*>(m_frame->currentView())->showConnection(address);
+    });
     connect(m_frame, &WindowFrame::workspaceOpened, this, [this, canRunRecipes, startZab](const Workspace& workspace) {
         if (workspace.name == u"recipes"_s && !canRunRecipes) startZab();
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
@@ -231,7 +238,8 @@ QWidget* MainWindow::makeClustersTab() {
     return new ClustersTab({m_info.clusterName, [this] { m_files->promptForLocalCluster(u"clusters"_s); },
                             [this](const QString& name) { m_files->openCluster(name, u"clusters"_s, true); }, explore,
                             [this](const QString& file) { m_files->openScenarioFile(file, false); },
-                            [this] { return m_files->simulatorPorts(); }});
+                            [this] { return m_files->simulatorPorts(); }},
+                           m_info.remotes);
 }
 
 /// Starts the recipe's clients and fast-forwards to their first result.
@@ -321,7 +329,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
     m_files->confirmQuit(m_info.clusterName, [this] {
-        if (!closeRemoteEnsembleWindows()) return;
+        if (!m_info.remotes->closeAll()) return;
         // Reset the flag afterward, because another window can still cancel the shutdown.
         const QScopedValueRollback guard(m_isClosing, true);
         emit closed();

@@ -103,6 +103,8 @@ signals:
     void openRequested(const qs::app::OpenRequest& request);
     /// Emitted to open a new window with a separate run.
     void newWindowRequested();
+    /// Emitted to ask the user for a remote ensemble to connect to.
+    void connectDialogRequested();
     /// Emitted to request the current run as scenario text. The receiver responds by calling save().
     void scenarioTextRequested();
     void recordingSaveRequested(const QString& file);

@@ -10,7 +10,6 @@
 #include "app/shell/run_files.h"
 #include "app/workspaces/clusters/cluster_monitor.h"
 #include "app/workspaces/learn/lesson_progress.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
@@ -98,7 +97,7 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
                              if (each.state == Cluster::State::Running) running << each.name;
                          page->setRunningClusters(running);
                      });
-    QObject::connect(page, &StartPage::connectRequested, page, [page] { showConnectDialog(page->window()); });
+    QObject::connect(page, &StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
     QObject::connect(&files, &RunFiles::recentFilesChanged, page,
                      [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });
     QObject::connect(page, &StartPage::openFileRequested, &files, [&files] { files.promptForScenarioFile(false); });

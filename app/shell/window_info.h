@@ -8,6 +8,7 @@
 #include "app/backend/any_backend_options.h"
 #include "app/common/lesson_state.h"
 #include "app/workspaces/compare/shared_comparison.h"
+#include "app/workspaces/remote/remote_ensembles.h"
 
 namespace qs::app {
 
@@ -24,6 +25,8 @@ struct WindowInfo {
     QString recordingFile = {};                           ///< The recording or trace file that is shown, if any.
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
+    /// The connections to remote ensembles, which also outlive this ensemble.
+    std::shared_ptr<RemoteEnsembles> remotes = std::make_shared<RemoteEnsembles>();
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };

@@ -30,7 +30,6 @@
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/worksheet.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
@@ -86,7 +85,7 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     menu.setToolTipsVisible(true);
     menu.addAction(tr("Start pa&ge"), this, [this] { m_targets.frame.open(u"start"_s); });
     m_targets.files.addOpenActionsTo(menu);
-    menu.addAction(tr("Connect to Zoo&Keeper..."), this, [this] { showConnectDialog(&m_window); });
+    menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested);
     menu.addSeparator();
     for (QAction* save : m_targets.files.addSaveActionsTo(menu))
         m_runActions.addAction(save);

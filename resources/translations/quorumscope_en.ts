@@ -582,6 +582,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>LockStatusBar</name>
+    <message numerus="yes">
+        <source>%n client(s) share lock %1.</source>
+        <translation>
+            <numerusform>%n client shares lock %1.</numerusform>
+            <numerusform>%n clients share lock %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>MergeDialog</name>
     <message numerus="yes">
         <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</source>
@@ -737,6 +747,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>Up to date with %n instance.</numerusform>
             <numerusform>Up to date with %n instances.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RemoteWatchPage</name>
+    <message numerus="yes">
+        <source>%n watch(es) listed.</source>
+        <translation>
+            <numerusform>%n watch listed.</numerusform>
+            <numerusform>%n watches listed.</numerusform>
         </translation>
     </message>
 </context>
@@ -908,6 +928,30 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>SubtreeActions</name>
+    <message numerus="yes">
+        <source>%n byte(s) saved to %1.</source>
+        <translation>
+            <numerusform>%n byte saved to %1.</numerusform>
+            <numerusform>%n bytes saved to %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %n znode(s) to the clipboard for pasting into any ensemble.</source>
+        <translation>
+            <numerusform>Copied %n znode to the clipboard for pasting into any ensemble.</numerusform>
+            <numerusform>Copied %n znodes to the clipboard for pasting into any ensemble.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) exported to %1.</source>
+        <translation>
+            <numerusform>%n znode exported to %1.</numerusform>
+            <numerusform>%n znodes exported to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>TimeBandLabels</name>
     <message numerus="yes">
         <source>%n write(s)</source>
@@ -989,30 +1033,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n more</numerusform>
             <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ZnodeActions</name>
-    <message numerus="yes">
-        <source>%n byte(s) saved to %1.</source>
-        <translation>
-            <numerusform>%n byte saved to %1.</numerusform>
-            <numerusform>%n bytes saved to %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copied %n znode(s) to the clipboard for pasting into any ensemble.</source>
-        <translation>
-            <numerusform>Copied %n znode to the clipboard for pasting into any ensemble.</numerusform>
-            <numerusform>Copied %n znodes to the clipboard for pasting into any ensemble.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) exported to %1.</source>
-        <translation>
-            <numerusform>%n znode exported to %1.</numerusform>
-            <numerusform>%n znodes exported to %1.</numerusform>
         </translation>
     </message>
 </context>

@@ -203,6 +203,14 @@
         <source>An entry has no identity. Enter an address for the ip scheme, or a user name and password for the digest scheme.</source>
         <translation>部分条目未填写身份。ip 认证方式需填写地址，digest 认证方式需填写用户名和密码。</translation>
     </message>
+    <message>
+        <source>This replaces the ACL of all descendants, even if the existing ACL is stricter. Znodes are updated one at a time, and the operation stops at the first error. This cannot be undone.</source>
+        <translation>这将替换所有后代节点的 ACL，即使现有 ACL 更严格。znode 将逐个更新，遇到第一个错误即停止。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Apply to the whole su&amp;btree</source>
+        <translation>应用到整个子树(&amp;B)</translation>
+    </message>
 </context>
 <context>
     <name>ActiveFaultList</name>
@@ -996,6 +1004,18 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>new session</source>
         <translation>新会话</translation>
+    </message>
+    <message>
+        <source>%1. %2 (failed)</source>
+        <translation>%1. %2（失败）</translation>
+    </message>
+    <message>
+        <source>result not recorded</source>
+        <translation>结果未记录</translation>
+    </message>
+    <message>
+        <source>%1: %2 (operation %3 of %4)</source>
+        <translation>%1：%2（第 %3 个操作，共 %4 个）</translation>
     </message>
 </context>
 <context>
@@ -4146,12 +4166,12 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>移除</translation>
     </message>
     <message>
-        <source>This ensemble opens in its own window, which is read-only until you allow changes.</source>
-        <translation>此集群将在单独的窗口中打开。在你允许更改之前，该窗口为只读。</translation>
-    </message>
-    <message>
         <source>Failed: %1</source>
         <translation>失败：%1</translation>
+    </message>
+    <message>
+        <source>Not connected. The connection is read-only until you allow changes.</source>
+        <translation>未连接。在允许修改之前，连接是只读的。</translation>
     </message>
 </context>
 <context>
@@ -5383,10 +5403,6 @@ is running</source>
         </translation>
     </message>
     <message>
-        <source>no longer in use</source>
-        <translation>已无客户端使用</translation>
-    </message>
-    <message>
         <source>not read yet</source>
         <translation>尚未被读取</translation>
     </message>
@@ -5430,6 +5446,26 @@ is running</source>
     <message>
         <source>Values, newest on the right</source>
         <translation>配置值（最新的在右侧）</translation>
+    </message>
+    <message>
+        <source>has been read</source>
+        <translation>已被读取</translation>
+    </message>
+    <message>
+        <source>read, then replaced</source>
+        <translation>被读取后已替换</translation>
+    </message>
+    <message>
+        <source>no read recorded</source>
+        <translation>未记录到读取</translation>
+    </message>
+    <message>
+        <source>Its watch has fired. It may have read again without a watch, and such reads are not all recorded.</source>
+        <translation>它的 Watch 已触发。它可能在不设置 Watch 的情况下再次读取过，而这类读取并未全部记录。</translation>
+    </message>
+    <message>
+        <source>value unknown</source>
+        <translation>值未知</translation>
     </message>
 </context>
 <context>
@@ -5815,6 +5851,10 @@ is running</source>
         <source>not a hex digit (0-9, a-f)</source>
         <translation>不是十六进制数字（0-9、a-f）</translation>
     </message>
+    <message>
+        <source>%1 has no such character</source>
+        <translation>%1 中没有此字符</translation>
+    </message>
 </context>
 <context>
     <name>DataPane</name>
@@ -5895,14 +5935,6 @@ is running</source>
         <translation>当前为预览（共 %1 字节），单击可加载全部数据。</translation>
     </message>
     <message>
-        <source>Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select Hex to edit the data.</source>
-        <translation>只读：数据不是 UTF-8 编码，或含有文本编辑器无法原样保留的空白字符。请选择“十六进制”进行编辑。</translation>
-    </message>
-    <message>
-        <source>Read-only: the editor cannot recompress the data. Select Hex to edit the compressed bytes.</source>
-        <translation>只读：编辑器无法重新压缩数据。可选择“十六进制”编辑压缩后的字节。</translation>
-    </message>
-    <message>
         <source>Read-only. Select Hex to edit the data.</source>
         <translation>只读。请选择“十六进制”进行编辑。</translation>
     </message>
@@ -5917,6 +5949,30 @@ is running</source>
     <message>
         <source>No matches.</source>
         <translation>未找到匹配项。</translation>
+    </message>
+    <message>
+        <source>Text encoding, remembered for each znode. Compressed text is compressed again when you save it.</source>
+        <translation>文本编码，按 znode 分别记住。压缩的文本在保存时会重新压缩。</translation>
+    </message>
+    <message>
+        <source>Text encoding</source>
+        <translation>文本编码</translation>
+    </message>
+    <message>
+        <source>The data is not editable text in %1.</source>
+        <translation>按 %1 解码后，数据不是可编辑的文本。</translation>
+    </message>
+    <message>
+        <source>The text has a character that its encoding lacks.</source>
+        <translation>文本中含有其编码不支持的字符。</translation>
+    </message>
+    <message>
+        <source>Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select another encoding or Hex to edit the data.</source>
+        <translation>只读：数据不是 UTF-8，或含有文本编辑器无法保留的空白字符。请选择其他编码或十六进制来编辑数据。</translation>
+    </message>
+    <message>
+        <source>Read-only. Compressed text of up to 1 MiB can be edited as Text, and other data as Hex.</source>
+        <translation>只读。不超过 1 MiB 的压缩文本可按文本编辑，其他数据可按十六进制编辑。</translation>
     </message>
 </context>
 <context>
@@ -8425,10 +8481,6 @@ token (czxid) %4</source>
         <translation>czxid 0x%1</translation>
     </message>
     <message>
-        <source>The leader sends this token with each write. Your database must reject lower tokens.</source>
-        <translation>Leader 每次写入都携带此令牌。数据库必须拒绝令牌值更小的写入。</translation>
-    </message>
-    <message>
         <source>Send this token with each write. Your database must reject lower tokens.</source>
         <translation>每次写入都应携带此令牌。数据库必须拒绝令牌值更小的写入。</translation>
     </message>
@@ -8496,6 +8548,51 @@ token (czxid) %4</source>
         <source>accepted: no newer token</source>
         <translation>已接受：尚未收到更大的令牌</translation>
     </message>
+    <message>
+        <source>No client owns this znode now. %1.</source>
+        <translation>目前没有客户端拥有此 znode。%1。</translation>
+    </message>
+    <message>
+        <source>a semaphore, which the owners of the leases hold</source>
+        <translation>信号量，由各租约的所有者持有</translation>
+    </message>
+    <message>
+        <source>the owner of this ephemeral znode is assumed to be the leader</source>
+        <translation>假定此临时 znode 的所有者是 Leader</translation>
+    </message>
+    <message>
+        <source>the owner of this ephemeral znode is assumed to hold the lock</source>
+        <translation>假定此临时 znode 的所有者持有锁</translation>
+    </message>
+    <message>
+        <source>watching</source>
+        <translation>正在监听</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>whether a client holds the lock</comment>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>deadlocked</source>
+        <translation>已死锁</translation>
+    </message>
+    <message>
+        <source>assumed leader</source>
+        <translation>推测的 Leader</translation>
+    </message>
+    <message>
+        <source>assumed holder</source>
+        <translation>推测的持有者</translation>
+    </message>
+    <message>
+        <source>tried to create it</source>
+        <translation>曾尝试创建</translation>
+    </message>
+    <message>
+        <source>The leader must send this token with each write. Your database must reject lower tokens.</source>
+        <translation>Leader 每次写入都必须携带此令牌。数据库必须拒绝令牌值更小的写入。</translation>
+    </message>
 </context>
 <context>
     <name>LockStatusBar</name>
@@ -8520,6 +8617,24 @@ token (czxid) %4</source>
         <source>%1 lost the lock earlier. %2</source>
         <comment>client name, explanation</comment>
         <translation>此前 %1 失去了该锁。%2</translation>
+    </message>
+    <message>
+        <source>Lock %1 is not held (%2).</source>
+        <translation>锁 %1 无人持有（%2）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) share lock %1.</source>
+        <translation>
+            <numerusform>%n 个客户端共享锁 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 share lock %2.</source>
+        <translation>%1 共享锁 %2。</translation>
+    </message>
+    <message>
+        <source>No server is running, so the holder of lock %1 is unknown.</source>
+        <translation>没有服务器在运行，因此锁 %1 的持有者未知。</translation>
     </message>
 </context>
 <context>
@@ -8650,6 +8765,18 @@ token (czxid) %4</source>
         <source>%1 It may have kept working for %2 after %3 acquired the lock.</source>
         <translation>%1%3 获得锁之后，原持有者可能仍继续工作了 %2。</translation>
     </message>
+    <message>
+        <source>%1 lost the znode at %2 because its session expired</source>
+        <translation>%1 因会话过期，于 %2 失去了此 znode</translation>
+    </message>
+    <message>
+        <source>%1 owned the znode until %2, when it was deleted or the session was closed</source>
+        <translation>%1 拥有此 znode 直到 %2，当时 znode 被删除或会话被关闭</translation>
+    </message>
+    <message>
+        <source>deadlock: %1 wait for each other</source>
+        <translation>死锁：%1 互相等待</translation>
+    </message>
 </context>
 <context>
     <name>MainWindow</name>
@@ -8720,6 +8847,14 @@ token (czxid) %4</source>
     <message>
         <source>Clusters</source>
         <translation>集群</translation>
+    </message>
+    <message>
+        <source>An external client has connected, so the speed is now real time. At other speeds, clients may time out.</source>
+        <translation>有外部客户端连接，因此速度已切换为实时。在其他速度下，客户端可能会超时。</translation>
+    </message>
+    <message>
+        <source>The Recipes tab cannot show this run.</source>
+        <translation>“典型应用”标签页无法显示此次运行。</translation>
     </message>
 </context>
 <context>
@@ -12158,6 +12293,10 @@ token (czxid) %4</source>
         <source>the write was committed, and a command dropped its response</source>
         <translation>写入已提交，其响应被命令丢弃</translation>
     </message>
+    <message>
+        <source>client %1 does not exist; the clients are: %2</source>
+        <translation>客户端 %1 不存在；现有客户端：%2</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -12942,6 +13081,14 @@ token (czxid) %4</source>
             <numerusform>已暂停，%n 个客户端仍在连接。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The paths at which this recipe has been detected. Enter any other path to show it as this recipe.</source>
+        <translation>检测到此典型应用的路径。也可以输入任何其他路径，按此典型应用显示。</translation>
+    </message>
+    <message>
+        <source>Invalid path: %1.</source>
+        <translation>路径无效：%1。</translation>
+    </message>
 </context>
 <context>
     <name>Recipes</name>
@@ -13040,6 +13187,10 @@ token (czxid) %4</source>
         <source>watches</source>
         <translation>监听</translation>
     </message>
+    <message>
+        <source>Was notified of a change. Its later reads were not recorded.</source>
+        <translation>已收到变更通知。其后的读取未被记录。</translation>
+    </message>
 </context>
 <context>
     <name>RemoteClient</name>
@@ -13087,16 +13238,24 @@ token (czxid) %4</source>
         <source>Not connected, retrying. %1</source>
         <translation>未连接，正在重试。%1</translation>
     </message>
+    <message>
+        <source>The ensemble requires SASL authentication. Click Sign in.</source>
+        <translation>该集群要求 SASL 认证。请点击“登录”。</translation>
+    </message>
+    <message>
+        <source>Not connected. The server does not offer SASL, or has rejected the credentials.</source>
+        <translation>未连接。服务器不提供 SASL，或已拒绝该凭据。</translation>
+    </message>
+    <message>
+        <source>Not connected. The server has rejected the SASL user name or password.</source>
+        <translation>未连接。服务器拒绝了 SASL 用户名或密码。</translation>
+    </message>
 </context>
 <context>
-    <name>RemoteEnsembleWindow</name>
+    <name>RemoteEnsemblePage</name>
     <message>
         <source>&amp;Allow changes</source>
         <translation>允许修改(&amp;A)</translation>
-    </message>
-    <message>
-        <source>%1 - Quorumscope</source>
-        <translation>%1 - Quorumscope</translation>
     </message>
     <message>
         <source>The connection is read-only until you turn on this option.</source>
@@ -13119,10 +13278,6 @@ token (czxid) %4</source>
         <translation>图表(&amp;R)</translation>
     </message>
     <message>
-        <source>S&amp;essions</source>
-        <translation>会话(&amp;E)</translation>
-    </message>
-    <message>
         <source>⚠ changes allowed</source>
         <translation>⚠ 允许修改</translation>
     </message>
@@ -13143,12 +13298,32 @@ token (czxid) %4</source>
         <translation>未保存的修改</translation>
     </message>
     <message>
-        <source>Close the window for %1? These unsaved changes will be lost: %2</source>
-        <translation>关闭 %1 的窗口？以下未保存的修改将会丢失：%2</translation>
-    </message>
-    <message>
         <source>Discard</source>
         <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>Each server is polled every five seconds. The lag is the approximate number of transactions behind the leader.</source>
+        <translation>每五秒轮询一次各服务器。滞后是落后于 Leader 的大致事务数。</translation>
+    </message>
+    <message>
+        <source>T&amp;opology</source>
+        <translation>拓扑(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Sess&amp;ions</source>
+        <translation>会话(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Watches</source>
+        <translation>Watch(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Disconnect from %1? These unsaved changes will be lost: %2</source>
+        <translation>断开与 %1 的连接？以下未保存的修改将丢失：%2</translation>
     </message>
 </context>
 <context>
@@ -13168,6 +13343,78 @@ token (czxid) %4</source>
     <message>
         <source>Cannot list the clients of %1 because the four-letter command &quot;cons&quot; is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
         <translation>%1 未启用四字命令 cons，无法获取客户端列表。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
+    </message>
+</context>
+<context>
+    <name>RemoteTopology</name>
+    <message>
+        <source>Topology</source>
+        <translation>拓扑</translation>
+    </message>
+    <message>
+        <source>address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>last zxid</source>
+        <translation>最新 zxid</translation>
+    </message>
+    <message>
+        <source>lag</source>
+        <translation>滞后</translation>
+    </message>
+</context>
+<context>
+    <name>RemoteWatchPage</name>
+    <message>
+        <source>Znode</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>List watches</source>
+        <translation>列出 Watch</translation>
+    </message>
+    <message>
+        <source>⚠ Listing watches can stall a server that has many of them, so it is done only on request. ZooKeeper lists data watches and exists watches, but not child watches.</source>
+        <translation>⚠ 如果服务器上的 Watch 很多，列出它们可能使服务器停顿，因此仅在请求时执行。ZooKeeper 会列出数据 Watch 和 exists Watch，但不列出子节点 Watch。</translation>
+    </message>
+    <message>
+        <source>Path, session or server</source>
+        <translation>路径、会话或服务器</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>Watch</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watch(es) listed.</source>
+        <translation>
+            <numerusform>已列出 %n 个 Watch。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Querying %1...</source>
+        <translation>正在查询 %1...</translation>
+    </message>
+    <message>
+        <source>%1 does not allow the query. Add wchp to 4lw.commands.whitelist in its zoo.cfg.</source>
+        <translation>%1 不允许此查询。请在其 zoo.cfg 的 4lw.commands.whitelist 中添加 wchp。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>未提供服务</translation>
     </message>
 </context>
 <context>
@@ -13307,6 +13554,14 @@ token (czxid) %4</source>
     <message>
         <source>%1: %2, so the outcome is unknown.</source>
         <translation>%1：%2，操作结果未知。</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Copy, move, import and export znodes</source>
+        <translation>复制、移动、导入和导出 znode</translation>
     </message>
 </context>
 <context>
@@ -14223,6 +14478,15 @@ token (czxid) %4</source>
         <source>%1 ms, max %2</source>
         <translation>%1 毫秒，最大 %2</translation>
     </message>
+    <message>
+        <source>Lag</source>
+        <translation>滞后</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>lag</comment>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>ServerWord</name>
@@ -14784,8 +15048,24 @@ token (czxid) %4</source>
         <translation>退出登录(&amp;O)</translation>
     </message>
     <message>
-        <source>Start a new session. Ephemeral znodes created by this window are deleted.</source>
-        <translation>建立新会话。本窗口创建的临时节点将被删除。</translation>
+        <source>Digest (addauth)</source>
+        <translation>Digest（addauth）</translation>
+    </message>
+    <message>
+        <source>SASL (DIGEST-MD5)</source>
+        <translation>SASL（DIGEST-MD5）</translation>
+    </message>
+    <message>
+        <source>This starts a new session. Ephemeral znodes that you have created are deleted.</source>
+        <translation>这将开始新的会话。你创建的临时 znode 将被删除。</translation>
+    </message>
+    <message>
+        <source>&amp;Method</source>
+        <translation>方式(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Start a new session. Ephemeral znodes that you have created are deleted.</source>
+        <translation>开始新的会话。你创建的临时 znode 将被删除。</translation>
     </message>
 </context>
 <context>
@@ -15424,6 +15704,195 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>SubtreeActions</name>
+    <message>
+        <source>D&amp;uplicate…</source>
+        <translation>复制为(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>&amp;Move or rename…</source>
+        <translation>移动或重命名(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>Copy &amp;path</source>
+        <translation>复制路径(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy data</source>
+        <translation>复制数据(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Copy su&amp;btree</source>
+        <translation>复制子树(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Pas&amp;te as child…</source>
+        <translation>粘贴为子节点(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Export data to &amp;file…</source>
+        <translation>导出数据到文件(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;Load data from file…</source>
+        <translation>从文件加载数据(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>&amp;Export subtree…</source>
+        <translation>导出子树(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Import subtree…</source>
+        <translation>导入子树(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Busy: %1</source>
+        <translation>请等待当前操作完成：%1</translation>
+    </message>
+    <message>
+        <source>client you: multi create …</source>
+        <translation>client you: multi create …</translation>
+    </message>
+    <message>
+        <source>client you: multi create …; delete …</source>
+        <translation>client you: multi create …; delete …</translation>
+    </message>
+    <message>
+        <source>Paste znodes copied from this or another ensemble</source>
+        <translation>粘贴从本集群或其他集群复制的 znode</translation>
+    </message>
+    <message>
+        <source>Load the file into the editor for review before saving</source>
+        <translation>将文件加载到编辑器，确认后再保存</translation>
+    </message>
+    <message>
+        <source>Reading znodes…</source>
+        <translation>正在读取 znode…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>%1 no longer exists.</source>
+        <translation>%1 已不存在。</translation>
+    </message>
+    <message>
+        <source>Moving %1</source>
+        <translation>正在移动 %1</translation>
+    </message>
+    <message>
+        <source>Duplicating %1</source>
+        <translation>正在复制 %1</translation>
+    </message>
+    <message>
+        <source>The ACLs under %1 were not changed. %2</source>
+        <translation>%1 之下的 ACL 未被修改。%2</translation>
+    </message>
+    <message>
+        <source>Setting ACLs under %1</source>
+        <translation>正在设置 %1 下的 ACL</translation>
+    </message>
+    <message>
+        <source>%1: not started because another operation is in progress (%2)</source>
+        <translation>%1：未开始，因为另一项操作正在进行（%2）</translation>
+    </message>
+    <message>
+        <source>Copied the data of %1 to the clipboard.</source>
+        <translation>已将 %1 的数据复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Copied the data of %1 to the clipboard as hex.</source>
+        <translation>已将 %1 的数据以十六进制复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Save the data of %1</source>
+        <translation>保存 %1 的数据</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Save failed</source>
+        <translation>保存失败</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n byte(s) saved to %1.</source>
+        <translation>
+            <numerusform>已将 %n 字节保存到 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Load data from file</source>
+        <translation>从文件加载数据</translation>
+    </message>
+    <message>
+        <source>Could not read file</source>
+        <translation>无法读取文件</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %n znode(s) to the clipboard for pasting into any ensemble.</source>
+        <translation>
+            <numerusform>已将 %n 个 znode 复制到剪贴板，可粘贴到任意集群。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing to paste</source>
+        <translation>没有可粘贴的内容</translation>
+    </message>
+    <message>
+        <source>First select a znode in this or another ensemble and click &quot;Copy subtree&quot;.</source>
+        <translation>请先在本集群或其他集群中选择一个 znode，然后单击“复制子树”。</translation>
+    </message>
+    <message>
+        <source>Export %1</source>
+        <translation>导出 %1</translation>
+    </message>
+    <message>
+        <source>Exported znodes (*.json)</source>
+        <translation>导出的 znode (*.json)</translation>
+    </message>
+    <message>
+        <source>Export canceled, but the file %1 may still be written.</source>
+        <translation>导出已取消，但仍可能生成文件 %1。</translation>
+    </message>
+    <message>
+        <source>Export failed</source>
+        <translation>导出失败</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) exported to %1.</source>
+        <translation>
+            <numerusform>已将 %n 个 znode 导出到 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Import znodes</source>
+        <translation>导入 znode</translation>
+    </message>
+    <message>
+        <source>Exported znodes (*.json);;All files (*)</source>
+        <translation>导出的 znode (*.json);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Import failed</source>
+        <translation>导入失败</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Importing into %1</source>
+        <translation>正在导入到 %1</translation>
+    </message>
+    <message>
+        <source>%1 was not moved, because another client has changed it.</source>
+        <translation>未移动 %1，因为另一个客户端已修改了它。</translation>
+    </message>
+</context>
+<context>
     <name>SubtreeWalk</name>
     <message>
         <source>Cannot read %1: %2.</source>
@@ -15432,6 +15901,10 @@ token (czxid) %4</source>
     <message>
         <source>The subtree is too large. The total size of its paths exceeds the limit of %1 MiB.</source>
         <translation>子树过大，路径总大小超过上限（%1 MiB）。</translation>
+    </message>
+    <message>
+        <source>The ACL of %1 has an unsupported entry.</source>
+        <translation>%1 的 ACL 含有不支持的条目。</translation>
     </message>
 </context>
 <context>
@@ -17417,6 +17890,21 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>TreeCollector</name>
+    <message>
+        <source>Cannot read %1: %2.</source>
+        <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Cannot copy the ACL of %1 without the admin permission.</source>
+        <translation>没有 admin 权限，无法复制 %1 的 ACL。</translation>
+    </message>
+    <message>
+        <source>The subtree has more than %1 MiB of data.</source>
+        <translation>该子树的数据超过 %1 MiB。</translation>
+    </message>
+</context>
+<context>
     <name>TreePage</name>
     <message>
         <source>You can select at most %1 znodes at a time. To include all children, select their parent.</source>
@@ -18025,46 +18513,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>保存数据(&amp;S)</translation>
     </message>
     <message>
-        <source>D&amp;uplicate…</source>
-        <translation>复制为(&amp;U)…</translation>
-    </message>
-    <message>
-        <source>&amp;Move or rename…</source>
-        <translation>移动或重命名(&amp;M)…</translation>
-    </message>
-    <message>
-        <source>Copy &amp;path</source>
-        <translation>复制路径(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Copy data</source>
-        <translation>复制数据(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Copy su&amp;btree</source>
-        <translation>复制子树(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Pas&amp;te as child…</source>
-        <translation>粘贴为子节点(&amp;T)…</translation>
-    </message>
-    <message>
-        <source>Export data to &amp;file…</source>
-        <translation>导出数据到文件(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>&amp;Load data from file…</source>
-        <translation>从文件加载数据(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>&amp;Export subtree…</source>
-        <translation>导出子树(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>&amp;Import subtree…</source>
-        <translation>导入子树(&amp;I)…</translation>
-    </message>
-    <message>
         <source>&amp;ACL…</source>
         <translation>ACL(&amp;A)…</translation>
     </message>
@@ -18101,32 +18549,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>取消 Watch(&amp;S)</translation>
     </message>
     <message>
-        <source>Busy: %1</source>
-        <translation>请等待当前操作完成：%1</translation>
-    </message>
-    <message>
         <source>New child (Ctrl+N): %1</source>
         <translation>新建子节点（Ctrl+N）：%1</translation>
     </message>
     <message>
         <source>Save (Ctrl+S): %1</source>
         <translation>保存（Ctrl+S）：%1</translation>
-    </message>
-    <message>
-        <source>client you: multi create …</source>
-        <translation>client you: multi create …</translation>
-    </message>
-    <message>
-        <source>client you: multi create …; delete …</source>
-        <translation>client you: multi create …; delete …</translation>
-    </message>
-    <message>
-        <source>Paste znodes copied from this or another ensemble</source>
-        <translation>粘贴从本集群或其他集群复制的 znode</translation>
-    </message>
-    <message>
-        <source>Load the file into the editor for review before saving</source>
-        <translation>将文件加载到编辑器，确认后再保存</translation>
     </message>
     <message>
         <source>Set a watch to be notified of changes</source>
@@ -18141,114 +18569,28 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>正在删除 %1</translation>
     </message>
     <message>
-        <source>Duplicating %1</source>
-        <translation>正在复制 %1</translation>
-    </message>
-    <message>
-        <source>Moving %1</source>
-        <translation>正在移动 %1</translation>
-    </message>
-    <message>
         <source>Saved the ACL of %1.</source>
         <translation>%1 的 ACL 已保存。</translation>
     </message>
     <message>
-        <source>Setting ACLs under %1</source>
-        <translation>正在设置 %1 下的 ACL</translation>
+        <source>Show as recipe</source>
+        <translation>按典型应用显示</translation>
     </message>
     <message>
-        <source>%1: not started because another operation is in progress (%2)</source>
-        <translation>%1：未开始，因为另一项操作正在进行（%2）</translation>
+        <source>&amp;Lock</source>
+        <translation>锁(&amp;L)</translation>
     </message>
     <message>
-        <source>Copied the data of %1 to the clipboard.</source>
-        <translation>已将 %1 的数据复制到剪贴板。</translation>
+        <source>Leader &amp;election</source>
+        <translation>Leader 选举(&amp;E)</translation>
     </message>
     <message>
-        <source>Copied the data of %1 to the clipboard as hex.</source>
-        <translation>已将 %1 的数据以十六进制复制到剪贴板。</translation>
+        <source>Service &amp;registry</source>
+        <translation>服务注册表(&amp;R)</translation>
     </message>
     <message>
-        <source>Save the data of %1</source>
-        <translation>保存 %1 的数据</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Save failed</source>
-        <translation>保存失败</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n byte(s) saved to %1.</source>
-        <translation>
-            <numerusform>已将 %n 字节保存到 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Load data from file</source>
-        <translation>从文件加载数据</translation>
-    </message>
-    <message>
-        <source>Could not read file</source>
-        <translation>无法读取文件</translation>
-    </message>
-    <message numerus="yes">
-        <source>Copied %n znode(s) to the clipboard for pasting into any ensemble.</source>
-        <translation>
-            <numerusform>已将 %n 个 znode 复制到剪贴板，可粘贴到任意集群。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing to paste</source>
-        <translation>没有可粘贴的内容</translation>
-    </message>
-    <message>
-        <source>First select a znode in this or another ensemble and click &quot;Copy subtree&quot;.</source>
-        <translation>请先在本集群或其他集群中选择一个 znode，然后单击“复制子树”。</translation>
-    </message>
-    <message>
-        <source>Export %1</source>
-        <translation>导出 %1</translation>
-    </message>
-    <message>
-        <source>Exported znodes (*.json)</source>
-        <translation>导出的 znode (*.json)</translation>
-    </message>
-    <message>
-        <source>Export canceled, but the file %1 may still be written.</source>
-        <translation>导出已取消，但仍可能生成文件 %1。</translation>
-    </message>
-    <message>
-        <source>Export failed</source>
-        <translation>导出失败</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) exported to %1.</source>
-        <translation>
-            <numerusform>已将 %n 个 znode 导出到 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Import znodes</source>
-        <translation>导入 znode</translation>
-    </message>
-    <message>
-        <source>Exported znodes (*.json);;All files (*)</source>
-        <translation>导出的 znode (*.json);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Import failed</source>
-        <translation>导入失败</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Importing into %1</source>
-        <translation>正在导入到 %1</translation>
+        <source>&amp;Configuration</source>
+        <translation>配置(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -18696,6 +19038,90 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>persistent recursive</source>
         <translation>持久递归</translation>
+    </message>
+    <message>
+        <source>the server has reported an internal error</source>
+        <translation>服务器报告了内部错误</translation>
+    </message>
+    <message>
+        <source>an earlier operation of the same multi has failed</source>
+        <translation>同一 multi 中较早的操作已失败</translation>
+    </message>
+    <message>
+        <source>the server has found its data to be inconsistent</source>
+        <translation>服务器发现其数据不一致</translation>
+    </message>
+    <message>
+        <source>the server could not decode the request</source>
+        <translation>服务器无法解码该请求</translation>
+    </message>
+    <message>
+        <source>the server does not support this operation</source>
+        <translation>服务器不支持此操作</translation>
+    </message>
+    <message>
+        <source>the request has an invalid argument</source>
+        <translation>请求含有无效参数</translation>
+    </message>
+    <message>
+        <source>the server does not know the session</source>
+        <translation>服务器不认识该会话</translation>
+    </message>
+    <message>
+        <source>the new configuration has no quorum that is connected and up to date</source>
+        <translation>新配置中没有已连接且已同步的多数派</translation>
+    </message>
+    <message>
+        <source>another reconfiguration is in progress</source>
+        <translation>另一个重新配置正在进行</translation>
+    </message>
+    <message>
+        <source>the server has reported an API error</source>
+        <translation>服务器报告了 API 错误</translation>
+    </message>
+    <message>
+        <source>the client has specified an invalid callback</source>
+        <translation>客户端指定了无效的回调</translation>
+    </message>
+    <message>
+        <source>authentication has failed</source>
+        <translation>认证失败</translation>
+    </message>
+    <message>
+        <source>the session has moved to another server</source>
+        <translation>会话已转移到另一台服务器</translation>
+    </message>
+    <message>
+        <source>the server is in read-only mode</source>
+        <translation>服务器处于只读模式</translation>
+    </message>
+    <message>
+        <source>a local session cannot create ephemeral znodes</source>
+        <translation>本地会话不能创建临时 znode</translation>
+    </message>
+    <message>
+        <source>the request has timed out</source>
+        <translation>请求已超时</translation>
+    </message>
+    <message>
+        <source>reconfiguration is disabled</source>
+        <translation>重新配置已禁用</translation>
+    </message>
+    <message>
+        <source>the server requires SASL authentication</source>
+        <translation>服务器要求 SASL 认证</translation>
+    </message>
+    <message>
+        <source>the quota of the subtree would be exceeded</source>
+        <translation>将超出该子树的配额</translation>
+    </message>
+    <message>
+        <source>the server is overloaded and has dropped the request</source>
+        <translation>服务器过载，已丢弃该请求</translation>
+    </message>
+    <message>
+        <source>the connection was lost</source>
+        <translation>连接丢失</translation>
     </message>
 </context>
 </TS>

@@ -13,6 +13,7 @@ add_executable(print_data_directory print_data_directory.cpp)
 target_link_libraries(print_data_directory PRIVATE app_workspaces)
 set_target_properties(print_data_directory PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
+qs_test_program(remote_with_sasl remote_with_sasl.cpp LIBRARIES app_workspaces)
 # This GUI executable must be next to quorumscope, which it launches from its own directory.
 add_executable(drive_gui drive_gui.cpp)
 target_link_libraries(drive_gui PRIVATE app_shell Qt6::Test)
@@ -55,7 +56,9 @@ qs_interop_tests("interop;zookeeper" quorumscope-replica multipaxos)
 qs_interop_tests("interop;full" quorumscope code_multipaxos lock_multipaxos recipes_multipaxos oracle_multipaxos
                  faults_multipaxos clusters_multipaxos)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_multipaxos)
-qs_interop_tests("interop;full" quorumscope export)
+qs_interop_tests("interop;full" quorumscope export patroni)
+qs_interop_tests("interop;zookeeper" quorumscope programs)
+qs_interop_tests("interop;zookeeper" remote_with_sasl sasl)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py

@@ -2,6 +2,7 @@
 //   @tab NAME            opens a tab
 //   @click OBJECT        clicks the button with this object name, as soon as it is visible and enabled
 //   @type OBJECT TEXT    replaces the text of a field
+//   @path PATH           enters a path on the Recipes tab
 //   @close               closes the window, as the user would
 //   @show                prints the visible text as one line of JSON, keyed by object name
 // Any other line is the label of a button on the Debug tab, which is clicked. The program exits at the end of the
@@ -9,6 +10,7 @@
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QApplication>
+#include <QComboBox>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -21,6 +23,8 @@
 #include "app/shell/live_window.h"
 #include "app/shell/main_window.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/views/playback/playback_controller.h"
+#include "app/workspaces/recipes/recipe_canvas.h"
 #include "tests/support/temporary_settings.h"
 
 using namespace qs;
@@ -71,13 +75,32 @@ QJsonArray rowsOf(const QAbstractItemModel& model) {
     return out;
 }
 
+/// Adds the heading, the cards and the number of arrowheads.
+void addRecipeScene(const RecipeScene& scene, QJsonObject& out) {
+    QJsonArray cards;
+    for (const RecipeCard& card : scene.cards)
+        cards << QStringList{card.title, card.znodeData, card.stateText}.join(u'|');
+    out.insert(u"recipeCards", cards);
+    out.insert(u"recipeHeading", scene.path + u": "_s + scene.subtitle + scene.placeholderText);
+    out.insert(u"recipeArrows",
+               static_cast<int>(std::ranges::count(scene.arrows, RecipeArrow::Style::Watch, &RecipeArrow::style)));
+}
+
+void enterPath(const QString& path) {
+    QLineEdit* field = mainWindow().findChild<QComboBox*>(u"recipePaths"_s)->lineEdit();
+    field->setText(path);
+    QTest::keyClick(field, Qt::Key_Return);
+}
+
 void show() {
-    QJsonObject out{{u"title"_s, mainWindow().windowTitle()}};
+    QJsonObject out{{u"title"_s, mainWindow().windowTitle()},
+                    {u"speed"_s, speedLabel(mainWindow().playbackController().speedSetting())}};
     for (const QWidget* each : mainWindow().findChildren<QWidget*>()) {
         if (!each->isVisible() || each->objectName().isEmpty()) continue;
         const auto* view = qobject_cast<const QAbstractItemView*>(each);
         const QVariant text = each->property(qobject_cast<const QPlainTextEdit*>(each) ? "plainText" : "text");
         if (view && view->model()) out.insert(each->objectName(), rowsOf(*view->model()));
+        if (const auto* canvas = qobject_cast<const RecipeCanvas*>(each)) addRecipeScene(canvas->scene(), out);
         if (text.isValid()) out.insert(each->objectName(), text.toString());
     }
     std::puts(QJsonDocument(out).toJson(QJsonDocument::Compact).constData());
@@ -89,6 +112,7 @@ void execute(const QString& line) {
     if (line.startsWith(u"@tab")) return mainWindow().frame().open(argument);
     if (line.startsWith(u"@click")) return click(argument);
     if (line.startsWith(u"@type")) return mainWindow().findChild<QLineEdit*>(argument)->setText(line.section(u' ', 2));
+    if (line.startsWith(u"@path")) return enterPath(argument);
     if (line == u"@close") return void(mainWindow().window()->close());
     line == u"@show" ? show() : press(line);
 }

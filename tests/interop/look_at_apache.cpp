@@ -42,7 +42,7 @@ private slots:
     }
 
     void chartsReceiveSamples() {
-        part<QTabWidget>("attachPages")->setCurrentIndex(1);
+        showTab(ChartsTab);
         const auto curves = [this] {
             int out = 0;
             for (const QChartView* view : m_window->findChildren<QChartView*>())

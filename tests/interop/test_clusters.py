@@ -19,39 +19,13 @@ from kazoo.exceptions import ConnectionLoss, OperationTimeoutError
 
 from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, free_block, main, require, servers_of
 from kazoo_clients import client, stop
+from window import Window
 
-GUI = os.path.join(os.path.dirname(PROGRAM), "drive_gui")
 
 
 def needs_zab(test):
     """Omits a test of dynamic reconfiguration, which only ZAB has."""
     return test if PROTOCOL == "zab" else None
-
-
-class Window:
-    """Controls drive_gui.cpp."""
-
-    def __init__(self, test, *arguments):
-        self.process = subprocess.Popen([GUI, "--language", "en", *arguments], env=test.cluster.environment, text=True,
-                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        test.addCleanup(self.process.communicate)
-        test.addCleanup(self.process.kill)
-        self.shown = {}
-
-    def send(self, *lines):
-        print(*lines, sep="\n", file=self.process.stdin, flush=True)
-
-    def shows(self, name, text):
-        """Waits until the named widget's text, or one of its rows, contains `text`."""
-        def is_shown():
-            self.send("@show")
-            self.shown = json.loads(self.process.stdout.readline())
-            value = self.shown.get(name, [])
-            return any(text in row for row in ([value] if isinstance(value, str) else value))
-        try:
-            require(is_shown, "%s shows %s" % (name, text), 60, 0.1)
-        except AssertionError as error:
-            raise AssertionError("%s; the window shows %s" % (error, self.shown)) from None
 
 
 class Case(unittest.TestCase):
@@ -97,7 +71,7 @@ class Subcommands(Case):
                            "hasQuorum": True}])
         self.assertRegex(demo.ok("list"), r"demo +running +%s +3" % PROTOCOL)
         self.assertRegex(demo.ok("status"), r"\d +serving +leading")
-        window = Window(self, "cluster", "open", "demo")
+        window = Window(self, self.cluster.environment, "cluster", "open", "demo")
         window.send("@tab clusters")
         window.shows("title", "demo - Quorumscope")
         window.shows("clusterSummary", "3 of 3 serving")
@@ -140,7 +114,7 @@ class Subcommands(Case):
 
         recording = os.path.join(self.home, "run.qsrec")
         demo.ok("record", recording)
-        Window(self, recording).shows("backendButton", "Recording: 3 nodes")
+        Window(self, self.cluster.environment, recording).shows("backendButton", "Recording: 3 nodes")
         lines = [json.loads(line) for line in demo.ok("logs", 3, "--json").splitlines()]
         self.assertEqual({line["server"] for line in lines}, {3})
         with subprocess.Popen([PROGRAM, "cluster", "logs", "demo", "--follow"], env=demo.environment, text=True,
@@ -166,7 +140,7 @@ class Subcommands(Case):
     def test_gui_shows_membership_changes(self):
         demo = self.cluster
         address = self.create()
-        window = Window(self, "cluster", "open", "demo")
+        window = Window(self, self.cluster.environment, "cluster", "open", "demo")
         window.send("@tab clusters")
         window.shows("clusterSummary", "3 of 3 serving")
         self.assertEqual(demo.ok("add-server").splitlines(), ["Added server 4.", "%s,127.0.0.1:%d" % (address, self.port + 3)])
@@ -179,8 +153,8 @@ class Subcommands(Case):
         self.refused(2, "has no server 1", "remove-server", 1)
         recording = os.path.join(self.home, "run.qsrec")
         demo.ok("record", recording)
-        Window(self, recording).shows("backendButton", "Recording: ")
-        late = Window(self, "cluster", "open", "demo")
+        Window(self, self.cluster.environment, recording).shows("backendButton", "Recording: ")
+        late = Window(self, self.cluster.environment, "cluster", "open", "demo")
         late.shows("backendButton", "Local cluster: demo")
         done = self.statements("expect voters 3\nexpect role 5 observing\nexpect converged\n", "--cluster", "demo")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
@@ -190,7 +164,7 @@ class Subcommands(Case):
         self.assertFalse(os.path.exists(demo.directory))
 
     def test_gui_manages_its_own_cluster(self):
-        window = Window(self, "--port", str(self.port))
+        window = Window(self, self.cluster.environment, "--port", str(self.port))
         window.send("@tab clusters", "@click newCluster", "@type clusterName demo", "@click createCluster")
         window.shows("clusterSummary", "3 of 3 serving")
         self.assertEqual(self.cluster.servers()[0]["clientPort"], self.port)
@@ -206,7 +180,7 @@ class Subcommands(Case):
 
     def test_background_cluster_outlives_gui(self):
         self.cluster.ok("create", "--port", self.port)
-        window = Window(self)
+        window = Window(self, self.cluster.environment)
         window.send("@tab clusters", "@click startStopCluster")
         window.shows("clusterSummary", "3 of 3 serving")
         window.send("@click clusterBackground", "@close")

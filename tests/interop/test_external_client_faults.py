@@ -132,7 +132,7 @@ class Programs:
 
     def test_rejects_inapplicable_commands(self):
         for command, why in (("expire session 0x1234", "session 0x1234 does not exist"),
-                             ("expire client nobody", "client nobody does not exist"),
+                             ("expire client nobody", "client nobody does not exist; the clients are: " + NAME),
                              ("client %s at 1" % NAME, "a different client named %s already exists" % NAME)):
             self.assertEqual(self.ensemble.execute(command), "error " + why)
         self.ensemble.ok("expire session 0x%x" % self.zk.client_id[0])

@@ -1,4 +1,4 @@
-// Operates an RemoteEnsembleWindow like a user and reads what it displays.
+// Operates a RemoteEnsemblePage like a user and reads what it displays.
 #pragma once
 
 #include <QAction>
@@ -11,7 +11,7 @@
 
 #include "app/views/znodes/browser/znode_tree_model.h"
 #include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
+#include "app/workspaces/remote/remote_ensemble_page.h"
 
 namespace qs::test {
 
@@ -27,11 +27,15 @@ inline QStringList textsOf(const QAbstractItemModel& model, const QModelIndex& p
 class AttachDriver {
 protected:
     static constexpr int WaitTimeoutMs = 30'000;
+    enum Tab { TopologyTab, ZnodesTab, ChartsTab, SessionsTab, WatchesTab };
 
     void open(const app::SavedConnection& connection, const std::optional<app::TlsOptions>& tls = {}) {
-        m_window = new app::RemoteEnsembleWindow(connection, tls);
+        m_window = new app::RemoteEnsemblePage(connection, tls);
+        m_window->resize(1100, 720);
+        showTab(ZnodesTab);
         m_window->show();
         m_tree = part<QTreeView>("attachTree");
+        m_tree->setFocus();
     }
     template <class Part>
     Part* part(const char* name) const {
@@ -53,7 +57,8 @@ protected:
         m_tree->setCurrentIndex(rowOf(path));
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path, WaitTimeoutMs);
     }
-    void showSessions() { part<QTabWidget>("attachPages")->setCurrentIndex(2); }
+    void showTab(Tab tab) { part<QTabWidget>("attachPages")->setCurrentIndex(tab); }
+    void showSessions() { showTab(SessionsTab); }
 
     QModelIndex rowOf(const std::string& path) const {
         return static_cast<const app::ZnodeTreeModel*>(m_tree->model())->indexOf(path);
@@ -65,7 +70,7 @@ protected:
     app::ZnodeEditor& editor() const { return *m_window->findChild<app::ZnodeEditor*>(); }
     QString statusMessage() const { return part<QLabel>("attachSaid")->text(); }
 
-    app::RemoteEnsembleWindow* m_window = nullptr;
+    app::RemoteEnsemblePage* m_window = nullptr;
     QTreeView* m_tree = nullptr;
 };
 

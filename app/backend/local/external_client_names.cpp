@@ -71,6 +71,13 @@ bool ExternalClientNames::isConnected(ConnectionId connection) const {
     return it != m_connections.end() && m_names.contains(it->second.session);
 }
 
+std::set<std::string> ExternalClientNames::names() const {
+    std::set<std::string> out;
+    for (const auto& [name, session] : m_byName)
+        out.insert(name);
+    return out;
+}
+
 SessionId ExternalClientNames::sessionOf(const std::string& name) const {
     const auto it = m_byName.find(name);
     return it == m_byName.end() ? SessionId{} : it->second;

@@ -26,6 +26,7 @@ public:
     std::string rename(ConnectionId connection, const std::string& name);
 
     bool contains(const std::string& name) const { return m_byName.contains(name); }
+    std::set<std::string> names() const;
     /// Returns true if the name is in use or reserved for a program that may reconnect.
     bool isReserved(const std::string& name) const { return contains(name) || m_programs.isReserved(name); }
     /// Returns true if the connection is open and its client has a name.

@@ -22,6 +22,13 @@ LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int
       m_recipeClients('-' + QString::number(QRandomGenerator::global()->generate(), 36).toStdString()) {}
 LocalClients::~LocalClients() = default;
 
+std::set<std::string> LocalClients::names() const {
+    std::set<std::string> out;
+    for (const auto& [name, client] : m_clients)
+        out.insert(name);
+    return out;
+}
+
 executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
     executor::ClientInfo out;
     const auto it = m_clients.find(client);

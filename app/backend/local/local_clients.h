@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <vector>
 
 #include "engine/client/recipes/recipe_clients.h"
@@ -31,6 +32,7 @@ public:
     /// Sets the servers of the recipe clients that start from now on.
     void setServers(std::vector<NodeId> servers) { m_servers = std::move(servers); }
     executor::ClientInfo clientInfo(const std::string& client) const;
+    std::set<std::string> names() const;
     const recipe::RecipeClients& recipes() const { return m_recipeClients; }
     /// Starts a built-in client. This function and the four after it require a command that the executor has validated.
     void startClient(const command::StartClient& command, std::vector<NodeId> servers);

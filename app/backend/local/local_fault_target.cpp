@@ -7,6 +7,15 @@
 
 namespace qs::app {
 
+namespace {
+
+void sendFault(ServerSupervisor& servers, SessionId session, const command::ClientFault& fault) {
+    for (const NodeId id : servers.membership().allMembers().nodes())
+        servers.send(id, control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
+}
+
+}  // namespace
+
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
     if (const Text reason = localUnsupportedReason(command); !reason.empty()) return Error{{}, reason};
     const auto* disk = std::get_if<command::DiskFault>(&command);
@@ -121,6 +130,12 @@ executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
     return info;
 }
 
+std::set<std::string> LocalFaultTarget::clientNames() const {
+    std::set<std::string> out = m_clients.names();
+    out.merge(m_external.names());
+    return out;
+}
+
 /// Returns true if the session is open. Publishes the latest trace records first, because a client may learn its
 /// session ID before the trace reports the session.
 bool LocalFaultTarget::hasSession(SessionId session) {
@@ -171,7 +186,7 @@ void LocalFaultTarget::trackClients(const trace::Batch& batch) {
     }
     for (auto& [name, fault] : m_clientFaults) {
         const SessionId session = client(name).session;
-        if (session && fault.sessions.insert(session).second) sendFault(session, fault);
+        if (session && fault.sessions.insert(session).second) sendFault(m_servers, session, fault);
     }
 }
 
@@ -185,7 +200,7 @@ void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& na
     recordFault(before, {});
     // These sessions belong to a former client that had the same name.
     for (const SessionId stale : m_clientFaults[name].sessions)
-        sendFault(stale, {});
+        sendFault(m_servers, stale, {});
     m_clientFaults[name] = fault.mapped();
 }
 
@@ -195,17 +210,12 @@ void LocalFaultTarget::setClientFault(const std::string& name, const command::Cl
     active = {fault, active.sessions};
     if (const SessionId session = client(name).session) active.sessions.insert(session);
     for (const SessionId session : active.sessions)
-        sendFault(session, fault);
+        sendFault(m_servers, session, fault);
     if (!fault.isActive()) m_clientFaults.erase(name);
 }
 
 void LocalFaultTarget::recordFault(const std::string& name, const command::ClientFault& fault) {
     m_trace.write({}, {trace::ClientLinkChanged{{}, fault.unreachableNodes.bits(), fault.delay}, nullptr, name});
-}
-
-void LocalFaultTarget::sendFault(SessionId session, const command::ClientFault& fault) {
-    for (const NodeId id : m_servers.membership().allMembers().nodes())
-        m_servers.send(id, control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
 }
 
 }  // namespace qs::app

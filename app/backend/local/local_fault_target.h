@@ -54,6 +54,7 @@ private:
     void resetLink(Link link, std::uint32_t) override { m_servers.send(link.first, control::ResetLink{link.second}); }
     bool healOtherFaults() override;
     executor::ClientInfo client(const std::string& name) const override;
+    std::set<std::string> clientNames() const override;
     const recipe::RecipeClients& recipes() const override { return m_clients.recipes(); }
     bool hasSession(SessionId session) override;
     bool isOpen(ConnectionId connection) const override { return m_external.isConnected(connection); }
@@ -77,7 +78,6 @@ private:
     void expire(SessionId session) override;
 
     void recordFault(const std::string& name, const command::ClientFault& fault);
-    void sendFault(SessionId session, const command::ClientFault& fault);
 
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;

@@ -58,9 +58,27 @@ qint64 processKey(qint64 id) {
     return fields.size() <= StartTime || fields[0] == "Z" ? 0 : fields[StartTime].toLongLong() << IdBits | id;
 }
 
+/// Returns the process name. Linux truncates it, so a long name is completed from the command line, which has the
+/// program or its script, or else from the executable's path.
+QByteArray fullNameOf(qint64 id) {
+    constexpr qsizetype TruncatedLength = 15;
+    constexpr qsizetype MaxLength = 64;
+    QByteArray name = readProcFile(id, "comm");
+    name.chop(1);  // the line break
+    if (name.size() < TruncatedLength) return name;
+    const QByteArray executable = QFile::symLinkTarget(u"/proc/%1/exe"_s.arg(id)).toUtf8();
+    const QList<QByteArray> paths = readProcFile(id, "cmdline").split('\0') << executable;
+    for (const QByteArray& path : paths) {
+        // A program can overwrite its command line with a status text.
+        const QByteArray file = path.mid(path.lastIndexOf('/') + 1).split(' ').first();
+        if (file.startsWith(name)) return file.left(MaxLength);
+    }
+    return name;
+}
+
 /// Returns the process name, sanitized for use as a client name.
 std::string nameOf(qint64 id) {
-    std::string name = readProcFile(id, "comm").trimmed().toStdString();
+    std::string name = fullNameOf(id).trimmed().toStdString();
     for (char& c : name)
         if (!command::isValidClientName({&c, 1})) c = '-';
     return name;

@@ -19,7 +19,7 @@ constexpr int ShutdownTimeoutMs = 2000;
 
 const QString ClosingThreadName = u"leavingLine"_s;
 
-client::ClientConfig configFor(const client::ConnectString& ensemble) {
+client::ClientConfig configFor(const client::ConnectString& ensemble, const std::optional<SaslCredentials>& sasl) {
     client::ClientConfig out;
     for (std::size_t i = 1; i <= ensemble.servers.size(); ++i)
         out.servers.push_back(NodeId{static_cast<std::uint8_t>(i)});
@@ -28,6 +28,7 @@ client::ClientConfig configFor(const client::ConnectString& ensemble) {
     out.reconnectBackoff = VirtualTime::ofMs(1000);
     out.sendTimeout = VirtualTime::ofMs(10'000);
     out.allowReadOnly = true;
+    if (sasl) out.sasl = digestMd5Mechanism(*sasl);
     return out;
 }
 
@@ -72,8 +73,8 @@ void RemoteSession::runPosted() {
         task();
 }
 
-void RemoteSession::open(int generation) {
-    post([this, generation] { openSocket(generation); });
+void RemoteSession::open(int generation, const std::optional<SaslCredentials>& sasl) {
+    post([this, generation, sasl] { openSocket(generation, sasl); });
 }
 
 void RemoteSession::submit(const client::Request& request) {
@@ -125,7 +126,7 @@ client::Effects RemoteSession::sanitized(const client::Effects& effects) {
     return out;
 }
 
-void RemoteSession::openSocket(int generation) {
+void RemoteSession::openSocket(int generation, const std::optional<SaslCredentials>& sasl) {
     if (m_socket) {
         closeSession();
         QTimer::singleShot(CloseTimeoutMs, m_socket, &QObject::deleteLater);
@@ -134,14 +135,14 @@ void RemoteSession::openSocket(int generation) {
         const client::ServerAddress& address = m_ensemble.servers[server.value - 1U];
         return ServerEndpoint{QString::fromStdString(address.host), address.port};
     };
-    m_socket = new ClientSocket(configFor(m_ensemble), addressOf, {}, this);
+    m_socket = new ClientSocket(configFor(m_ensemble, sasl), addressOf, {}, this);
     m_socket->setTls(m_tls);
     m_submitted = 0;
     m_watchRequests.clear();
     connect(m_socket, &ClientSocket::inputProcessed, this, [this, generation](const client::Effects& effects) {
         const client::Client& machine = m_socket->stateMachine();
-        const auto step =
-            std::make_shared<StepResult>(StepResult{sanitized(effects), machine.session(), machine.isEstablished()});
+        const auto step = std::make_shared<StepResult>(
+            StepResult{sanitized(effects), machine.session(), machine.isEstablished(), machine.refusal()});
         handoff::releaseFence();
         emit stepCompleted(generation, step);
     });

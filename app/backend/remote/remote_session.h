@@ -9,6 +9,7 @@
 #include <set>
 
 #include "app/backend/net/client_socket.h"
+#include "app/backend/remote/sasl.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::app {
@@ -22,13 +23,14 @@ public:
         client::Effects effects;  ///< The children in each response are validated, sorted and deduplicated.
         SessionId session;
         bool isConnected = false;
+        tree::ErrorCode refusal = tree::ErrorCode::Ok;  ///< See client::Client::refusal().
     };
 
     /// The object deletes itself after closeAndDelete().
     RemoteSession(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls);
 
     /// Closes the previous session and opens a new one. Signals identify the new session by `generation`.
-    void open(int generation);
+    void open(int generation, const std::optional<SaslCredentials>& sasl);
     /// Submits a request to the current session. open() must have been called.
     void submit(const client::Request& request);
     /// Closes the session if a server is connected. This must be the last call, and open() must have been called.
@@ -43,7 +45,7 @@ private:
     /// Runs `task` on this object's thread.
     void post(std::function<void()> task);
     void runPosted();
-    void openSocket(int generation);
+    void openSocket(int generation, const std::optional<SaslCredentials>& sasl);
     void closeSession();
     client::Effects sanitized(const client::Effects& effects);
 

@@ -29,6 +29,14 @@ std::optional<ServerReport> parseServerReport(const QByteArray& response) {
     return out;
 }
 
+std::optional<qint64> lagBehind(const ServerReport& leader, const ServerReport& server) {
+    // A leader reports its new epoch at once. A learner that is serving has its history, but not yet a zxid of that
+    // epoch.
+    if (leader.zxid.counter() == 0) return 0;
+    if (server.zxid.epoch() != leader.zxid.epoch()) return std::nullopt;
+    return std::max<qint64>(0, qint64{leader.zxid.counter()} - server.zxid.counter());
+}
+
 std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now) {
     constexpr double Rounding = 5e-5;  // maximum rounding error of the reported mean
     constexpr double MaxErrorMs = 1;   // maximum acceptable error of the result

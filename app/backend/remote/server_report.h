@@ -26,6 +26,10 @@ struct ServerReport {
 /// the server is not serving requests.
 std::optional<ServerReport> parseServerReport(const QByteArray& response);
 
+/// Returns how many transactions `server` is behind `leader`, or nullopt if their last zxids are from different epochs.
+/// The result is approximate, because the two reports are not taken at the same instant.
+std::optional<qint64> lagBehind(const ServerReport& leader, const ServerReport& server);
+
 /// Returns the mean latency, in ms, of the requests between two reports. The result is derived from the server's
 /// lifetime means, which are rounded to four decimal places. Returns nullopt if the server has restarted or has handled
 /// too few requests for an accurate result.

@@ -81,6 +81,24 @@ EphemeralsBySession parseEphemerals(const QByteArray& dump) {
     return out;
 }
 
+/// Each group is a line with a path or a session, followed by indented lines with the other kind.
+QList<ListedWatch> parseWatches(const QByteArray& response) {
+    QList<ListedWatch> out;
+    ListedWatch watch;
+    for (const QByteArray& line : response.split('\n')) {
+        const bool isIndented = line.startsWith('\t');
+        const QByteArray value = line.mid(isIndented ? 1 : 0);
+        if (!isIndented) watch = {};
+        if (value.startsWith('/')) {
+            watch.path = QString::fromUtf8(value);
+        } else {
+            watch.session = SessionId{static_cast<std::int64_t>(value.toULongLong(nullptr, 16))};
+        }
+        if (isIndented && watch.session && !watch.path.isEmpty()) out.append(watch);
+    }
+    return out;
+}
+
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json) {
     const auto response = parseAdminResponse("connections"_L1, json);
     if (!response) return std::nullopt;

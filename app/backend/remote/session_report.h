@@ -30,6 +30,13 @@ using EphemeralsBySession = std::map<SessionId, QStringList>;
 QList<ConnectedClient> parseConnections(const QByteArray& cons);
 EphemeralsBySession parseEphemerals(const QByteArray& dump);
 
+struct ListedWatch {
+    QString path;
+    SessionId session;
+};
+/// Parses the response to wchp or wchc. Both list only data watches and exists watches.
+QList<ListedWatch> parseWatches(const QByteArray& response);
+
 /// Parse the AdminServer's JSON responses to the connections and dump commands. Both functions return nullopt if the
 /// input is not a valid response.
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json);

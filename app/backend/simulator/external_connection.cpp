@@ -51,8 +51,8 @@ std::string withoutPassword(const std::string& payload) {
     if (const auto frame = codec::decodeRequest(payload); frame.ok()) {
         if (const auto* auth = std::get_if<codec::AuthRequest>(&frame->request))
             return codec::encodeRequest(frame->xid, withoutPassword(*auth));
-        if (const auto* sasl = std::get_if<codec::SaslRequest>(&frame->request))
-            return codec::encodeRequest(frame->xid, *sasl);  // The codec omits the SASL token when encoding.
+        if (std::holds_alternative<codec::SaslRequest>(frame->request))
+            return codec::encodeRequest(frame->xid, codec::SaslRequest{tree::Data("")});
     }
     // Forward only the header, so that the request stays malformed but contains no password.
     return frameOf(payload.substr(0, RequestHeaderBytes));

@@ -3,17 +3,34 @@
 #include <algorithm>
 
 #include "app/model/clients/expiry_tracker.h"
+#include "app/model/clients/semaphore_paths.h"
 #include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
 
+namespace {
+
+using Contender = recipe::LockContender;
+
+/// The limit on the stored owners of a single znode, and on its rivals.
+constexpr std::size_t MaxSessionsPerZnode = 64;
+
+}  // namespace
+
 /// A single record can cover several transactions, because a node applies them all at once when it installs a snapshot.
 void LockTracker::apply(const trace::Record& record) {
     m_seq = record.seq;
     m_now = record.at;
-    const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
-    if (call && verbForOpcode(call->opcode) == command::ClientVerb::Delete) markReleased(m_tables.text(call->path));
+    if (const auto* call = trace::as<trace::ClientCall>(record)) {
+        const auto verb = verbForOpcode(call->opcode);
+        if (verb == command::ClientVerb::Delete && !m_lost.empty()) markReleased(m_tables.text(call->path));
+        if (verb == command::ClientVerb::Create) m_creates[{call->session, call->xid}] = call->path;
+    } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
+        onCreateReturned(*response);
+    } else if (const auto* watch = trace::as<trace::WatchSet>(record)) {
+        onWatchSet(*watch);
+    }
     const auto* applied = trace::as<trace::Applied>(record);
     const Zxid known = m_tables.zxid(m_applied);
     if (!applied || applied->zxid <= known) return;
@@ -46,65 +63,178 @@ void LockTracker::restoreFrom(const TraceIndex& index) {
         tree::Txn txn;
         txn.session = znode.owner;
         txn.zxid = zxid;
-        enqueue(create, txn);
+        onCreated(create, txn);
     }
 }
 
+const LockTracker::SingleZnode& LockTracker::singleZnodeAt(const std::string& path) const {
+    static const SingleZnode none;
+    const auto found = m_singleZnodes.find(path);
+    return found == m_singleZnodes.end() ? none : found->second;
+}
+
+const std::vector<LockHold>& LockTracker::holdsIncluding(const std::string& path) const {
+    return ownersOf(path).empty() ? m_lockHolds : ownersOf(path);
+}
+
+std::optional<Contender> LockTracker::contenderOf(const std::string& path, Zxid czxid) const {
+    const auto contender = recipe::parseContender(tree::baseName(path));
+    return contender && contender->hasLongerNumber == m_misleadingNames.contains(czxid) ? contender : std::nullopt;
+}
+
+// --- Requests --------------------------------------------------------------------------------------------------------
+
+void LockTracker::onCreateReturned(const trace::ClientReturn& response) {
+    const auto request = m_creates.extract({response.session, response.xid});
+    if (!request || response.error != tree::ErrorCode::NodeExists) return;
+    const auto znode = m_singleZnodes.find(m_tables.text(request.mapped()));
+    if (znode == m_singleZnodes.end()) return;
+    std::map<SessionId, VirtualTime>& rivals = znode->second.rivals;
+    rivals.insert_or_assign(response.session, m_now);
+    if (rivals.size() > MaxSessionsPerZnode)
+        rivals.erase(std::ranges::min_element(rivals, {}, [](const auto& rival) { return rival.second; }));
+}
+
+/// kazoo's read lock waits for any writer in the queue, even for one that came later.
+void LockTracker::onWatchSet(const trace::WatchSet& watch) {
+    const std::string& znode = m_tables.text(watch.path);
+    const auto watched = recipe::parseContender(tree::baseName(znode));
+    if (!watched || watched->library != Contender::Library::Kazoo) return;
+    const auto queue = m_queues.find({std::string(tree::parentPath(znode)), watched->library});
+    if (queue == m_queues.end()) return;
+    const auto& [firstKey, first] = *queue->second.entries.begin();
+    const auto entry = queue->second.entries.find({watched->sequenceNumber, znode});
+    if (first.session != watch.session || entry == queue->second.entries.end() ||
+        entry->second.session == watch.session)
+        return;
+    const auto isOwn = [&](const auto& each) { return each.second.session == watch.session; };
+    const bool isReader = recipe::parseContender(tree::baseName(firstKey.second))->kind == Contender::Kind::Reader;
+    if (!isReader || std::any_of(entry, queue->second.entries.end(), isOwn)) return;
+    retractHold(first);
+    queue->second.awaitedZnode = znode;
+}
+
+// --- Transactions ----------------------------------------------------------------------------------------------------
+
 void LockTracker::applyTxn(const tree::Txn& txn) {
     const auto change = [&](const auto& part) {
-        if (const auto* create = std::get_if<tree::CreateTxn>(&part)) enqueue(*create, txn);
-        if (const auto* deletion = std::get_if<tree::DeleteTxn>(&part)) dequeue(deletion->path, false);
+        if (const auto* create = std::get_if<tree::CreateTxn>(&part)) onCreated(*create, txn);
+        if (const auto* deletion = std::get_if<tree::DeleteTxn>(&part)) onDeleted(deletion->path, false);
     };
+    if (const auto* create = std::get_if<tree::CreateTxn>(&txn.body)) noteCreationMode(*create, txn);
     change(txn.body);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body); multi && !multi->hasFailed())
         std::ranges::for_each(multi->parts, change);
     if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
+    m_creates.erase(m_creates.lower_bound({txn.session, INT32_MIN}), m_creates.upper_bound({txn.session, INT32_MAX}));
     const auto owned = m_owned.extract(txn.session);
     if (!owned) return;
     for (const std::string& znode : owned.mapped())
-        dequeue(znode, m_clients.expiredAt(txn.session) <= m_now);
+        onDeleted(znode, m_clients.expiredAt(txn.session) <= m_now);
 }
 
-void LockTracker::enqueue(const tree::CreateTxn& create, const tree::Txn& txn) {
-    if (create.kind != tree::ZnodeKind::Ephemeral) return;
+/// A znode is sequential if the server has extended the requested path. The lock libraries themselves go by the name.
+void LockTracker::noteCreationMode(const tree::CreateTxn& create, const tree::Txn& txn) {
     const auto contender = recipe::parseContender(tree::baseName(create.path));
-    if (!contender) return;
-    LockHold lockHold{std::string(tree::parentPath(create.path)), txn.session, txn.zxid, create.data, {}};
-    lockHold.hasLockRecipeName = contender->kind != recipe::LockContender::Kind::Unknown;
+    const auto request = m_creates.find({txn.session, txn.cxid});
+    if (!contender || contender->kind != Contender::Kind::Unknown || request == m_creates.end()) return;
+    const bool isSequential = m_tables.text(request->second) != create.path;
+    if (isSequential == contender->hasLongerNumber) m_misleadingNames.insert(txn.zxid);
+}
+
+void LockTracker::onCreated(const tree::CreateTxn& create, const tree::Txn& txn) {
+    if (create.kind != tree::ZnodeKind::Ephemeral) return;
     m_owned[txn.session].insert(create.path);
-    Queue& queue = m_queues[{lockHold.path, static_cast<int>(contender->library)}];
-    const auto [entry, isNew] = queue.emplace(EntryKey{contender->sequenceNumber, create.path}, lockHold);
-    if (!isNew || entry != queue.begin()) return;
+    LockHold lockHold{create.path, txn.session, txn.zxid, create.data, m_now};
+    if (addLease(create.path, lockHold)) return;
+    if (const auto contender = contenderOf(create.path, txn.zxid))
+        return enqueue(create.path, *contender, std::move(lockHold));
+    lockHold.acquiredSeq = m_seq;
+    std::vector<LockHold>& owners = m_singleZnodes[create.path].owners;
+    if (owners.size() == MaxSessionsPerZnode) owners.erase(owners.begin());
+    owners.push_back(std::move(lockHold));
+}
+
+bool LockTracker::addLease(const std::string& znode, LockHold lockHold) {
+    const SemaphorePaths semaphore = semaphoreOfLease(znode);
+    const bool isCurator = semaphore.createsLeaseBeforeWaiting();
+    const auto gate =
+        m_queues.find({semaphore.gate, isCurator ? Contender::Library::Curator : Contender::Library::Kazoo});
+    if (!isCurator && gate == m_queues.end()) return false;
+    lockHold.path = semaphore.path;
+    lockHold.hasLockRecipeName = true;
+    m_leases.insert_or_assign(znode, lockHold);
+    if (isCurator && gate != m_queues.end()) {
+        const LockHold& first = gate->second.entries.begin()->second;
+        retractHold(first);
+        gate->second.isGate = true;
+        if (first.session == lockHold.session) {
+            gate->second.awaitedZnode = znode;
+            return true;
+        }
+    }
+    beginHold(std::move(lockHold));
+    return true;
+}
+
+void LockTracker::enqueue(const std::string& znode, const Contender& contender, LockHold lockHold) {
+    lockHold.path = tree::parentPath(znode);
+    lockHold.hasLockRecipeName = contender.kind != Contender::Kind::Unknown;
+    Queue& queue = m_queues[{lockHold.path, contender.library}];
+    queue.isGate = queue.isGate || lockHold.path.ends_with(KazooGateSuffix);
+    const auto [entry, isNew] = queue.entries.emplace(std::pair{contender.sequenceNumber, znode}, lockHold);
+    if (!isNew || entry != queue.entries.begin() || queue.isGate) return;
     // The new znode sorts before the current holder and displaces it. This happens if the sequence number overflowed or
     // was set manually.
-    if (queue.size() > 1) endHold(std::next(entry)->second, false);
+    if (const auto next = std::next(entry); next != queue.entries.end())
+        endHold(next->first.second, next->second, false);
     beginHold(std::move(lockHold));
+}
+
+void LockTracker::onDeleted(const std::string& znode, bool isLost) {
+    const auto single = m_singleZnodes.find(znode);
+    if (const auto lease = m_leases.extract(znode)) {
+        endHold(znode, lease.mapped(), isLost);
+        forgetOwner(znode, lease.mapped().session);
+    } else if (single != m_singleZnodes.end() && single->second.owners.back().deletedAt.isNever()) {
+        LockHold& owner = single->second.owners.back();
+        owner.deletedAt = m_now;
+        owner.endedBySessionExpiry = isLost;
+        forgetOwner(znode, owner.session);
+    } else {
+        dequeue(znode, isLost);
+    }
 }
 
 void LockTracker::dequeue(const std::string& znode, bool isLost) {
     const auto contender = recipe::parseContender(tree::baseName(znode));
     if (!contender) return;
-    const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->library)});
-    if (queue == m_queues.end()) return;
-    Queue& entries = queue->second;
-    const auto entry = entries.find({contender->sequenceNumber, znode});
-    if (entry == entries.end()) return;
-    const bool held = entry == entries.begin();
-    if (held) endHold(entry->second, isLost);
-    if (held && isLost) {
-        std::erase_if(m_lost, [this](const auto& each) {
-            return m_now - each.second.deletedAt > ExpiryTracker::ReconnectTimeout;
-        });
-        m_lost.insert_or_assign(znode, entry->second).first->second.deletedAt = m_now;
-    }
-    if (const auto owned = m_owned.find(entry->second.session); owned != m_owned.end()) owned->second.erase(znode);
-    entries.erase(entry);
-    if (entries.empty()) {
-        m_queues.erase(queue);
-    } else if (held) {
-        beginHold(entries.begin()->second);
+    const auto found = m_queues.find({std::string(tree::parentPath(znode)), contender->library});
+    if (found == m_queues.end()) return;
+    Queue& queue = found->second;
+    const auto entry = queue.entries.find({contender->sequenceNumber, znode});
+    if (entry == queue.entries.end()) return;
+    const bool wasFirst = entry == queue.entries.begin();
+    const bool isWaitOver = wasFirst || queue.awaitedZnode == znode;
+    if (wasFirst && !queue.isGate) endHold(znode, entry->second, isLost);
+    // A client that leaves the gate and keeps its lease has acquired the semaphore.
+    if (const auto lease = m_leases.find(queue.awaitedZnode); wasFirst && lease != m_leases.end())
+        beginHold(lease->second);
+    if (isWaitOver) queue.awaitedZnode.clear();
+    forgetOwner(znode, entry->second.session);
+    queue.entries.erase(entry);
+    if (queue.entries.empty()) {
+        m_queues.erase(found);
+    } else if (isWaitOver && !queue.isGate) {
+        beginHold(queue.entries.begin()->second);
     }
 }
+
+void LockTracker::forgetOwner(const std::string& znode, SessionId session) {
+    if (const auto owned = m_owned.find(session); owned != m_owned.end()) owned->second.erase(znode);
+}
+
+// --- Intervals -------------------------------------------------------------------------------------------------------
 
 void LockTracker::markReleased(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
@@ -129,12 +259,26 @@ void LockTracker::dropBefore(std::uint64_t seq) {
     });
 }
 
-void LockTracker::endHold(const LockHold& lockHold, bool isLost) {
+std::vector<LockHold>::iterator LockTracker::findOpenHold(const LockHold& lockHold) {
     const auto open = std::find_if(m_lockHolds.rbegin(), m_lockHolds.rend(), [&lockHold](const LockHold& each) {
         return each.token == lockHold.token && each.deletedAt.isNever() && each.path == lockHold.path;
     });
+    return open == m_lockHolds.rend() ? m_lockHolds.end() : std::prev(open.base());
+}
+
+void LockTracker::retractHold(const LockHold& lockHold) {
+    if (const auto open = findOpenHold(lockHold); open != m_lockHolds.end()) m_lockHolds.erase(open);
+}
+
+void LockTracker::endHold(const std::string& znode, const LockHold& lockHold, bool isLost) {
+    const auto open = findOpenHold(lockHold);
+    if (open == m_lockHolds.end()) return;
     open->deletedAt = m_now;
     open->endedBySessionExpiry = isLost;
+    if (!isLost) return;
+    std::erase_if(m_lost,
+                  [this](const auto& each) { return m_now - each.second.deletedAt > ExpiryTracker::ReconnectTimeout; });
+    m_lost.insert_or_assign(znode, *open);
 }
 
 }  // namespace qs::app

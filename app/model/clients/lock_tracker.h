@@ -1,5 +1,6 @@
-// Tracks lock holders over the whole run. Holders are derived from transactions, so the locks of external clients are
-// also detected. A lock is held by the owner of the ephemeral sequential znode with the lowest sequence number.
+// Tracks who has held each lock, semaphore and single ephemeral znode over the whole run. The holders are derived from
+// transactions and watches, so the locks of external clients are also detected. A lock is held by the owner of the
+// ephemeral sequential znode with the lowest sequence number, unless that client is known to be waiting.
 #pragma once
 
 #include <map>
@@ -8,12 +9,13 @@
 #include <vector>
 
 #include "app/model/history/trace_index.h"
+#include "engine/client/recipes/lock_contender.h"
 
 namespace qs::app {
 
-/// The interval during which a znode was at the head of its lock queue.
+/// The interval during which a client held a lock or a lease, or owned a single ephemeral znode.
 struct LockHold {
-    std::string path;  ///< The lock path, which is the parent of the holder's znode.
+    std::string path;  ///< The path of the lock or semaphore, or of the single znode.
     SessionId session;
     Zxid token;       ///< The czxid of the znode, used as the fencing token.
     tree::Data data;  ///< The initial data of the znode.
@@ -41,25 +43,56 @@ public:
     void restoreFrom(const TraceIndex& index);
     /// Returns the intervals during which locks were held, in order of acquisition.
     const std::vector<LockHold>& lockHolds() const { return m_lockHolds; }
+    /// Returns the latest owners of the ephemeral znode at `path`, oldest first, unless the znode is sequential.
+    const std::vector<LockHold>& ownersOf(const std::string& path) const { return singleZnodeAt(path).owners; }
+    /// Returns ownersOf(path) if there are any, and otherwise lockHolds().
+    const std::vector<LockHold>& holdsIncluding(const std::string& path) const;
+    /// Returns the sessions that have recently failed to create the ephemeral znode at `path` because it existed, each
+    /// with the time of its latest attempt.
+    const std::map<SessionId, VirtualTime>& rivalsFor(const std::string& path) const {
+        return singleZnodeAt(path).rivals;
+    }
+    /// Parses the name of the znode that transaction `czxid` created, if the znode is sequential. The client's request
+    /// shows whether it is. If the request was not recorded, the name decides.
+    std::optional<recipe::LockContender> contenderOf(const std::string& path, Zxid czxid) const;
 
 private:
-    /// Identifies a lock queue by its parent path and the naming scheme (recipe::LockContender::Family) of its znodes.
-    using QueueKey = std::pair<std::string, int>;
-    /// A znode's sequence number and path.
-    using EntryKey = std::pair<std::int64_t, std::string>;
-    /// The holder and the waiters of one lock. A queue is never empty. Its first entry is the holder, which is also
-    /// stored in m_lockHolds.
-    using Queue = std::map<EntryKey, LockHold>;
+    /// Identifies a lock queue by its parent path and the naming scheme of its znodes.
+    using QueueKey = std::pair<std::string, recipe::LockContender::Library>;
+    struct Queue {
+        /// Keyed by sequence number and path. Never empty.
+        std::map<std::pair<std::int64_t, std::string>, LockHold> entries;
+        bool isGate = false;  ///< The queue is the inner lock of a semaphore.
+        /// The znode that the first client waits for: a later entry or, in a gate, its own lease. Usually empty.
+        std::string awaitedZnode;
+    };
+    struct SingleZnode {
+        std::vector<LockHold> owners;
+        std::map<SessionId, VirtualTime> rivals;
+    };
 
+    const SingleZnode& singleZnodeAt(const std::string& path) const;
+    void onCreateReturned(const trace::ClientReturn& response);
+    void onWatchSet(const trace::WatchSet& watch);
     /// Drops the finished LockHold entries that began before record `seq`. An entry is kept if its client may not know
     /// yet that it lost the lock.
     void dropBefore(std::uint64_t seq);
     void applyTxn(const tree::Txn& txn);
-    void enqueue(const tree::CreateTxn& create, const tree::Txn& txn);
+    void noteCreationMode(const tree::CreateTxn& create, const tree::Txn& txn);
+    void onCreated(const tree::CreateTxn& create, const tree::Txn& txn);
+    /// Returns false unless the znode is the lease of a semaphore.
+    bool addLease(const std::string& znode, LockHold lockHold);
+    void enqueue(const std::string& znode, const recipe::LockContender& contender, LockHold lockHold);
+    void onDeleted(const std::string& znode, bool isLost);
     void dequeue(const std::string& znode, bool isLost);
+    void forgetOwner(const std::string& znode, SessionId session);
     void markReleased(const std::string& znode);
     void beginHold(LockHold lockHold);
-    void endHold(const LockHold& lockHold, bool isLost);
+    /// Returns the open interval of the znode in m_lockHolds, or the end of that list.
+    std::vector<LockHold>::iterator findOpenHold(const LockHold& lockHold);
+    /// Removes the open interval of a client that turns out to be waiting.
+    void retractHold(const LockHold& lockHold);
+    void endHold(const std::string& znode, const LockHold& lockHold, bool isLost);
 
     const ClientIndex& m_clients;
     const trace::Tables& m_tables;
@@ -67,7 +100,13 @@ private:
     VirtualTime m_now;        ///< The time of the last record.
     trace::TxnRef m_applied;  ///< The latest transaction that any node has applied.
     std::map<QueueKey, Queue> m_queues;
-    std::map<SessionId, std::set<std::string>> m_owned;  ///< The paths of the queued znodes, by owner.
+    std::map<SessionId, std::set<std::string>> m_owned;  ///< The paths of the ephemeral znodes, by owner.
+    std::map<std::string, LockHold> m_leases;            ///< Keyed by the path of the lease.
+    std::map<std::string, SingleZnode> m_singleZnodes;
+    /// The paths of the create requests that have no response yet, by session and xid.
+    std::map<std::pair<SessionId, std::int32_t>, trace::TextRef> m_creates;
+    /// The czxids of the znodes whose names suggest the wrong creation mode. A multi is never listed.
+    std::set<Zxid> m_misleadingNames;
     std::vector<LockHold> m_lockHolds;
     /// Locks that were recently lost and that their clients have not tried to release, keyed by znode path.
     std::map<std::string, LockHold> m_lost;

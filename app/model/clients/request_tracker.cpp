@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "app/model/store/program_name.h"
+#include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::app {
@@ -140,7 +141,7 @@ void RequestTracker::apply(const trace::Record& record) {
         nameBuiltIn(named->session, tables.text(named->client));
         m_guesses.erase(named->session);
     } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
-        onCall(record, *call, tables.text(call->path));
+        onCall(record, *call, tables.text(trace::hasOperations(call->opcode) ? trace::TextRef() : call->path));
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         onReturn(record, *response);
     } else if (const auto* abandoned = trace::as<trace::RequestAbandoned>(record)) {

@@ -5,6 +5,7 @@
 #include "app/model/state/interval_index.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::app {
@@ -433,7 +434,7 @@ private:
             const auto* call = trace::as<trace::ClientCall>(m_context.records.at(seq));
             if (!call || call->connection != e.connection || call->xid != e.xid) continue;
             std::optional<Caption> out = make(isWritten ? CaptionKind::WriteAcknowledged : CaptionKind::ReadServed);
-            out->text = call->path;
+            if (!trace::hasOperations(call->opcode)) out->text = call->path;
             const auto* znode = m_before.node(m_r.node).tree.find(m_context.records.tables().text(call->path));
             if (znode) out->data = znode->data;
             return out;

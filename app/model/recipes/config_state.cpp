@@ -15,7 +15,8 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node
                                   const ClientInfo& clients) {
     std::vector<ConfigValue> out;
     const auto add = [&](const tree::Txn& txn, std::int32_t version, const tree::Data& data) {
-        out.push_back({version, txn.zxid, contentPreview(data), clientNameOrSessionId(txn.session, clients.requests)});
+        out.push_back({version, txn.zxid, contentPreview(data), clientNameOrSessionId(txn.session, clients.requests),
+                       false, txn.session});
     };
     walkHistoryBackward(node.lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
         const auto* set = std::get_if<tree::SetDataTxn>(&body);
@@ -25,6 +26,9 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node
         if (isFirst) add(txn, 0, create->data);
         return !isFirst && out.size() < ConfigState::MaxRecentValues;
     });
+    // The last write can be older than the history that was searched.
+    if (const tree::Znode& znode = *node.tree.find(path); out.empty())
+        out.push_back({znode.version, znode.mzxid, contentPreview(znode.data), {}});
     std::ranges::reverse(out);
     return out;
 }
@@ -39,18 +43,28 @@ std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigV
 
 }  // namespace
 
-ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+ConfigState configStateOf(const std::string& path, bool tracesAllReads, const TraceIndex& index,
+                          const ClientInfo& clients) {
     ConfigState out;
     out.path = path;
     const NodeState* node = newestReplica(index);
     if (!node || !node->tree.find(path)) return out;
     out.values = valuesOf(path, *node, index, clients);
-    for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::DataWatch, index, clients)) {
-        for (const trace::TxnRef seen : watchedRead.lastAppliedAtReads)
-            if (const auto value = valueAt(seen, out.values, index.tables())) out.values[*value].wasRead = true;
-        out.readers.push_back({watchedRead.clientLabel,
-                               valueAt(watchedRead.lastAppliedAtReads.front(), out.values, index.tables()),
-                               watchedRead.isFrozen});
+    const auto markRead = [&](trace::TxnRef seen) {
+        if (const auto value = valueAt(seen, out.values, index.tables())) out.values[*value].wasRead = true;
+    };
+    const RecordedReads recorded = recordedReads(path, command::ClientVerb::Get, tracesAllReads, index, clients);
+    out.areReadsComplete = recorded.isComplete;
+    for (const RecordedReads::Read& read : recorded.reads)
+        markRead(read.lastApplied);
+    for (const WatchedRead& reader : watchedReads(path, tree::WatchKind::DataWatch, index, clients)) {
+        std::ranges::for_each(reader.lastAppliedAtReads, markRead);
+        std::optional<std::size_t> known =
+            valueAt(recorded.latestOf(reader, index.tables()), out.values, index.tables());
+        for (std::size_t i = known.value_or(0); i < out.values.size(); ++i)
+            if (out.values[i].writer == reader.session) known = i;
+        const bool isUncertain = reader.mayHaveReadAgain && !recorded.isComplete && known != out.values.size() - 1;
+        out.readers.push_back({reader.clientLabel, known, reader.isFrozen, isUncertain});
     }
     return out;
 }

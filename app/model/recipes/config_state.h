@@ -16,15 +16,17 @@ struct ConfigValue {
     Zxid zxid;
     QString text;
     QString writerName;    ///< The client that wrote the value.
-    bool wasRead = false;  ///< Whether any client read the value with a watch.
+    bool wasRead = false;  ///< Whether the trace has a read of the value.
+    SessionId writer = {};
 };
 
 struct ConfigReader {
     QString clientLabel;
-    /// Index into ConfigState::values of the client's cached value, or nullopt if the cached value is too old to be
-    /// listed.
+    /// Index into ConfigState::values of the newest value that the client has read or written, or nullopt if that value
+    /// is too old to be listed.
     std::optional<std::size_t> valueIndex;
     bool isFrozen = false;
+    bool isUncertain = false;  ///< The client may have read a newer value in a request that was not recorded.
 };
 
 struct ConfigState {
@@ -33,9 +35,11 @@ struct ConfigState {
     std::string path;
     std::vector<ConfigValue> values;  ///< The latest MaxRecentValues values, oldest first. The last is current.
     std::vector<ConfigReader> readers;
+    bool areReadsComplete = false;  ///< See RecordedReads::isComplete.
 };
 
 /// Returns the state of the configuration recipe at `path`, or an empty state if the znode does not exist.
-ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+ConfigState configStateOf(const std::string& path, bool tracesAllReads, const TraceIndex& index,
+                          const ClientInfo& clients);
 
 }  // namespace qs::app

@@ -1,12 +1,16 @@
 #include "app/model/recipes/lock_state.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "app/common/plain_text.h"
+#include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/state/recipe_tracker.h"
+#include "app/model/store/program_name.h"
 #include "app/model/store/znode_text.h"
 #include "engine/client/recipes/lock_contender.h"
 
@@ -30,11 +34,11 @@ struct ContenderZnode {
     recipe::LockContender::Library family{};
 };
 
-std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::string& path) {
+std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::string& path, const LockTracker& locks) {
     std::vector<ContenderZnode> out;
     tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
-        const auto contender = recipe::parseContender(name);
-        if (contender && znode.kind == tree::ZnodeKind::Ephemeral)
+        if (znode.kind != tree::ZnodeKind::Ephemeral) return true;
+        if (const auto contender = locks.contenderOf(path + '/' + std::string(name), znode.czxid))
             out.push_back({contender->sequenceNumber, std::string(name), &znode, contender->kind, contender->library});
         return true;
     });
@@ -62,30 +66,244 @@ int countNotified(const std::string& path, const TraceIndex& index, const Client
     return out;
 }
 
-/// Finds the queue entry that the client at `position` watches. Increments the wakeup count if releasing the lock would
-/// notify this client.
-void findWatch(LockState& state, std::size_t position, const std::map<std::string_view, std::size_t>& positions,
-               const TraceIndex& index, const ClientIndex& clientIndex) {
-    const VirtualTime now = index.now();
-    LockEntry& entry = state.queue[position];
-    const ConnectionSpan* span = clientIndex.connectionOf(entry.session, now);
+/// Calls f(path, tables, watch) for the session's recent watches that are set at the cursor.
+template <class F>
+void forEachWatch(SessionId session, const TraceIndex& index, F f) {
+    const ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
     if (!span) return;
-    const auto newest = std::min(MaxWatches, std::ssize(span->watches));
-    bool ofParent = false;
-    for (auto watch = span->watches.end() - newest; watch != span->watches.end(); ++watch) {
-        const auto tables = watch->watchTablesAt(now);
-        if (!tables) continue;
-        const std::string& path = index.tables().text(watch->path);
-        if (path == state.path) ofParent = ofParent || *tables != tree::WatcherType::DataWatches;
-        if (tree::parentPath(path) != state.path) continue;
-        const auto watched = positions.find(tree::baseName(path));
+    const auto end = std::ranges::upper_bound(span->watches, index.shownState().seq(), {}, &WatchSpan::setSeq);
+    for (auto watch = end - std::min(MaxWatches, end - span->watches.begin()); watch != end; ++watch)
+        if (const auto tables = watch->watchTablesAt(index.now())) f(index.tables().text(watch->path), *tables, *watch);
+}
+
+bool watchesChildrenOf(const std::string& path, SessionId session, const TraceIndex& index) {
+    bool out = false;
+    forEachWatch(session, index, [&](const std::string& watched, tree::WatcherType tables, const WatchSpan&) {
+        out = out || (watched == path && tables != tree::WatcherType::DataWatches);
+    });
+    return out;
+}
+
+LockEntry entryOf(SessionId session, const tree::Tree& tree, const TraceIndex& index, const ClientInfo& clients) {
+    LockEntry out{{}, session, {}, clientNameOrSessionId(session, clients.requests), {}};
+    const tree::SessionInfo* info = tree.sessions().find(session);
+    out.timeoutMs = info ? info->timeoutMs : 0;
+    out.lifetime = sessionLifetime(session, out.timeoutMs, index, clients);
+    return out;
+}
+
+LockEntry entryOf(std::string_view name, const tree::Znode& znode, const tree::Tree& tree, const TraceIndex& index,
+                  const ClientInfo& clients) {
+    LockEntry out = entryOf(znode.owner, tree, index, clients);
+    out.znodeName = name;
+    out.token = znode.czxid;
+    out.data = lockDataText(znode.data, out.clientLabel);
+    return out;
+}
+
+/// Returns whether the session has a znode under `path` that was created by transaction `czxid` or later. A watch that
+/// was set in that state belongs to that znode. It stays behind if the client gives up waiting.
+bool hadEntryFrom(Zxid czxid, SessionId session, const std::string& path, const tree::Tree& tree) {
+    return std::ranges::any_of(tree.ephemeralsOf(session), [&](const std::string& znode) {
+        return tree::parentPath(znode) == path && tree.find(znode)->czxid >= czxid;
+    });
+}
+
+/// Finds the queue entry that the client at `position` watches, and corrects what the order of the queue suggests.
+/// Increments the wakeup count if releasing the lock would notify this client.
+void applyWatches(LockState& state, std::size_t position, const ContenderZnode& contender,
+                  const std::map<std::string_view, std::size_t>& positions, const TraceIndex& index) {
+    LockEntry& entry = state.queue[position];
+    std::set<std::size_t> later;
+    forEachWatch(entry.session, index, [&](const std::string& path, tree::WatcherType, const WatchSpan& watch) {
+        const auto watched =
+            tree::parentPath(path) == state.path ? positions.find(tree::baseName(path)) : positions.end();
+        if (watched == positions.end()) return;
         // A session can have several entries, each with its own watch.
-        if (watched == positions.end() || watched->second >= position) continue;
-        entry.watchedEntryIndex = std::max(entry.watchedEntryIndex.value_or(0), watched->second);
+        if (watched->second < position) {
+            entry.watchedEntryIndex = std::max(entry.watchedEntryIndex.value_or(0), watched->second);
+        } else if (!hadEntryFrom(state.queue[watched->second].token, entry.session, state.path,
+                                 index.treeAfter(watch.lastApplied))) {
+            later.insert(watched->second);
+        }
+    });
+    // Another thread of the same session may hold the write lock.
+    if (entry.watchedEntryIndex && !state.queue[*entry.watchedEntryIndex].isReader)
+        entry.isHolder = entry.isHolder && !entry.isReader;
+    const bool ofParent = watchesChildrenOf(state.path, entry.session, index);
+    const bool isUnknownKind = contender.kind == recipe::LockContender::Kind::Unknown;
+    // kazoo's read lock waits for any writer, even for a later one. A client with more watches is observing the queue.
+    const bool isKazooReader = entry.isReader && contender.family == recipe::LockContender::Library::Kazoo;
+    if (later.size() == 1 && !ofParent && (isKazooReader || isUnknownKind)) {
+        entry.watchedEntryIndex = *later.begin();
+        entry.isHolder = false;
+        entry.isUncertain = isUnknownKind;
+    } else if (isUnknownKind && !entry.isHolder && !entry.watchedEntryIndex && !ofParent) {
+        entry.isUncertain = true;  // It may be a reader that shares the lock.
     }
-    if (!ofParent && entry.watchedEntryIndex != std::size_t{0}) return;
+    if (position == 0 || (!ofParent && entry.watchedEntryIndex != std::size_t{0})) return;
     ++state.wakeupCount;
     state.hasHerdEffect = state.wakeupCount > 1 && (state.hasHerdEffect || !entry.isReader);
+}
+
+/// Marks the clients whose chain of watches leads back to themselves.
+void markDeadlocks(std::vector<LockEntry>& queue) {
+    for (std::size_t start = 0; start < queue.size(); ++start) {
+        if (queue[start].watchedEntryIndex <= start) continue;  // Every cycle has a watch on a later entry.
+        std::vector<std::size_t> chain;
+        std::optional<std::size_t> at = start;
+        for (; at && (chain.empty() || at != start) && chain.size() <= queue.size();
+             at = queue[*at].watchedEntryIndex) {
+            if (queue[*at].isHolder || queue[*at].isUncertain) break;
+            chain.push_back(*at);
+        }
+        if (at != start) continue;
+        for (const std::size_t member : chain)
+            queue[member].isDeadlocked = true;
+    }
+}
+
+LockState queueAt(const std::string& path, const tree::Tree& tree, const TraceIndex& index, const ClientInfo& clients) {
+    LockState out;
+    out.path = path;
+    const std::vector<ContenderZnode> contenders = contendersIn(tree, path, clients.locks);
+    out.queueLength = contenders.size();
+    std::map<std::string_view, std::size_t> positions;
+    /// Summarizes the earlier entries in a lock queue that were created by the same client library.
+    struct Predecessors {
+        bool isEmpty = true;
+        std::set<SessionId> writers = {};
+    };
+    std::map<recipe::LockContender::Library, Predecessors> families;
+    for (const ContenderZnode& each : contenders) {
+        if (out.queue.size() == LockState::MaxQueueEntries) break;
+        LockEntry entry = entryOf(each.name, *each.znode, tree, index, clients);
+        entry.isReader = each.kind == recipe::LockContender::Kind::Reader;
+        // A client that holds the write lock can also take the read lock.
+        auto& [isEmpty, writers] = families[each.family];
+        const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
+        entry.isHolder = entry.isReader ? isFree : isEmpty;
+        isEmpty = false;
+        if (!entry.isReader) writers.insert(entry.session);
+        out.isLockQueue = out.isLockQueue || each.kind != recipe::LockContender::Kind::Unknown;
+        positions.emplace(each.name, out.queue.size());
+        out.queue.push_back(std::move(entry));
+    }
+    out.hasMixedLibraries = families.contains(recipe::LockContender::Library::Kazoo) &&
+                            families.contains(recipe::LockContender::Library::Curator);
+    for (std::size_t i = 0; i < out.queue.size(); ++i)
+        applyWatches(out, i, contenders[i], positions, index);
+    markDeadlocks(out.queue);
+    out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.queue, [](const auto& entry) {
+                          return entry.watchedEntryIndex.has_value();
+                      });
+    out.notifiedClientCount = countNotified(path, index, clients.sessions);
+    return out;
+}
+
+/// Lists the owners of the leases, followed by the queue at the gate.
+LockState semaphoreAt(const SemaphorePaths& paths, const tree::Tree& tree, const TraceIndex& index,
+                      const ClientInfo& clients) {
+    std::vector<LockEntry> waiters = queueAt(paths.gate, tree, index, clients).queue;
+    LockState out;
+    out.path = paths.path;
+    out.kind = LockState::Kind::Semaphore;
+    tree.forEachChild(paths.leases, [&](std::string_view name, const tree::Znode& znode) {
+        if (znode.kind == tree::ZnodeKind::Ephemeral)
+            out.queue.emplace_back(entryOf(name, znode, tree, index, clients)).isHolder = true;
+        return out.queue.size() < LockState::MaxQueueEntries;
+    });
+    std::ranges::sort(out.queue, {}, &LockEntry::token);
+    if (!waiters.empty() && !out.queue.empty() && out.queue.back().session == waiters.front().session &&
+        out.queue.back().token > waiters.front().token)
+        out.queue.pop_back();  // The lease counts only once its client has left the gate.
+    const std::size_t holderCount = out.queue.size();
+    for (LockEntry& waiter : waiters) {
+        if (waiter.watchedEntryIndex) *waiter.watchedEntryIndex += holderCount;
+        if (std::exchange(waiter.isHolder, false) && holderCount > 0 &&
+            watchesChildrenOf(paths.leases, waiter.session, index))
+            waiter.watchedEntryIndex = holderCount - 1;
+        out.queue.push_back(std::move(waiter));
+    }
+    out.queueLength = out.queue.size();
+    out.isLockQueue = !out.queue.empty();
+    return out;
+}
+
+/// Returns whether a program other than that of `owner` has owned the znode or tried to create it.
+bool isContended(const std::string& path, SessionId owner, const TraceIndex& index, const ClientInfo& clients) {
+    const auto programOf = [&clients](SessionId session) {
+        return programNameOf(clientNameOrSessionId(session, clients.requests).toStdString());
+    };
+    const auto isOther = [&, program = programOf(owner)](SessionId session, VirtualTime at) {
+        return at <= index.now() && programOf(session) != program;
+    };
+    return std::ranges::any_of(clients.locks.ownersOf(path),
+                               [&](const LockHold& each) { return isOther(each.session, each.acquiredAt); }) ||
+           std::ranges::any_of(clients.locks.rivalsFor(path),
+                               [&](const auto& each) { return isOther(each.first, each.second); });
+}
+
+/// Returns the connected sessions that watch the znode or, with `includesParent`, the children of its parent.
+std::set<SessionId> watchersOf(const std::string& path, bool includesParent, const TraceIndex& index) {
+    std::set<SessionId> out;
+    for (const auto& [connection, client] : index.clients()) {
+        if (out.size() == LockState::MaxQueueEntries) break;
+        forEachWatch(
+            client.session, index,
+            [&, session = client.session](const std::string& watched, tree::WatcherType tables, const WatchSpan&) {
+                if (watched == path ||
+                    (includesParent && watched == tree::parentPath(path) && tables != tree::WatcherType::DataWatches))
+                    out.insert(session);
+            });
+    }
+    return out;
+}
+
+/// Returns the latest owner of the single znode that had created it by the cursor, or null.
+const LockHold* latestOwnerOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    const std::vector<LockHold>& owners = clients.locks.ownersOf(path);
+    const auto later = std::ranges::upper_bound(owners, index.now(), {}, &LockHold::acquiredAt);
+    return later == owners.begin() ? nullptr : &*std::prev(later);
+}
+
+QString handoverText(const LockHold& previous, const ClientInfo& clients, std::int64_t startUnixMs) {
+    const QString pattern =
+        previous.endedBySessionExpiry
+            ? LossText::tr("%1 lost the znode at %2 because its session expired")
+            : LossText::tr("%1 owned the znode until %2, when it was deleted or the session was closed");
+    return pattern.arg(lockHolderName(previous, clients.requests), timeText(previous.deletedAt, startUnixMs));
+}
+
+/// Lists the owner of the znode, followed by the clients that have tried to create it or that watch it.
+LockState singleZnodeAt(const std::string& path, const tree::Tree& tree, const TraceIndex& index,
+                        const ClientInfo& clients) {
+    LockState out;
+    out.path = path;
+    out.kind = LockState::Kind::SingleZnode;
+    const LockHold* const owner = latestOwnerOf(path, index, clients);
+    const LockHold* latest = owner;
+    if (latest && latest->deletedAt > index.now())
+        latest = latest == clients.locks.ownersOf(path).data() ? nullptr : latest - 1;
+    if (latest) out.handoverText = handoverText(*latest, clients, index.extent().startUnixMs);
+    const tree::Znode* znode = tree.find(path);
+    if (!znode) return out;
+    out.queue.emplace_back(entryOf(tree::baseName(path), *znode, tree, index, clients)).isHolder = true;
+    const std::set<SessionId> watchers = watchersOf(path, true, index);
+    std::set<SessionId> rivals;
+    for (const auto& [session, at] : clients.locks.rivalsFor(path))
+        if (owner && owner->acquiredAt <= at && at <= index.now()) rivals.insert(session);
+    std::set<SessionId> others = watchers;
+    others.insert(rivals.begin(), rivals.end());
+    for (const SessionId session : others) {
+        if (session == znode->owner || !tree.sessions().find(session)) continue;
+        LockEntry& entry = out.queue.emplace_back(entryOf(session, tree, index, clients));
+        if (watchers.contains(session)) entry.watchedEntryIndex = 0;
+        entry.isUncertain = !rivals.contains(session) || !watchers.contains(session);
+    }
+    out.queueLength = out.queue.size();
+    out.isLockQueue = isContended(path, znode->owner, index, clients);
+    return out;
 }
 
 QString secondsText(VirtualTime at) {
@@ -127,7 +345,7 @@ VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients) {
 
 std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime now = index.now();
-    const std::vector<LockHold>& lockHolds = clients.locks.lockHolds();
+    const std::vector<LockHold>& lockHolds = clients.locks.holdsIncluding(path);
     // A client that has exited can still reach the head of the queue, but it never uses the lock.
     const auto isKnown = [&clients](const LockHold& each) {
         return each.acquiredAt <= clients.expiryTracker.exitTime(each.session);
@@ -173,50 +391,50 @@ QString describeLostLock(const LostLock& lost) {
 }
 
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    LockState out;
-    out.path = path;
     const NodeState* node = newestReplica(index);
-    if (!node) return out;
-    const tree::Tree* tree = &node->tree;
-    const std::vector<ContenderZnode> contenders = contendersIn(*tree, path);
-    out.queueLength = contenders.size();
-    std::map<std::string_view, std::size_t> positions;
-    /// Summarizes the earlier entries in a lock queue that were created by the same client library.
-    struct Predecessors {
-        bool isEmpty = true;
-        std::set<SessionId> writers = {};
-    };
-    std::map<recipe::LockContender::Library, Predecessors> families;
-    for (const ContenderZnode& each : contenders) {
-        if (out.queue.size() == LockState::MaxQueueEntries) break;
-        const QString clientLabel = clientNameOrSessionId(each.znode->owner, clients.requests);
-        LockEntry entry{each.name, each.znode->owner, each.znode->czxid, clientLabel,
-                        lockDataText(each.znode->data, clientLabel)};
-        entry.isReader = each.kind == recipe::LockContender::Kind::Reader;
-        // A client that holds the write lock can also take the read lock.
-        auto& [isEmpty, writers] = families[each.family];
-        const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
-        entry.isHolder = entry.isReader ? isFree : isEmpty;
-        isEmpty = false;
-        const tree::SessionInfo* session = tree->sessions().find(entry.session);
-        entry.timeoutMs = session ? session->timeoutMs : 0;
-        entry.lifetime = sessionLifetime(entry.session, entry.timeoutMs, index, clients);
-        if (!entry.isReader) writers.insert(entry.session);
-        out.isLockQueue = out.isLockQueue || each.kind != recipe::LockContender::Kind::Unknown;
-        positions.emplace(each.name, out.queue.size());
-        out.queue.push_back(std::move(entry));
-    }
-    out.hasMixedLibraries = families.contains(recipe::LockContender::Library::Kazoo) &&
-                            families.contains(recipe::LockContender::Library::Curator);
-    for (std::size_t i = 1; i < out.queue.size(); ++i)
-        findWatch(out, i, positions, index, clients.sessions);
-    out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.queue, [](const auto& entry) {
-                          return entry.watchedEntryIndex.has_value();
-                      });
-    out.notifiedClientCount = countNotified(path, index, clients.sessions);
-    out.recentLosses = lostLocks(path, index, clients);
+    if (!node) return {.path = path, .queue = {}};
+    const tree::Tree& tree = node->tree;
+    const tree::Znode* znode = tree.find(path);
+    const bool isSingle =
+        znode ? znode->kind == tree::ZnodeKind::Ephemeral : latestOwnerOf(path, index, clients) != nullptr;
+    const std::optional<SemaphorePaths> semaphore = findSemaphore(tree, path);
+    LockState out = isSingle    ? singleZnodeAt(path, tree, index, clients)
+                    : semaphore ? semaphoreAt(*semaphore, tree, index, clients)
+                                : queueAt(path, tree, index, clients);
+    out.recentLosses = lostLocks(out.path, index, clients);
     out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.recentLosses, &LostLock::hasLockRecipeName);
     return out;
+}
+
+/// These are the names that Patroni, HBase, Kafka and Hadoop use.
+bool isUsualElectionName(std::string_view name) {
+    return name == "leader" || name == "master" || name == "controller" || name == "ActiveStandbyElectorLock";
+}
+
+bool isElectionZnode(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    const NodeState* node = newestReplica(index);
+    const LockHold* owner = latestOwnerOf(path, index, clients);
+    if (!node || !owner) return false;
+    if (isContended(path, owner->session, index, clients)) return true;
+    // Several ephemeral znodes under one parent suggest a registry.
+    int remaining = 64;
+    bool hasEphemeralSibling = false;
+    node->tree.forEachChild(tree::parentPath(path), [&](std::string_view name, const tree::Znode& znode) {
+        hasEphemeralSibling = znode.kind == tree::ZnodeKind::Ephemeral && name != tree::baseName(path);
+        return !hasEphemeralSibling && --remaining > 0;
+    });
+    const auto isOther = [owner](SessionId session) { return session != owner->session; };
+    return !hasEphemeralSibling &&
+           (isUsualElectionName(tree::baseName(path)) || std::ranges::any_of(watchersOf(path, false, index), isOther));
+}
+
+QString describeDeadlock(const LockState& lock) {
+    QStringList names;
+    for (const LockEntry& entry : lock.queue)
+        if (entry.isDeadlocked) names << abbreviated(entry.clientLabel);
+    return names.isEmpty()
+               ? QString()
+               : LossText::tr("deadlock: %1 wait for each other").arg(QLocale().createSeparatedList(names.mid(0, 8)));
 }
 
 }  // namespace qs::app

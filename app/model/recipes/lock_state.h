@@ -1,5 +1,6 @@
 // The state of a distributed lock: the holder, the waiters, their watches, and the clients that a release wakes up. It
-// is derived only from znodes, sessions and watches, so it also works for external clients.
+// is derived only from znodes, sessions and watches, so it also works for external clients. It also describes leader
+// elections and semaphores, which clients build from the same parts.
 #pragma once
 
 #include <QString>
@@ -13,18 +14,21 @@ namespace qs::app {
 
 /// An entry in a lock queue.
 struct LockEntry {
-    std::string znodeName;
+    std::string znodeName;  ///< Empty if the client has no znode, and only waits for a single znode.
     SessionId session;
     Zxid token;  ///< The znode's czxid, which can be used as a fencing token.
     QString clientLabel;
     QString data;  ///< Formatted by lockDataText().
     bool isHolder = false;
     bool isReader = false;  ///< Whether the entry requests the read lock of a read/write lock.
-    /// The queue index of the closest preceding entry whose znode this client watches, or nullopt if the client watches
-    /// none.
+    /// The queue index of the entry whose znode this client watches, or nullopt if the client watches none. This is the
+    /// closest preceding one, unless the client waits for a later entry.
     std::optional<std::size_t> watchedEntryIndex = {};
     std::int32_t timeoutMs = 0;  ///< The session timeout.
     SessionLifetime lifetime = {};
+    /// Whether the records do not show if the client is waiting for the lock. `isHolder` is then false.
+    bool isUncertain = false;
+    bool isDeadlocked = false;  ///< Whether the client is part of a cycle of clients that wait for each other.
 };
 
 /// An external client that lost the lock when its session expired.
@@ -45,18 +49,24 @@ struct LostLock {
 };
 
 struct LockState {
+    enum class Kind {
+        Queue,        ///< Ephemeral sequential znodes under the path.
+        Semaphore,    ///< See semaphore_paths.h.
+        SingleZnode,  ///< The path is an ephemeral znode, and its owner is the holder.
+    };
     /// The maximum number of entries in `queue`. Longer lock queues are truncated.
     static constexpr std::size_t MaxQueueEntries = 200;
 
-    std::string path;              ///< The parent of the lock znodes.
-    std::vector<LockEntry> queue;  ///< Sorted by sequence number. The first entry holds the lock.
+    std::string path;  ///< The parent of the lock znodes, or the single znode.
+    Kind kind = Kind::Queue;
+    std::vector<LockEntry> queue;  ///< Sorted by sequence number, except that leases and owners come first.
     std::size_t queueLength = 0;   ///< The queue length before truncation.
     /// The number of waiters that are notified when the holder's znode is deleted.
     int wakeupCount = 0;
     /// Whether a release wakes several waiters although only one can acquire the lock (the herd effect).
     bool hasHerdEffect = false;
     /// Whether the znodes appear to be a lock queue. This is inferred from their names, or from one client watching
-    /// another client's znode.
+    /// another client's znode. A single znode counts if several programs have tried to create it.
     bool isLockQueue = false;
     /// Whether both kazoo and Curator use this path. The two libraries ignore each other's znodes, so each has its own
     /// holder.
@@ -65,10 +75,18 @@ struct LockState {
     /// recently.
     int notifiedClientCount = 0;
     std::vector<LostLock> recentLosses = {};  ///< The external clients that recently lost this lock, newest first.
+    /// For a single znode, a sentence about how its previous owner lost it. May be empty.
+    QString handoverText = {};
 };
 
 /// Returns the lock queue under `path` at the cursor. It is empty if there are no ephemeral sequential znodes.
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+bool isUsualElectionName(std::string_view name);
+/// Returns whether clients may be electing a leader by creating the ephemeral znode at `path`. The instance of a
+/// service that has been restarted can look the same.
+bool isElectionZnode(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+/// Names the clients that wait for each other, or returns an empty string if the lock has no deadlock.
+QString describeDeadlock(const LockState& lock);
 
 /// Returns the last few external clients that lost the lock at `path` in the ten minutes before the cursor, newest
 /// first. An empty `path` matches all locks.

@@ -5,7 +5,6 @@
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/history_walk.h"
 #include "app/model/store/text.h"
-#include "engine/client/recipes/lock_contender.h"
 
 namespace qs::app {
 
@@ -23,7 +22,7 @@ NamingState namingStateOf(const std::string& path, const TraceIndex& index, cons
         if (!create || create->kind == tree::ZnodeKind::Ephemeral || tree::parentPath(create->path) != path)
             return true;
         const std::string_view name = tree::baseName(create->path);
-        const auto numbered = recipe::parseContender(name);
+        const auto numbered = clients.locks.contenderOf(create->path, txn.zxid);
         if (!numbered) return true;
         const auto [later, isNew] = newest.emplace(numbered->sequenceNumber, out.names.size());
         if (!isNew) out.names[later->second].isDuplicate = true;

@@ -1,37 +1,46 @@
 #include "app/model/recipes/recipe_paths.h"
 
-#include "engine/client/recipes/lock_contender.h"
+#include "app/model/store/history_walk.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
 
 using command::Recipe;
 
-namespace {
-
-/// Returns the recipe that creates this kind of znode.
-Recipe recipeOf(const tree::CreateTxn& create) {
-    const bool isNumbered = recipe::parseContender(tree::baseName(create.path)).has_value();
-    if (create.kind == tree::ZnodeKind::Ephemeral) return isNumbered ? Recipe::Lock : Recipe::Registry;
-    return isNumbered ? Recipe::Names : Recipe::Config;
+void RecipePaths::scanNewTxns(const trace::Tables& tables, const LockTracker& locks) {
+    for (; m_seen < tables.txnCount(); ++m_seen) {
+        const tree::Txn& txn = *tables.txn({static_cast<std::uint32_t>(m_seen)});
+        forEachChangeBackward(txn, [&](const tree::TxnBody& change) {
+            if (const auto* set = std::get_if<tree::SetDataTxn>(&change)) addPath(Recipe::Config, set->path);
+            if (const auto* create = std::get_if<tree::CreateTxn>(&change))
+                addCreated(*create, locks.contenderOf(create->path, txn.zxid).has_value());
+            return true;
+        });
+    }
 }
 
-}  // namespace
-
-void RecipePaths::scanNewTxns(const trace::Tables& tables) {
-    for (; m_seen < tables.txnCount(); ++m_seen) {
-        const tree::TxnBody& body = tables.txn({static_cast<std::uint32_t>(m_seen)})->body;
-        if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) addPath(Recipe::Config, set->path);
-        const auto* create = std::get_if<tree::CreateTxn>(&body);
-        if (!create) continue;
-        const Recipe recipe = recipeOf(*create);
-        if (recipe != Recipe::Config) addPath(recipe, tree::parentPath(create->path));
+void RecipePaths::addCreated(const tree::CreateTxn& create, bool isSequential) {
+    const std::string_view parent = tree::parentPath(create.path);
+    if (create.kind != tree::ZnodeKind::Ephemeral) {
+        if (isSequential) addPath(Recipe::Names, parent);
+        return;
+    }
+    addPath(Recipe::Registry, parent);
+    // The instances of a large registry must not displace all other paths.
+    constexpr std::ptrdiff_t MaxSiblings = 4;
+    const auto isSibling = [parent](const std::string& path) { return tree::parentPath(path) == parent; };
+    for (const Recipe recipe : {Recipe::Lock, Recipe::Election}) {
+        if (isSequential) {
+            addPath(recipe, parent);
+        } else if (std::ranges::count_if(pathsFor(recipe), isSibling) < MaxSiblings) {
+            addPath(recipe, create.path);
+        }
     }
 }
 
 const std::deque<std::string>& RecipePaths::pathsFor(Recipe recipe) const {
     static const std::deque<std::string> none;
-    const auto paths = m_paths.find(recipe == Recipe::Election ? Recipe::Lock : recipe);
+    const auto paths = m_paths.find(recipe);
     return paths == m_paths.end() ? none : paths->second;
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "app/model/clients/lock_tracker.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::app {
@@ -14,14 +15,14 @@ public:
     static constexpr std::size_t MaxPathsPerRecipe = 50;
 
     /// Scans the transactions added since the last call.
-    void scanNewTxns(const trace::Tables& tables);
+    void scanNewTxns(const trace::Tables& tables, const LockTracker& locks);
     /// Makes the next scan start at the first transaction, after the tables have been replaced.
     void rewind() { m_seen = 1; }
-    /// Returns up to MaxPathsPerRecipe paths at which the recipe may be in use, newest first. The lock and election
-    /// recipes share their paths, because both use ephemeral sequential znodes.
+    /// Returns up to MaxPathsPerRecipe paths at which the recipe may be in use, newest first.
     const std::deque<std::string>& pathsFor(command::Recipe recipe) const;
 
 private:
+    void addCreated(const tree::CreateTxn& create, bool isSequential);
     void addPath(command::Recipe recipe, std::string_view path);
 
     std::size_t m_seen = 1;  ///< The number of transactions scanned, including the null entry at index 0.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "app/model/recipes/lock_state.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 
@@ -46,7 +47,8 @@ RegisteredService serviceOf(std::string_view name, const tree::Znode& znode, con
 
 }  // namespace
 
-RegistryState registryStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+RegistryState registryStateOf(const std::string& path, bool tracesAllReads, const TraceIndex& index,
+                              const ClientInfo& clients) {
     RegistryState out;
     out.path = path;
     const NodeState* node = newestReplica(index);
@@ -57,12 +59,27 @@ RegistryState registryStateOf(const std::string& path, const TraceIndex& index, 
         return out.services.size() < MaxServices;
     });
     const QStringList registered = registeredNames(node->tree, path);
+    const RecordedReads recorded = recordedReads(path, command::ClientVerb::List, tracesAllReads, index, clients);
     for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::ChildWatch, index, clients)) {
-        const QStringList known = registeredNames(index.treeAfter(watchedRead.lastAppliedAtReads.front()), path);
+        const QStringList known =
+            registeredNames(index.treeAfter(recorded.latestOf(watchedRead, index.tables())), path);
         out.consumers.push_back({watchedRead.clientLabel, static_cast<std::size_t>(known.size()),
-                                 without(known, registered), without(registered, known), watchedRead.isFrozen});
+                                 without(known, registered), without(registered, known), watchedRead.isFrozen,
+                                 watchedRead.mayHaveReadAgain && !recorded.isComplete && known != registered});
     }
     return out;
+}
+
+bool isRegistry(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    const NodeState* node = newestReplica(index);
+    if (!node || path == "/") return false;
+    bool hasInstance = false;
+    std::size_t remaining = MaxServices;
+    node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
+        hasInstance = znode.kind == tree::ZnodeKind::Ephemeral && !isUsualElectionName(name);
+        return !hasInstance && --remaining > 0;
+    });
+    return hasInstance && !lockStateOf(path, index, clients).isLockQueue;
 }
 
 }  // namespace qs::app

@@ -26,6 +26,7 @@ struct RegistryConsumer {
     QStringList staleInstances;           ///< Cached instances that are no longer registered.
     QStringList missingInstances;         ///< Registered instances that the consumer has not seen yet.
     bool isFrozen = false;
+    bool isUncertain = false;  ///< The consumer may have read a newer list in a request that was not recorded.
 };
 
 struct RegistryState {
@@ -34,6 +35,9 @@ struct RegistryState {
     std::vector<RegistryConsumer> consumers;
 };
 
-RegistryState registryStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+RegistryState registryStateOf(const std::string& path, bool tracesAllReads, const TraceIndex& index,
+                              const ClientInfo& clients);
+/// Returns whether `path` has ephemeral children that do not appear to belong to a lock or an election.
+bool isRegistry(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

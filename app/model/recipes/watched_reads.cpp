@@ -4,6 +4,7 @@
 #include <set>
 
 #include "app/model/store/text.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::app {
 
@@ -23,6 +24,15 @@ std::set<SessionId> activeSessions(const TraceIndex& index) {
     return out;
 }
 
+bool isWatching(SessionId session, const std::string& path, tree::WatchKind kind, const TraceIndex& index) {
+    const ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
+    if (!span) return false;
+    const auto latest = std::find_if(span->watches.rbegin(), span->watches.rend(), [&](const WatchSpan& watch) {
+        return watch.kind == kind && watch.startTime <= index.now() && index.tables().text(watch.path) == path;
+    });
+    return latest != span->watches.rend() && latest->watchTablesAt(index.now());
+}
+
 }  // namespace
 
 std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind kind, const TraceIndex& index,
@@ -34,9 +44,42 @@ std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind k
         const RecipeClient* recipeClient = index.shownState().recipes().clientOf(session);
         if (recipeClient && recipeClient->state == trace::ClientProcessState::Dead) continue;
         const bool isFrozen = recipeClient && recipeClient->state == trace::ClientProcessState::Frozen;
-        out.push_back({clientNameOrSessionId(session, clients.requests), session, readPoints, isFrozen});
+        out.push_back({clientNameOrSessionId(session, clients.requests), session, readPoints, isFrozen,
+                       !recipeClient && !isWatching(session, path, kind, index)});
     }
     std::ranges::sort(out, {}, &WatchedRead::clientLabel);
+    return out;
+}
+
+trace::TxnRef RecordedReads::latestOf(const WatchedRead& client, const trace::Tables& tables) const {
+    const trace::TxnRef watched = client.lastAppliedAtReads.front();
+    const auto read = std::ranges::find(reads, client.session, &Read::session);
+    const bool isNewer =
+        client.mayHaveReadAgain && read != reads.end() && tables.zxid(read->lastApplied) > tables.zxid(watched);
+    return isNewer ? read->lastApplied : watched;
+}
+
+RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, bool tracesAllReads,
+                            const TraceIndex& index, const ClientInfo& clients) {
+    constexpr std::ptrdiff_t MaxCalls = 20'000;
+    const std::uint64_t shown = index.shownState().seq();
+    const std::vector<ClientCallEntry>& calls = clients.calls.entries();
+    const auto end = std::ranges::upper_bound(calls, shown, {}, &ClientCallEntry::beginSeq);
+    const auto begin = end - std::min(MaxCalls, end - calls.begin());
+    RecordedReads out{{}, tracesAllReads && begin == calls.begin() && !index.hasEarlierHistory()};
+    for (auto call = std::make_reverse_iterator(end); call != std::make_reverse_iterator(begin); ++call) {
+        const auto* request = trace::as<trace::ClientCall>(index.records().at(call->beginSeq));
+        if (!request || call->endSeq == 0 || call->endSeq > shown) continue;
+        const std::string& target = index.tables().text(request->path);
+        // The trace does not show which operations of a multiRead succeeded.
+        if (static_cast<codec::Opcode>(request->opcode) == codec::Opcode::MultiRead &&
+            target.find(path) != std::string::npos)
+            out.isComplete = false;
+        if (verbForOpcode(request->opcode) != verb || target != path) continue;
+        const auto* response = trace::as<trace::ClientReturn>(index.records().at(call->endSeq));
+        if (response && response->error == tree::ErrorCode::Ok)
+            out.reads.push_back({request->session, call->lastApplied});
+    }
     return out;
 }
 

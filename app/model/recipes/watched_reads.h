@@ -16,7 +16,27 @@ struct WatchedRead {
     /// The server's last applied transaction at the time of each read, newest first. The list is never empty.
     std::vector<trace::TxnRef> lastAppliedAtReads;
     bool isFrozen = false;  ///< Whether this is a built-in client whose process is frozen.
+    /// Whether the client is external and its watch has fired. It may have read again without setting a watch.
+    bool mayHaveReadAgain = false;
 };
+
+/// The recent reads of one znode that the trace contains, with or without a watch.
+struct RecordedReads {
+    struct Read {
+        SessionId session;
+        trace::TxnRef lastApplied;  ///< The server's last applied transaction when it responded.
+    };
+    std::vector<Read> reads;  ///< Newest first.
+    bool isComplete = false;  ///< Whether there have been no other reads.
+
+    /// Returns the server's last applied transaction at the client's latest known read.
+    trace::TxnRef latestOf(const WatchedRead& client, const trace::Tables& tables) const;
+};
+
+/// Returns the successful reads of `path` up to the cursor. `verb` is Get or List. `tracesAllReads` is the backend's
+/// capability of that name.
+RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, bool tracesAllReads,
+                            const TraceIndex& index, const ClientInfo& clients);
 
 /// Returns the clients that have read `path` with this kind of watch, sorted by name. Includes connected clients and
 /// running built-in clients.

@@ -66,6 +66,8 @@ signals:
     void messageFilterChanged();
     /// Emitted when isSequenceDiagramShown() or isLogCollapsed() changes.
     void mainViewChanged();
+    /// A view emits this to have the Recipes tab show `path` as that recipe.
+    void recipeRequested(qs::command::Recipe recipe, const std::string& path);
 
 private:
     template <class T>

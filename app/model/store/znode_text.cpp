@@ -192,9 +192,55 @@ QString errorReasonText(tree::ErrorCode error) {
             return ZnodeText::tr("the ACL has an unknown scheme or an invalid identity");
         case tree::ErrorCode::NoWatcher:
             return ZnodeText::tr("this client has no watch on that path");
-        default:
-            return QString::fromStdString(tree::toString(error));
+        case tree::ErrorCode::SystemError:
+            return ZnodeText::tr("the server has reported an internal error");
+        case tree::ErrorCode::RuntimeInconsistency:
+            return ZnodeText::tr("an earlier operation of the same multi has failed");
+        case tree::ErrorCode::DataInconsistency:
+            return ZnodeText::tr("the server has found its data to be inconsistent");
+        case tree::ErrorCode::MarshallingError:
+            return ZnodeText::tr("the server could not decode the request");
+        case tree::ErrorCode::Unimplemented:
+            return ZnodeText::tr("the server does not support this operation");
+        case tree::ErrorCode::BadArguments:
+            return ZnodeText::tr("the request has an invalid argument");
+        case tree::ErrorCode::UnknownSession:
+            return ZnodeText::tr("the server does not know the session");
+        case tree::ErrorCode::NewConfigNoQuorum:
+            return ZnodeText::tr("the new configuration has no quorum that is connected and up to date");
+        case tree::ErrorCode::ReconfigInProgress:
+            return ZnodeText::tr("another reconfiguration is in progress");
+        case tree::ErrorCode::ApiError:
+            return ZnodeText::tr("the server has reported an API error");
+        case tree::ErrorCode::InvalidCallback:
+            return ZnodeText::tr("the client has specified an invalid callback");
+        case tree::ErrorCode::AuthFailed:
+            return ZnodeText::tr("authentication has failed");
+        case tree::ErrorCode::SessionMoved:
+            return ZnodeText::tr("the session has moved to another server");
+        case tree::ErrorCode::NotReadOnly:
+            return ZnodeText::tr("the server is in read-only mode");
+        case tree::ErrorCode::EphemeralOnLocalSession:
+            return ZnodeText::tr("a local session cannot create ephemeral znodes");
+        case tree::ErrorCode::RequestTimeout:
+            return ZnodeText::tr("the request has timed out");
+        case tree::ErrorCode::ReconfigDisabled:
+            return ZnodeText::tr("reconfiguration is disabled");
+        case tree::ErrorCode::SessionClosedRequireSaslAuth:
+            return ZnodeText::tr("the server requires SASL authentication");
+        case tree::ErrorCode::QuotaExceeded:
+            return ZnodeText::tr("the quota of the subtree would be exceeded");
+        case tree::ErrorCode::Throttled:
+            return ZnodeText::tr("the server is overloaded and has dropped the request");
+        case tree::ErrorCode::Ok:
+            break;
     }
+    // Client libraries report these two codes, so they are not part of the enumeration.
+    constexpr tree::ErrorCode ConnectionLoss{-4};
+    constexpr tree::ErrorCode OperationTimeout{-7};
+    if (error == ConnectionLoss) return ZnodeText::tr("the connection was lost");
+    if (error == OperationTimeout) return ZnodeText::tr("the request has timed out");
+    return QString::fromStdString(tree::toString(error));
 }
 
 QString watchTypeText(tree::WatchKind kind, tree::WatcherType tables) {

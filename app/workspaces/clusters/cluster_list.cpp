@@ -138,16 +138,18 @@ void ClusterList::setClusters(const QList<ClusterStatus>& clusters) {
         }
         setCurrentRow(row);
     }
-    selectCluster(m_wanted);
+    select(m_wanted.first, m_wanted.second);
     announceSelection();
 }
 
-void ClusterList::selectCluster(const QString& name) {
-    m_wanted = name;
-    for (int row = 0; row < count() && !m_wanted.isEmpty(); ++row) {
-        if (item(row)->data(ClusterRole) != m_wanted) continue;
-        m_wanted.clear();
-        setCurrentRow(row);
+void ClusterList::select(const QString& cluster, const QString& address) {
+    m_wanted = {cluster, address};
+    if (cluster.isEmpty() && address.isEmpty()) return;
+    for (int row = 0; row < count(); ++row) {
+        if (item(row)->data(ClusterRole).toString() != cluster || item(row)->data(AddressRole).toString() != address)
+            continue;
+        m_wanted = {};
+        return setCurrentRow(row);
     }
 }
 

@@ -21,8 +21,8 @@ public:
 
     /// Lists the clusters and the saved connections, and keeps the selection if its item still exists.
     void setClusters(const QList<ClusterStatus>& clusters);
-    /// Selects the cluster now, or as soon as it is listed.
-    void selectCluster(const QString& name);
+    /// Selects the cluster or the connection now, or as soon as it is listed. At most one argument is not empty.
+    void select(const QString& cluster, const QString& address);
 
 signals:
     /// At most one of the arguments is not empty.
@@ -35,7 +35,7 @@ private:
 
     QList<Entry> m_entries;
     std::pair<QString, QString> m_selected;
-    QString m_wanted;
+    std::pair<QString, QString> m_wanted;
 };
 
 }  // namespace qs::app

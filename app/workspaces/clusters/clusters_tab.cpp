@@ -11,16 +11,23 @@
 #include "app/workspaces/clusters/cluster_list.h"
 #include "app/workspaces/clusters/cluster_page.h"
 #include "app/workspaces/clusters/cluster_process.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
+#include "app/workspaces/remote/remote_ensembles.h"
 #include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-ClustersTab::ClustersTab(ClustersHooks hooks, QWidget* parent)
+namespace {
+
+enum PageIndex { EmptyPageIndex, ClusterPageIndex, ConnectionPageIndex };
+
+}  // namespace
+
+ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> remotes, QWidget* parent)
     : QWidget(parent),
       m_hooks(std::move(hooks)),
+      m_remotes(std::move(remotes)),
       m_monitor(new ClusterMonitor(*this)),
       m_list(new ClusterList),
       m_page(new ClusterPage),
@@ -53,7 +60,31 @@ ClustersTab::ClustersTab(ClustersHooks hooks, QWidget* parent)
     connect(m_page, &ClusterPage::startRequested, this, &ClustersTab::start);
     connect(m_page, &ClusterPage::openRequested, this, m_hooks.exploreCluster);
     connect(m_page, &ClusterPage::recordingRequested, this, m_hooks.openRecording);
-    m_list->selectCluster(m_hooks.currentCluster);
+    connect(m_remotes.get(), &RemoteEnsembles::pageClosed, this, [this] {
+        if (!m_address.isEmpty()) showConnectionPage();
+    });
+    m_list->select(m_hooks.currentCluster, {});
+}
+
+ClustersTab::~ClustersTab() {
+    for (RemoteEnsemblePage* page : m_pages->findChildren<RemoteEnsemblePage*>(Qt::FindDirectChildrenOnly)) {
+        m_pages->removeWidget(page);
+        page->setParent(nullptr);
+    }
+}
+
+void ClustersTab::showConnection(const QString& address) {
+    m_list->select({}, address);
+    onSelected({}, address);
+    m_pages->currentWidget()->setFocus();
+    m_monitor->poll();
+}
+
+void ClustersTab::showConnectionPage() {
+    RemoteEnsemblePage* page = m_remotes->find(m_address);
+    if (!page) return m_pages->setCurrentIndex(ConnectionPageIndex);
+    if (m_pages->indexOf(page) < 0) m_pages->addWidget(page);
+    m_pages->setCurrentWidget(page);
 }
 
 QWidget* ClustersTab::createSidebar() {
@@ -61,7 +92,7 @@ QWidget* ClustersTab::createSidebar() {
     create->setEnabled(platform::HasLocalClusters);
     connect(create, &QPushButton::clicked, this, m_hooks.promptForNewCluster);
     auto* remote = named(new QPushButton(tr("Connect...")), u"newConnection"_s);
-    connect(remote, &QPushButton::clicked, this, [this] { showConnectDialog(window()); });
+    connect(remote, &QPushButton::clicked, this, [this] { m_remotes->showConnectDialog(window()); });
     auto* out = new QWidget;
     out->setFixedWidth(scaled(256));
     vbox(out, {8, 4, 8, 10}, {{m_list, 1}, hbox({create, remote})});
@@ -85,7 +116,7 @@ QWidget* ClustersTab::createConnectionPage() {
     m_connectionTitle->setFont(uiFont(FontSize::Heading, true));
     auto* open = named(new QPushButton(tr("Connect")), u"openConnection"_s);
     open->setDefault(true);
-    connect(open, &QPushButton::clicked, this, [this] { openRemoteEnsembleWindow(m_address); });
+    connect(open, &QPushButton::clicked, this, [this] { m_remotes->connectTo(m_address, window()); });
     auto* forget = named(new QPushButton(tr("Forget")), u"forgetConnection"_s);
     connect(forget, &QPushButton::clicked, this, [this] {
         forgetConnection(m_address);
@@ -94,8 +125,7 @@ QWidget* ClustersTab::createConnectionPage() {
     auto* out = new QWidget;
     vbox(out, {20, 12, 20, 8},
          {hbox({{m_connectionTitle, 1}, forget, open}),
-          wrappingLabel(tr("This ensemble opens in its own window, which is read-only until you allow changes."), out),
-          Spacer{1}});
+          wrappingLabel(tr("Not connected. The connection is read-only until you allow changes."), out), Spacer{1}});
     return out;
 }
 
@@ -103,7 +133,8 @@ void ClustersTab::onSelected(const QString& cluster, const QString& address) {
     m_address = address;
     m_page->reset(cluster);
     m_monitor->select(cluster);
-    m_pages->setCurrentIndex(!cluster.isEmpty() ? 1 : address.isEmpty() ? 0 : 2);
+    address.isEmpty() ? m_pages->setCurrentIndex(cluster.isEmpty() ? EmptyPageIndex : ClusterPageIndex)
+                      : showConnectionPage();
     m_connectionTitle->setText(address.isEmpty() ? QString() : connectionFor(address).title());
     m_command->setPlainText(!address.isEmpty()  ? u"quorumscope connect "_s + address
                             : cluster.isEmpty() ? clusterCommandLine({u"list"_s})

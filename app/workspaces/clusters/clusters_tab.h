@@ -1,5 +1,5 @@
-// The Clusters tab. It lists the local clusters and saved connections, and manages the selected cluster. It shows
-// changes that are made from a shell as well as its own.
+// The Clusters tab. It lists the local clusters and saved connections, and manages the selected cluster or shows the
+// selected remote ensemble. It shows changes that are made from a shell as well as its own.
 #pragma once
 
 #include <QWidget>
@@ -16,6 +16,7 @@ class ClusterList;
 class ClusterPage;
 class CodeSnippetBox;
 class Label;
+class RemoteEnsembles;
 
 /// What the tab needs from the main window.
 struct ClustersHooks {
@@ -32,18 +33,24 @@ struct ClustersHooks {
 class ClustersTab : public QWidget {
     Q_OBJECT
 public:
-    explicit ClustersTab(ClustersHooks hooks, QWidget* parent = nullptr);
+    ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> remotes, QWidget* parent = nullptr);
+    /// Returns the borrowed pages of remote ensembles, so that they stay connected.
+    ~ClustersTab() override;
+
+    void showConnection(const QString& address);
 
 private:
     QWidget* createSidebar();
     QWidget* createConnectionPage();
     QWidget* createEmptyPage();
     void onSelected(const QString& cluster, const QString& address);
+    void showConnectionPage();
     void start(const ClusterStatus& cluster);
     void run(const QStringList& arguments);
     void showResult(bool ok, const QString& message);
 
     const ClustersHooks m_hooks;
+    const std::shared_ptr<RemoteEnsembles> m_remotes;
     ClusterMonitor* m_monitor;
     ClusterList* m_list;
     ClusterPage* m_page;

@@ -2,11 +2,13 @@
 
 #include <QCoreApplication>
 
+#include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/keywords.h"
+#include "engine/trace/record/multi_operations.h"
 
 namespace qs::app {
 
@@ -53,19 +55,20 @@ QString callErrorText(tree::ErrorCode error) {
     }
 }
 
-/// Returns the first error in a failed multi.
-tree::ErrorCode errorOf(const tree::MultiTxn& multi) {
-    for (const tree::TxnPart& part : multi.parts) {
+/// Returns the index and the error of the operation that made the multi fail.
+std::pair<int, tree::ErrorCode> failureOf(const tree::MultiTxn& multi) {
+    for (int i = 0; const tree::TxnPart& part : multi.parts) {
         const auto* refused = std::get_if<tree::ErrorTxn>(&part);
-        if (refused && refused->code != tree::ErrorCode::Ok) return refused->code;
+        if (refused && refused->code != tree::ErrorCode::Ok) return {i, refused->code};
+        ++i;
     }
-    return tree::ErrorCode::RuntimeInconsistency;
+    return {-1, tree::ErrorCode::RuntimeInconsistency};
 }
 
 /// Returns the transaction with the given zxid, or null if it is not found. Searches only a limited number of
 /// transactions, backward from `last`.
 const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& tables) {
-    constexpr int MaxSteps = 64;
+    constexpr int MaxSteps = 4096;
     int steps = 0;
     for (trace::TxnRef at = last; at && ++steps < MaxSteps && tables.zxid(at) >= zxid; at = tables.previous(at))
         if (tables.zxid(at) == zxid) return tables.txn(at).get();
@@ -79,6 +82,19 @@ QString elapsedText(VirtualTime span) {
     const std::int64_t ms = (span.us + 500) / 1000;
     if (ms < Second) return CallStrings::tr("%1 ms").arg(ms);
     return CallStrings::tr("%1 s").arg(static_cast<double>(ms) / Second, 0, 'f', 1);
+}
+
+QString CallText::operationList() const {
+    constexpr qsizetype MaxLines = 20;
+    constexpr qsizetype MaxLineLength = 160;
+    const qsizetype first =
+        std::max<qsizetype>(0, std::min(failedOperation - MaxLines / 2, operations.size() - MaxLines));
+    QStringList lines{CallStrings::tr("%n operation(s)", nullptr, static_cast<int>(operations.size()))};
+    for (qsizetype i = first; i < std::min(first + MaxLines, operations.size()); ++i) {
+        const QString pattern = i == failedOperation ? CallStrings::tr("%1. %2 (failed)") : QStringLiteral("%1. %2");
+        lines << pattern.arg(QString::number(i + 1), abbreviated(operations[i], MaxLineLength));
+    }
+    return lines.join(u'\n');
 }
 
 const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
@@ -141,7 +157,10 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
     const VirtualTime now = m_run.index.now();
     const VirtualTime sent = out.time - VirtualTime::ofMs(call.requestDelayMs);
     out.verb = verbOfCall(clientCall.opcode);
-    out.target = toQString(m_run.index.tables().text(clientCall.path));
+    const std::string& path = m_run.index.tables().text(clientCall.path);
+    const bool hasOperations = trace::hasOperations(clientCall.opcode);
+    out.target = toQString(hasOperations ? trace::summarizeOperations(path) : path);
+    if (hasOperations) out.operations = toQString(path).split(u'\n', Qt::SkipEmptyParts);
     const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run.index.shownState().seq();
     const VirtualTime receivedAt =
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
@@ -161,11 +180,20 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
     if (error == tree::ErrorCode::Ok && verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
         const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run.index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
-        if (multi && multi->hasFailed()) error = errorOf(*multi);
+        if (!txn) {  // The response to a failed multi has no error in its header.
+            out.status = CardResponseStatus::Outdated;
+            out.result = CallStrings::tr("result not recorded");
+            return;
+        }
+        if (multi && multi->hasFailed()) std::tie(out.failedOperation, error) = failureOf(*multi);
     }
     const bool succeeded = error == tree::ErrorCode::Ok;
     out.status = succeeded ? CardResponseStatus::Success : CardResponseStatus::Failure;
     out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
+    if (out.failedOperation < 0 || out.failedOperation >= out.operations.size()) return;
+    out.result = CallStrings::tr("%1: %2 (operation %3 of %4)")
+                     .arg(out.operations[out.failedOperation], out.result, QString::number(out.failedOperation + 1),
+                          QString::number(out.operations.size()));
 }
 
 /// Formats a session expiry. The trace does not record pings, so the text gives only a lower bound on the time since

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QString>
+#include <QStringList>
 
 #include "app/model/run/run.h"
 #include "app/views/topology/client_cards.h"
@@ -19,8 +20,12 @@ struct CallText {
     CardResponseStatus status = CardResponseStatus::Pending;
     /// Time from request to response, or until now if still pending. Empty if the entry is not a request.
     QString latencyText;
+    QStringList operations;    ///< All operations of a multi, such as "create /a".
+    int failedOperation = -1;  ///< The index of the operation that made the multi fail, or -1.
 
     QString requestText() const { return verb.isEmpty() || target.isEmpty() ? verb + target : verb + u' ' + target; }
+    /// Lists the operations of a multi on separate lines. A long list is limited to those around the failed one.
+    QString operationList() const;
 };
 
 /// Formats client calls as they appeared at the displayed point in the run. Caches the most recently used znode tree,

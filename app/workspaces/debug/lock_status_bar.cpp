@@ -7,6 +7,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/recipes/lock_state.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
@@ -27,6 +28,27 @@ LockStatusBar::LockStatusBar(const ViewContext& context, const std::function<voi
     hide();
 }
 
+QString LockStatusBar::holdersText(const LockState& lock) {
+    constexpr qsizetype MaxNames = 4;
+    const QString path = abbreviated(toQString(lock.path));
+    QStringList holders;
+    QString dataText;
+    for (const LockEntry& entry : lock.queue) {
+        if (!entry.isHolder) continue;
+        holders << abbreviated(entry.clientLabel);
+        dataText = entry.data;
+    }
+    if (const QString deadlock = describeDeadlock(lock); holders.isEmpty())
+        return deadlock.isEmpty() ? tr("Lock %1 is not held.").arg(path)
+                                  : tr("Lock %1 is not held (%2).").arg(path, deadlock);
+    if (holders.size() > MaxNames)
+        return tr("%n client(s) share lock %1.", nullptr, static_cast<int>(holders.size())).arg(path);
+    if (holders.size() > 1) return tr("%1 share lock %2.").arg(QLocale().createSeparatedList(holders), path);
+    if (dataText.isEmpty()) return tr("%1 holds lock %2.").arg(holders.first(), path);
+    return tr("%1 holds lock %2. The lock's znode contains %3.", "client, lock path, description of the data")
+        .arg(holders.first(), path, dataText);
+}
+
 /// The status bar stays visible after a lock is released so that the session list above it does not jump.
 void LockStatusBar::refresh() {
     Run& run = m_context.run;
@@ -38,15 +60,15 @@ void LockStatusBar::refresh() {
     const auto newest = std::find_if(holds.rbegin(), holds.rend(), [&](const LockHold& each) {
         return each.hasLockRecipeName && each.acquiredAt <= now && (!isLost || each.path == lost->path);
     });
+    bool isDeadlocked = false;
     if (newest != holds.rend()) {
-        m_path = newest->path;
-        const QString who = abbreviated(lockHolderName(*newest, run.clients.requests));
-        const QString dataText = lockDataText(newest->data, who);
-        QString message = newest->deletedAt <= now ? tr("Lock %1 is not held.").arg(abbreviated(toQString(m_path)))
-                          : dataText.isEmpty()     ? tr("%1 holds lock %2.").arg(who, abbreviated(toQString(m_path)))
-                                                   : tr("%1 holds lock %2. The lock's znode contains %3.",
-                                                        "client, lock path, description of the data")
-                                                     .arg(who, abbreviated(toQString(m_path)), dataText);
+        const LockState lock = lockStateOf(newest->path, run.index, run.clients);
+        m_path = lock.path;
+        isDeadlocked = std::ranges::any_of(lock.queue, &LockEntry::isDeadlocked);
+        QString message =
+            newestReplica(run.index)
+                ? holdersText(lock)
+                : tr("No server is running, so the holder of lock %1 is unknown.").arg(abbreviated(toQString(m_path)));
         if (isLost)
             message += u'\n' + tr("%1 lost the lock earlier. %2", "client name, explanation")
                                    .arg(lost->clientLabel, describeLostLock(*lost));
@@ -54,7 +76,7 @@ void LockStatusBar::refresh() {
     }
     setVisible(newest != holds.rend());
     run.viewState.selectLock(isLost ? m_path : std::string());
-    const bool warns = isLost && lost->activeUntil.isNever();
+    const bool warns = isDeadlocked || (isLost && lost->activeUntil.isNever());
     if (std::exchange(m_showsWarning, warns) != warns) update();
 }
 

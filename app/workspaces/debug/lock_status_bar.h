@@ -10,6 +10,7 @@
 namespace qs::app {
 
 class WrappedLabel;
+struct LockState;
 
 class LockStatusBar : public QWidget {
     Q_OBJECT
@@ -26,10 +27,12 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    static QString holdersText(const LockState& lock);
+
     const ViewContext m_context;
     WrappedLabel* m_label;
     std::string m_path;  ///< The parent of the lock's znodes.
-    /// True if a client has lost the lock and may still believe that it is the holder.
+    /// True if there is a deadlock, or if a client has lost the lock and may still believe that it is the holder.
     bool m_showsWarning = false;
 };
 

@@ -76,7 +76,7 @@ void RequestModel::rebuild() {
 
 bool RequestModel::matchesFilter(const ClientCallEntry& call) {
     const CallText cells = m_formatter.format(call);
-    return std::ranges::any_of(std::initializer_list<QString>{cells.clientName, cells.requestText(), cells.result},
+    return std::ranges::any_of(QStringList{cells.clientName, cells.requestText(), cells.result} + cells.operations,
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
@@ -155,7 +155,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
         case Client:
             return cells.clientName;
         case Request:
-            return cells.requestText();
+            return role == Qt::ToolTipRole && !cells.operations.isEmpty() ? cells.operationList() : cells.requestText();
         case Result:
             return cells.result;
         case Latency:

@@ -79,7 +79,8 @@ public:
             const int used = draw(verb, foreground);
             font.setBold(false);
             textRect.setLeft(textRect.left() + used);
-            draw(text.mid(verb.size()), foreground);
+            // Eliding the middle of a multi would join two different operations.
+            draw(text.mid(verb.size()), foreground, verb.startsWith(u"multi") ? Qt::ElideRight : Qt::ElideMiddle);
         } else if (index.column() == RequestModel::Result) {
             const auto sign = static_cast<CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
             const auto [color, icon] = styleOf(sign, theme);

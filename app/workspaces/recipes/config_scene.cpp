@@ -21,18 +21,21 @@ QString configValueText(const ConfigValue& value) {
 RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
     const ConfigValue& value = config.values[i];
     const bool isCurrent = i + 1 == config.values.size();
-    const auto readers = std::ranges::count(config.readers, std::optional(i), &ConfigReader::valueIndex);
+    const auto readers = std::ranges::count_if(
+        config.readers, [i](const ConfigReader& each) { return each.valueIndex == i && !each.isUncertain; });
     RecipeCard out;
     out.box = box;
     out.title = configValueText(value);
     out.znodeName = value.writerName.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.writerName);
-    out.stateText = readers > 0     ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
-                    : value.wasRead ? ConfigScene::tr("no longer in use")
-                    : isCurrent     ? ConfigScene::tr("not read yet")
-                                    : ConfigScene::tr("never read");
-    out.style = isCurrent       ? RecipeCard::Style::Good
-                : value.wasRead ? RecipeCard::Style::Waiting
-                                : RecipeCard::Style::Stale;
+    out.stateText = readers > 0 ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
+                    : value.wasRead
+                        ? (isCurrent ? ConfigScene::tr("has been read") : ConfigScene::tr("read, then replaced"))
+                    : !config.areReadsComplete ? ConfigScene::tr("no read recorded")
+                    : isCurrent                ? ConfigScene::tr("not read yet")
+                                               : ConfigScene::tr("never read");
+    out.style = isCurrent                                   ? RecipeCard::Style::Good
+                : value.wasRead || !config.areReadsComplete ? RecipeCard::Style::Waiting
+                                                            : RecipeCard::Style::Stale;
     out.badge = ConfigScene::tr("version %1").arg(value.version);
     out.toolTip = ConfigScene::tr("zxid %1").arg(toText(value.zxid));
     return out;
@@ -41,11 +44,15 @@ RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
 RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const QRectF& box) {
     const bool isUpToDate = reader.valueIndex == config.values.size() - 1;
     RecipeCard out;
-    out.style = isUpToDate ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
+    out.style = isUpToDate || reader.isUncertain ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
     out.box = box;
     out.title = reader.clientLabel;
     if (reader.isFrozen) out.badge = ConfigScene::tr("frozen", "a client");
-    out.stateText = !reader.valueIndex ? ConfigScene::tr("has a stale value")
+    if (reader.isUncertain)
+        out.toolTip = ConfigScene::tr(
+            "Its watch has fired. It may have read again without a watch, and such reads are not all recorded.");
+    out.stateText = reader.isUncertain   ? ConfigScene::tr("value unknown")
+                    : !reader.valueIndex ? ConfigScene::tr("has a stale value")
                     : isUpToDate
                         ? ConfigScene::tr("up to date")
                         : ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.valueIndex]));
@@ -72,7 +79,7 @@ RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const ConfigReader& reader = config.readers[i];
         out.addCard(cardOf(config, reader, clients[i]));
-        if (!reader.valueIndex || *reader.valueIndex < first) continue;
+        if (reader.isUncertain || !reader.valueIndex || *reader.valueIndex < first) continue;
         const QRectF& value = boxes[*reader.valueIndex - first];
         out.addWatchArrow(clients[i], {value.center().x(), value.bottom()});
     }

@@ -68,6 +68,10 @@ public:
             addFormerHolders(m_dimensions.margin, m_dimensions.holderTop);
             return m_out;
         }
+        if (m_lock.queue.empty() && isSingleZnode()) {
+            m_out.placeholderText = tr("No client owns this znode now. %1.").arg(m_lock.handoverText);
+            return m_out;
+        }
         if (m_lock.queue.empty()) {
             m_out.placeholderText =
                 m_isBuiltIn ? (isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting."))
@@ -76,11 +80,10 @@ public:
                     : tr("No client has requested a lock yet. Locks used by any program appear here automatically.");
             return m_out;
         }
-        m_out.subtitle = isElection() ? tr("the lowest sequence number is the leader")
-                                      : tr("the lowest sequence number holds the lock");
+        m_out.subtitle = ruleText();
         addCards();
         addWatches();
-        addResource();
+        if (hasResource() || m_lock.queue.front().isHolder) addResource();
         addStaleHolder();
         if (m_lock.notifiedClientCount > 0)
             m_out.subtitle = tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.notifiedClientCount);
@@ -89,14 +92,27 @@ public:
             m_out.subtitle = (isElection() ? tr("%1 became leader because %2's session expired")
                                            : tr("%1 acquired the lock because %2's session expired"))
                                  .arg(lost->nextHolderName, lost->clientLabel);
-        m_out.isSubtitleWarning = m_lock.hasMixedLibraries;
-        if (m_out.isSubtitleWarning)
+        if (!m_lock.handoverText.isEmpty()) m_out.subtitle = m_lock.handoverText;
+        const QString deadlock = describeDeadlock(m_lock);
+        m_out.isSubtitleWarning = m_lock.hasMixedLibraries || !deadlock.isEmpty();
+        if (!deadlock.isEmpty()) m_out.subtitle = deadlock;
+        if (m_lock.hasMixedLibraries)
             m_out.subtitle = tr("kazoo and Curator locks are not mutually exclusive: each ignores the other's znodes");
         return m_out;
     }
 
 private:
     bool isElection() const { return m_recipe == command::Recipe::Election; }
+    bool isSingleZnode() const { return m_lock.kind == LockState::Kind::SingleZnode; }
+
+    QString ruleText() const {
+        if (m_lock.kind == LockState::Kind::Semaphore) return tr("a semaphore, which the owners of the leases hold");
+        if (isSingleZnode())
+            return isElection() ? tr("the owner of this ephemeral znode is assumed to be the leader")
+                                : tr("the owner of this ephemeral znode is assumed to hold the lock");
+        return isElection() ? tr("the lowest sequence number is the leader")
+                            : tr("the lowest sequence number holds the lock");
+    }
 
     // --- The queue -------------------------------------------------------------------------------------------------
 
@@ -153,14 +169,21 @@ private:
         out.title = entry.clientLabel;
         out.znodeName = toQString(entry.znodeName);
         out.znodeData = entry.data;
-        if (i == 1 && !entry.isHolder) out.badge = tr("next", "in the queue");
-        if (i > 1 && !entry.isHolder) out.badge = tr("position %1", "in the queue").arg(i + 1);
+        if (i > 0 && !entry.isHolder && !entry.isUncertain && !entry.isDeadlocked && !isSingleZnode())
+            out.badge = m_lock.queue[i - 1].isHolder && i == 1 ? tr("next", "in the queue")
+                                                               : tr("position %1", "in the queue").arg(i + 1);
         out.stateText = !entry.isHolder  ? tr("waiting")
                         : !wasNotified   ? tr("first, not notified")
                         : !knowsItHolds  ? (isElection() ? tr("resigning") : tr("releasing the lock"))
                         : entry.isReader ? tr("holds a read lock")
                         : isElection()   ? tr("leader")
                                          : tr("holds the lock");
+        if (entry.isUncertain && !builtIn) out.stateText = tr("unknown", "whether a client holds the lock");
+        if (isSingleZnode()) out.stateText = singleZnodeStateText(entry);
+        if (entry.isDeadlocked) {
+            out.style = RecipeCard::Style::Error;
+            out.stateText = tr("deadlocked");
+        }
         if (entry.lifetime.isPartitioned)
             out.stateText = !entry.isHolder ? tr("waiting, isolated")
                             : isElection()  ? tr("leader, isolated")
@@ -170,11 +193,18 @@ private:
         if (builtIn && entry.isHolder && knowsItHolds) out.holdDurationText = secondsSince(builtIn->heldSince);
         const qreal timeout = std::max(1, entry.timeoutMs);
         out.setSessionState(entry.lifetime, entry.timeoutMs);
+        if (entry.znodeName.empty()) return out;
         out.toolTip =
             tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
                 .arg(out.znodeName, toText(entry.session), QString::number(timeout / 1000), toText(entry.token));
         if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
+    }
+
+    QString singleZnodeStateText(const LockEntry& entry) const {
+        if (entry.isHolder) return isElection() ? tr("assumed leader") : tr("assumed holder");
+        if (!entry.isUncertain) return tr("waiting");
+        return entry.watchedEntryIndex ? tr("watching") : tr("tried to create it");
     }
 
     QString secondsSince(VirtualTime then) const { return tr("%1 s").arg((m_index.now() - then).ms() / 1000); }
@@ -183,13 +213,17 @@ private:
     /// the cards.
     void addWatches() {
         std::set<std::size_t> far;
-        for (std::size_t i = 1; i < m_out.cards.size(); ++i) {
+        for (std::size_t i = 0; i < m_positions.size(); ++i) {
             const auto watched = m_lock.queue[m_positions[i]].watchedEntryIndex;
             const auto card = std::ranges::find(m_positions, watched.value_or(m_positions[i]));
             const auto at = static_cast<std::size_t>(card - m_positions.begin());
-            if (at >= i) continue;  // no watch, or the watched client has no card
+            if (at == i || card == m_positions.end()) continue;  // no watch, or the watched client has no card
             const QRectF from = m_out.cards[i].box;
             const QRectF to = m_out.cards[at].box;
+            if (at > i) {
+                addWatchOnLaterCard(from, to);
+                continue;
+            }
             if (at + 1 == i) {
                 const qreal y = to.center().y();
                 m_out.arrows.push_back({RecipeArrow::Style::Watch, {from.left(), y, to.right(), y}, {}, tr("watches")});
@@ -203,6 +237,15 @@ private:
                 m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, watchLineY(), end, to.top()}, {}, {}});
         }
         if (m_lock.hasHerdEffect) m_out.subtitle = tr("%1, and several clients watch that znode").arg(m_out.subtitle);
+    }
+    /// The arrow is routed below the cards, so that it stays apart from the watch in the opposite direction.
+    void addWatchOnLaterCard(const QRectF& from, const QRectF& to) {
+        const qreal y = m_out.cards.front().box.bottom() + 16 * m_dimensions.scale;
+        const qreal start = from.center().x();
+        const qreal end = to.center().x();
+        m_out.arrows.push_back({RecipeArrow::Style::Herd, {start, from.bottom(), start, y}, {}, {}});
+        m_out.arrows.push_back({RecipeArrow::Style::Herd, {start, y, end, y}, {}, tr("watches")});
+        m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, y, end, to.bottom()}, {}, {}});
     }
     /// Returns the y coordinate of the horizontal line that carries watch arrows above the cards.
     qreal watchLineY() const { return m_out.cards.front().box.top() - 12 * m_dimensions.scale; }
@@ -235,7 +278,7 @@ private:
             resource.tokenText = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
             resource.note =
                 isElection()
-                    ? tr("The leader sends this token with each write. Your database must reject lower tokens.")
+                    ? tr("The leader must send this token with each write. Your database must reject lower tokens.")
                     : tr("Send this token with each write. Your database must reject lower tokens.");
             m_out.resource = resource;
             return;

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
@@ -91,7 +92,8 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
         // queue. Otherwise, start the default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
         const NodeState* node = newestReplica(m_context.run.index);
-        if (isQueue && node && !node->tree.children(m_shown->path).empty()) {
+        if (isQueue && node && !node->tree.children(m_shown->path).empty() &&
+            !findSemaphore(node->tree, m_shown->path)) {
             request.path = m_shown->path;
             request.clientCount = 1;
         }

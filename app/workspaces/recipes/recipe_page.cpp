@@ -3,6 +3,7 @@
 #include <QComboBox>
 #include <QElapsedTimer>
 #include <QEvent>
+#include <QLineEdit>
 #include <QPainter>
 #include <QSignalBlocker>
 #include <QToolButton>
@@ -11,6 +12,7 @@
 #include <functional>
 #include <utility>
 
+#include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
@@ -31,6 +33,7 @@ constexpr int RecipeRefreshMs = 100;
 /// lock can have any number of external clients.
 constexpr int RecipeIdleFactor = 8;
 constexpr int RecipeHeaderHeight = 48;
+constexpr int PathBoxChars = 14;
 constexpr int MinHeightForPanel = 420;
 constexpr int MinWidthForPanel = 1100;
 
@@ -109,18 +112,22 @@ QWidget* RecipePage::createHeader() {
     addRecipeButton(*row, Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
     addRecipeButton(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
     m_pathBox->setAccessibleName(tr("Path"));
-    m_pathBox->hide();
-    connect(m_pathBox, &QComboBox::activated, this, [this](int) {
-        m_selectedPaths[m_shown->recipe] = m_pathBox->currentText().toStdString();
-        emit m_context.live.refreshRequested();
-    });
+    m_pathBox->setToolTip(
+        tr("The paths at which this recipe has been detected. Enter any other path to show it as this recipe."));
+    m_pathBox->setEditable(true);
+    m_pathBox->setInsertPolicy(QComboBox::NoInsert);
+    m_pathBox->setCompleter(nullptr);
+    m_pathBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_pathBox->setMinimumContentsLength(PathBoxChars);
+    connect(m_pathBox, &QComboBox::activated, this, &RecipePage::showEnteredPath);
+    connect(m_pathBox->lineEdit(), &QLineEdit::returnPressed, this, &RecipePage::showEnteredPath);
     auto* open = named(new QToolButton(head), u"openInExplore"_s);
     open->setText(tr("Open in Explore"));
     connect(open, &QToolButton::clicked, this, m_hooks.openExplore);
     m_codeButton->setText(tr("Show code"));
     m_codeButton->setCheckable(true);
     connect(m_codeButton, &QToolButton::toggled, this, &RecipePage::updateSidePanel);
-    row->addWidget(m_pathBox);
+    row->addWidget(m_pathBox, 1);
     row->addStretch(1);
     row->addWidget(m_codeButton);
     row->addWidget(open);
@@ -149,10 +156,19 @@ void RecipePage::fitHeader() {
         choice.button->setText(choice.shortText);
 }
 
-void RecipePage::showLock(const std::string& path) {
-    m_selectedPaths[Recipe::Lock] = path;
-    m_recipeButtons.at(Recipe::Lock).button->click();
+void RecipePage::showPath(Recipe recipe, const std::string& path) {
+    m_selectedPaths[recipe] = path;
+    m_autoStarted.insert(recipe);
+    m_recipeButtons.at(recipe).button->click();
     emit m_context.live.refreshRequested();
+}
+
+void RecipePage::showEnteredPath() {
+    const std::string path = m_pathBox->currentText().trimmed().toStdString();
+    if (const char* problem = path.empty() ? nullptr : tree::validatePath(path))
+        return emit m_context.live.noticePosted(tr("Invalid path: %1.").arg(QString::fromUtf8(problem)));
+    m_pathBox->lineEdit()->setModified(false);
+    showPath(m_shown->recipe, path);
 }
 
 void RecipePage::selectRecipe(Recipe recipe) {
@@ -187,33 +203,47 @@ std::string RecipePage::builtInPath(Recipe recipe) const {
 bool RecipePage::isRecipeAt(const std::string& path) const {
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
+    const auto isQueue = [](const LockState& lock) { return lock.isLockQueue && lock.kind == LockState::Kind::Queue; };
     switch (m_shown->recipe) {
         case Recipe::Lock:
             return path != builtInPath(Recipe::Election) && lockStateOf(path, index, clients).isLockQueue;
         case Recipe::Election:
-            return path != builtInPath(Recipe::Lock) && lockStateOf(path, index, clients).isLockQueue;
+            return isElectionZnode(path, index, clients) ||
+                   (path != builtInPath(Recipe::Lock) && isQueue(lockStateOf(path, index, clients)));
         case Recipe::Registry:
-            return path != "/" && !registryStateOf(path, index, clients).services.empty();
+            return isRegistry(path, index, clients);
         case Recipe::Config:
-            return !configStateOf(path, index, clients).readers.empty();
+            return !watchedReads(path, tree::WatchKind::DataWatch, index, clients).empty();
         case Recipe::Names:
             break;
     }
     return !namingStateOf(path, index, clients).names.empty();
 }
 
+std::vector<std::string> RecipePage::detectedPaths() {
+    m_paths.scanNewTxns(m_context.run.index.tables(), m_context.run.clients.locks);
+    const NodeState* node = newestReplica(m_context.run.index);
+    std::vector<std::string> out;
+    for (const std::string& candidate : m_paths.pathsFor(m_shown->recipe)) {
+        const auto semaphore = node && isQueueRecipe() ? findSemaphore(node->tree, candidate) : std::nullopt;
+        const std::string& path = semaphore ? semaphore->path : candidate;
+        if (std::ranges::count(out, path) == 0 && isRecipeAt(path)) out.push_back(path);
+    }
+    return out;
+}
+
 std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
     const auto chosen = m_selectedPaths.find(m_shown->recipe);
     const std::string own = builtInPath(m_shown->recipe);
-    if (chosen != m_selectedPaths.end() && std::ranges::find(paths, chosen->second) != paths.end())
-        return chosen->second;
+    if (chosen != m_selectedPaths.end() && !chosen->second.empty()) return chosen->second;
     if (paths.empty() || std::ranges::find(paths, own) != paths.end())
         return own.empty() ? defaultRecipeCommand(m_shown->recipe).path : own;
     return paths.front();
 }
 
-/// Fills the list of znode paths, and hides the list unless there is more than one path.
+/// Fills the list of znode paths, unless the user is typing a path.
 void RecipePage::updatePathList(const std::vector<std::string>& paths) {
+    if (m_pathBox->hasFocus() && m_pathBox->lineEdit()->isModified()) return;
     QStringList names;
     for (const std::string& path : paths)
         names << toQString(path);
@@ -226,10 +256,10 @@ void RecipePage::updatePathList(const std::vector<std::string>& paths) {
         m_pathBox->clear();
         m_pathBox->addItems(names);
     }
-    m_pathBox->setCurrentText(toQString(m_shown->path));
-    if (m_pathBox->isVisible() == (names.size() > 1)) return;
-    m_pathBox->setVisible(names.size() > 1);
-    fitHeader();
+    const QString shown = toQString(m_shown->path);
+    if (m_pathBox->currentText() == shown) return;
+    m_pathBox->setCurrentIndex(static_cast<int>(names.indexOf(shown)));
+    m_pathBox->setEditText(shown);
 }
 
 // --- Scene ---
@@ -243,15 +273,12 @@ void RecipePage::refresh() {
     if (!isVisible()) return;
     QElapsedTimer work;
     work.start();
-    m_paths.scanNewTxns(m_context.run.index.tables());
-    std::vector<std::string> paths;
-    std::ranges::copy_if(m_paths.pathsFor(m_shown->recipe), std::back_inserter(paths),
-                         [this](const std::string& path) { return isRecipeAt(path); });
+    const std::vector<std::string> paths = detectedPaths();
     m_shown->path = pickPath(paths);
     updatePathList(paths);
     m_context.run.viewState.showRecipe(m_shown->recipe);
     m_context.run.viewState.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
-    const QString prompt = canStart() && isRunInUse()
+    const QString prompt = canStart() && isRunInUse() && m_selectedPaths[m_shown->recipe].empty()
                                ? tr("This recipe adds clients to the current run. These clients write under %1.")
                                      .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
                                : QString();
@@ -299,11 +326,12 @@ RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) 
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
     const Recipe recipe = m_shown->recipe;
+    const bool tracesAllReads = m_context.live.capabilities().tracesAllReads;
     switch (recipe) {
         case Recipe::Registry:
-            return std::bind_front(registrySceneOf, registryStateOf(path, index, clients));
+            return std::bind_front(registrySceneOf, registryStateOf(path, tracesAllReads, index, clients));
         case Recipe::Config:
-            return std::bind_front(configSceneOf, configStateOf(path, index, clients));
+            return std::bind_front(configSceneOf, configStateOf(path, tracesAllReads, index, clients));
         case Recipe::Names:
             return std::bind_front(namingSceneOf, namingStateOf(path, index, clients));
         case Recipe::Lock:
@@ -350,7 +378,9 @@ bool RecipePage::isRunInUse() const {
         return index.shownState().recipes().recipeConfig(recipe) != nullptr;
     };
     constexpr std::array All{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
-    return index.captions().isLastCommandFromUser(index.shownState().seq()) && std::ranges::none_of(All, isStarted);
+    const bool isUsed =
+        index.captions().isLastCommandFromUser(index.shownState().seq()) || !m_context.live.externalClients().isEmpty();
+    return isUsed && std::ranges::none_of(All, isStarted);
 }
 
 void RecipePage::resizeEvent(QResizeEvent* event) {

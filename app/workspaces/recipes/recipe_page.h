@@ -43,8 +43,8 @@ public:
     RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
                QWidget* parent = nullptr);
 
-    /// Shows the lock at `path`.
-    void showLock(const std::string& path);
+    /// Shows `path` as the recipe, whether or not it has been detected there.
+    void showPath(command::Recipe recipe, const std::string& path);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -63,12 +63,14 @@ private:
     void autoStart();
     /// Returns true if the selected recipe is not running and the built-in clients can start it.
     bool canStart() const;
-    /// Returns true if the run plays a scenario, or if the user has interacted with the run but has not started a
-    /// recipe.
+    /// Returns true if the run plays a scenario, or if the user or an external client has used the run but no recipe
+    /// has been started.
     bool isRunInUse() const;
     /// Returns the path at which the built-in clients run the recipe, or an empty string if they do not.
     std::string builtInPath(command::Recipe recipe) const;
     bool isRecipeAt(const std::string& path) const;
+    std::vector<std::string> detectedPaths();
+    void showEnteredPath();
     /// Returns the znode path to show. Prefers the path that the user selected, then the built-in clients' path, then
     /// the newest of `paths`.
     std::string pickPath(const std::vector<std::string>& paths) const;

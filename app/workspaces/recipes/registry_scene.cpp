@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/common/plain_text.h"
 #include "app/model/store/znode_text.h"
 #include "app/workspaces/recipes/framed_scene_builder.h"
 
@@ -15,10 +16,12 @@ struct RegistryScene {
 };
 
 QString cachedViewText(const RegistryConsumer& consumer) {
+    if (consumer.isUncertain) return RegistryScene::tr("Was notified of a change. Its later reads were not recorded.");
     if (!consumer.staleInstances.isEmpty())
-        return RegistryScene::tr("Still sees %1 as up.").arg(consumer.staleInstances.join(u", "));
+        return RegistryScene::tr("Still sees %1 as up.").arg(percentDecoded(consumer.staleInstances.join(u", ")));
     if (!consumer.missingInstances.isEmpty())
-        return RegistryScene::tr("Has not discovered %1 yet.").arg(consumer.missingInstances.join(u", "));
+        return RegistryScene::tr("Has not discovered %1 yet.")
+            .arg(percentDecoded(consumer.missingInstances.join(u", ")));
     return RegistryScene::tr("Up to date with %n instance(s).", nullptr,
                              static_cast<int>(consumer.cachedInstanceCount));
 }
@@ -27,7 +30,7 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
     using enum trace::ClientProcessState;
     RecipeCard out;
     out.box = box;
-    out.title = service.name;
+    out.title = percentDecoded(service.name);
     out.setSessionState(service.lifetime, service.timeoutMs);
     out.style = out.isExpiring ? RecipeCard::Style::Stale : RecipeCard::Style::Good;
     const QString silent = RegistryScene::tr("%1 s", "time since the instance's last heartbeat")
@@ -38,7 +41,9 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
                                                      : RegistryScene::tr("registered");
     if (out.isExpiring) out.badge = silent;
     const qreal timeout = std::max(1, service.timeoutMs);
+    constexpr qsizetype MaxToolTipName = 200;
     out.toolTip =
+        abbreviated(out.title, MaxToolTipName) + u'\n' +
         RegistryScene::tr("session %1, timeout %2 s").arg(toText(service.session), QString::number(timeout / 1000));
     return out;
 }
@@ -46,7 +51,7 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
 RecipeCard cardOf(const RegistryConsumer& consumer, const QRectF& box) {
     const bool isUpToDate = consumer.staleInstances.isEmpty() && consumer.missingInstances.isEmpty();
     RecipeCard out;
-    out.style = isUpToDate ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
+    out.style = isUpToDate || consumer.isUncertain ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
     out.box = box;
     out.isTextOnly = true;
     out.title = consumer.clientLabel;

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/plain_text.h"
 #include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/editor/async.h"
 #include "app/workspaces/remote/subtree_walk.h"
@@ -118,12 +119,12 @@ QStringList ClientZnodeSource::columnTitles() const {
 }
 
 QVariant ClientZnodeSource::data(const std::string& path, int column, int role) const {
-    if (role == Qt::DisplayRole && column == Name) return QString::fromUtf8(znodeName(path));
+    if (role == Qt::DisplayRole && column == Name) return percentDecoded(QString::fromUtf8(znodeName(path)));
     if (role == Qt::TextAlignmentRole && column == Children) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     const ChildListing& folder = listingAt(path);
     if (!folder.error.isEmpty()) return folder.error;
-    if (role == Qt::ToolTipRole) return QString::fromStdString(path);
+    if (role == Qt::ToolTipRole) return pathToolTip(path);
     if (!folder.hasFetched) return folder.isBusy ? tr("loading...") : QString();
     return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);
 }

@@ -37,6 +37,10 @@ RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::opt
                 m_isConnected = step->isConnected;
                 for (client::Effect& effect : step->effects)
                     handleEffect(effect);
+                if (std::exchange(m_refusal, step->refusal) == step->refusal) return;
+                m_server = {};
+                m_identities.clear();
+                emit stateChanged();
             });
     connect(m_connection, &RemoteSession::connectionLost, this,
             [this](int generation, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
@@ -53,7 +57,8 @@ RemoteClient::~RemoteClient() {
 void RemoteClient::open() {
     m_session = {};
     m_isConnected = false;
-    m_connection->open(++m_generation);
+    m_refusal = tree::ErrorCode::Ok;
+    m_connection->open(++m_generation, m_sasl);
 }
 
 void RemoteClient::onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
@@ -76,6 +81,7 @@ void RemoteClient::sendRequest(const client::Request& request, QObject* context,
 
 void RemoteClient::signIn(const QString& user, const QString& password, QObject* context,
                           std::function<void(const QString&)> done) {
+    if (isRefused()) signOut();
     client::Request request;
     request.verb = client::Verb::Auth;
     request.data = (user + u':' + password).toStdString();
@@ -90,7 +96,14 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
                 });
 }
 
-void RemoteClient::signOut() {
+void RemoteClient::signInWithSasl(const QString& user, const QString& password) {
+    restart(SaslCredentials{user.toStdString(), password.toStdString()});
+}
+
+void RemoteClient::restart(const std::optional<SaslCredentials>& sasl) {
+    m_sasl = sasl;
+    m_lastError.clear();
+    m_hasFailedRequest = true;
     m_server = {};
     m_lastRequestId = 0;
     open();
@@ -120,6 +133,7 @@ void RemoteClient::handleEffect(client::Effect& effect) {
                        m_server = session.server;
                        m_isReadOnly = session.readOnly;
                        m_lastError.clear();
+                       if (m_sasl && m_identities.isEmpty()) m_identities << QString::fromStdString(m_sasl->user);
                        emit stateChanged();
                        const bool isNew = std::exchange(m_hadSession, true) && !session.isResumed;
                        if (std::exchange(m_hasFailedRequest, false) || isNew) emit resyncNeeded();
@@ -136,6 +150,11 @@ QString RemoteClient::serverName(NodeId server) const {
 }
 
 QString RemoteClient::statusText() const {
+    if (m_refusal == tree::ErrorCode::SessionClosedRequireSaslAuth)
+        return tr("The ensemble requires SASL authentication. Click Sign in.");
+    if (m_refusal == tree::ErrorCode::Unimplemented)
+        return tr("Not connected. The server does not offer SASL, or has rejected the credentials.");
+    if (isRefused()) return tr("Not connected. The server has rejected the SASL user name or password.");
     if (m_server && m_isReadOnly) return tr("Connected to %1 in read-only mode (no quorum).").arg(serverName(m_server));
     if (m_server) return tr("Connected to %1.").arg(serverName(m_server));
     return m_lastError.isEmpty() ? tr("Connecting...") : tr("Not connected, retrying. %1").arg(m_lastError);

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "app/backend/net/client_socket.h"
+#include "app/backend/remote/sasl.h"
 #include "engine/client/session/connect_string.h"
 #include "engine/trace/command/command.h"
 
@@ -39,9 +40,14 @@ public:
     /// do not verify the password, so an incorrect password succeeds but matches no ACL.
     void signIn(const QString& user, const QString& password, QObject* context,
                 std::function<void(const QString&)> done);
+    /// Starts a new session that authenticates with SASL on every connection. See signOut() for the old session.
+    /// statusText() reports the result.
+    void signInWithSasl(const QString& user, const QString& password);
+    /// Returns true if the ensemble has refused the session's credentials. The client then stops connecting.
+    bool isRefused() const { return m_refusal != tree::ErrorCode::Ok; }
     /// Removes all credentials by starting a new session, because the protocol has no other way to do so. The old
     /// session's ephemeral znodes are deleted. The outcome of in-flight requests is unknown.
-    void signOut();
+    void signOut() { restart(std::nullopt); }
     /// Returns the session's identities in the format used by addIdentity() (acl_dialog.h).
     const QStringList& identities() const { return m_identities; }
 
@@ -66,6 +72,7 @@ private:
     };
 
     void open();
+    void restart(const std::optional<SaslCredentials>& sasl);
     void onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why);
     void handleEffect(client::Effect& effect);
     QString serverName(NodeId server) const;
@@ -77,6 +84,8 @@ private:
     SessionId m_session;
     bool m_isConnected = false;
     QStringList m_identities;
+    std::optional<SaslCredentials> m_sasl;
+    tree::ErrorCode m_refusal = tree::ErrorCode::Ok;
     std::map<std::uint64_t, PendingRequest> m_pending;  ///< Keyed by request ID.
     std::uint64_t m_lastRequestId = 0;
     NodeId m_server;            ///< The connected server, or a null ID if disconnected.

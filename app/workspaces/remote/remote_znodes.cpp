@@ -3,6 +3,7 @@
 #include <QAction>
 #include <QHeaderView>
 #include <QLineEdit>
+#include <QMenu>
 #include <QProgressDialog>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -24,6 +25,7 @@
 #include "app/views/znodes/actions/batch_progress_bar.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
+#include "app/views/znodes/actions/subtree_actions.h"
 #include "app/views/znodes/browser/stat_view.h"
 #include "app/views/znodes/browser/unsaved_paths_label.h"
 #include "app/views/znodes/browser/znode_browser.h"
@@ -36,19 +38,6 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// Extracts the stat and ACL from a getACL response. Returns nullopt if the request failed.
-std::optional<tree::Znode> znodeWithAcl(const client::Response& response) {
-    auto entries = tree::parseAcl(response.data);
-    if (!failureReason(response).isEmpty() || !entries) return std::nullopt;
-    tree::Znode out = znodeOf(response.stat);
-    out.acl = tree::makeAcl(std::move(*entries));
-    return out;
-}
-
-}  // namespace
 
 RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chroot, QWidget* parent)
     : QWidget(parent),
@@ -68,7 +57,9 @@ RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chro
       m_search(named(new QAction(lineIcon(Icon::Search), tr("Search"), this), u"attachSearch"_s)),
       m_create(named(new QAction(tr("&New child..."), this), u"attachCreate"_s)),
       m_delete(named(new QAction(tr("&Delete..."), this), u"attachDelete"_s)),
-      m_changeAcl(named(new QAction(tr("C&hange..."), this), u"attachChangeAcl"_s)) {
+      m_changeAcl(named(new QAction(tr("C&hange..."), this), u"attachChangeAcl"_s)),
+      m_actions(new SubtreeActions(
+          m_batch, remoteTreeReader(client), [this] { return m_znode ? &*m_znode : nullptr; }, this)) {
     auto* parts = new QSplitter(this);
     parts->setChildrenCollapsible(false);
     parts->addWidget(createTree());
@@ -89,16 +80,19 @@ RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chro
         if (path == m_path && type != tree::WatchEventType::NodeChildrenChanged) loadSelected();
     });
     connect(&m_batch, &WriteBatch::changed, this, &RemoteZnodePanel::refresh);
-    connect(&m_batch, &WriteBatch::finished, this,
-            [this](bool, const QString& message) { emit statusMessageChanged(message); });
+    connect(&m_batch, &WriteBatch::finished, this, [this](bool ok, const QString& message) {
+        const std::string created = std::exchange(m_batchTarget, {});
+        if (ok && !created.empty() && created != "/") goToCreatedZnode(created);
+        emit statusMessageChanged(message);
+    });
     m_view->expand(m_browser->model().index(0, 0));
     setSearchRoot("/");
     setFocusProxy(m_view);
-    setUpShortcuts();
+    setUpActions();
     refresh();
 }
 
-void RemoteZnodePanel::setUpShortcuts() {
+void RemoteZnodePanel::setUpActions() {
     const auto toPath = [this] {
         m_pathEdit->selectAll();
         m_pathEdit->setFocus(Qt::ShortcutFocusReason);
@@ -109,6 +103,21 @@ void RemoteZnodePanel::setUpShortcuts() {
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
     addAction(m_search);
+    m_view->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_view->addActions(QList{m_create} + m_actions->allActions() + QList{m_delete});
+    connect(m_actions, &SubtreeActions::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
+    connect(m_actions, &SubtreeActions::subtreeMoved, m_editor, &ZnodeEditor::moveDrafts);
+    connect(m_actions, &SubtreeActions::aboutToCreate, this, [this](const std::string& path) {
+        m_batchTarget = path;
+        m_input.startMonitoring();
+    });
+    connect(m_actions, &SubtreeActions::dataImported, this, [this](const std::string& bytes) {
+        if (m_editor->path() == m_path) m_editor->editBytesWithConfirmation(bytes);
+    });
+    connect(&m_dialogs, &PendingDialogTracker::succeeded, this, [this](const RequestDialog& dialog) {
+        const auto* access = qobject_cast<const AclDialog*>(&dialog);
+        if (access && access->isRecursive()) m_actions->applyAclBelow(access->request().path, access->acl());
+    });
 }
 
 QWidget* RemoteZnodePanel::createToolBar() {
@@ -125,6 +134,11 @@ QWidget* RemoteZnodePanel::createToolBar() {
         button->setDefaultAction(action);
         row->addWidget(button);
     }
+    QToolButton* more = makeToolButton(u"attachMore"_s, tr("More"), tr("Copy, move, import and export znodes"), bar);
+    more->setPopupMode(QToolButton::InstantPopup);
+    more->setMenu(new QMenu(more));
+    more->menu()->addActions(m_actions->allActions());
+    row->addWidget(more);
     connect(m_search, &QAction::triggered, m_browser, &ZnodeBrowser::openSearch);
     connect(m_create, &QAction::triggered, this, &RemoteZnodePanel::showCreateDialog);
     connect(m_delete, &QAction::triggered, this, &RemoteZnodePanel::prepareDeletion);
@@ -352,6 +366,8 @@ void RemoteZnodePanel::refresh() {
     m_create->setEnabled(canEdit);
     m_delete->setEnabled(canEdit && !m_path.empty() && m_path != "/");
     m_changeAcl->setEnabled(canEdit && m_withAcl);
+    m_actions->setSelection(m_path, {m_path});
+    m_actions->setReadOnly(m_changesAllowed ? QString() : tr("To edit, click Allow changes."));
 }
 
 QString RemoteZnodePanel::unsavedChangesSummary() const {
@@ -480,6 +496,7 @@ void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request) {
 
 void RemoteZnodePanel::showAclDialog() {
     auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.identities(), this);
+    if (m_withAcl->childCount > 0 && !isReservedPath(m_path)) dialog->enableRecursiveOption(std::nullopt);
     connect(dialog, &AclDialog::signInRequested, this, [this](const std::string& credentials) {
         const QString both = QString::fromStdString(credentials);
         m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {

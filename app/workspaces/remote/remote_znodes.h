@@ -24,6 +24,7 @@ namespace qs::app {
 
 class ClientZnodeSource;
 class StatView;
+class SubtreeActions;
 class UnsavedPathsLabel;
 class WrappedLabel;
 class ZnodeBrowser;
@@ -40,7 +41,7 @@ public:
     void goToServerPath(const QString& path);
     /// Reloads the selected znode and its children, for example after signing in has changed the permissions.
     void reload();
-    /// Returns a comma-separated list of the znodes that have unsaved changes or are being deleted, such as "/a, /b".
+    /// Returns a comma-separated list of the znodes that have unsaved changes or are being written, such as "/a, /b".
     /// Returns an empty string if there are none.
     QString unsavedChangesSummary() const;
 
@@ -50,7 +51,7 @@ signals:
     void showSessionRequested(qs::SessionId session);
 
 private:
-    void setUpShortcuts();
+    void setUpActions();
     QWidget* createToolBar();
     QWidget* createTree();
     QTabWidget* createDetails();
@@ -90,7 +91,7 @@ private:
     RemoteClient& m_client;
     const std::string m_chroot;
     ClientZnodeSource* m_source;
-    WriteBatch m_batch;  ///< The batch of requests that deletes a subtree.
+    WriteBatch m_batch;  ///< The batch of requests that deletes, copies or imports a subtree.
     QLineEdit* m_pathEdit;
     QTreeView* m_view;
     ZnodeBrowser* m_browser;
@@ -108,12 +109,14 @@ private:
     QAction* m_create;
     QAction* m_delete;
     QAction* m_changeAcl;
+    SubtreeActions* m_actions;
     bool m_changesAllowed = false;
     std::string m_path;                  ///< The selected znode, or empty if there is none.
     std::optional<tree::Znode> m_znode;  ///< The most recently read state of the selected znode.
     /// The most recently read stat and ACL of the selected znode, or nullopt if access was denied.
     std::optional<tree::Znode> m_withAcl;
-    std::string m_targetPath;  ///< The znode to select once its ancestors have been listed.
+    std::string m_batchTarget;  ///< The znode that m_batch creates, or empty.
+    std::string m_targetPath;   ///< The znode to select once its ancestors have been listed.
 };
 
 }  // namespace qs::app

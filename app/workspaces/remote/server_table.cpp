@@ -16,8 +16,8 @@ constexpr int ServerPollMs = 5000;
 
 ServerTableModel::ServerTableModel(const std::vector<client::ServerAddress>& servers,
                                    const std::optional<TlsOptions>& tls, QObject* parent)
-    : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Latency"), tr("Connections"), tr("Outstanding"),
-                  tr("Znodes"), tr("Version")},
+    : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Lag"), tr("Latency"), tr("Connections"),
+                  tr("Outstanding"), tr("Znodes"), tr("Version")},
                  parent),
       m_tls(tls) {
     for (const client::ServerAddress& server : servers)
@@ -57,8 +57,17 @@ void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, c
     } else {
         entry.errorSummary = tr("not serving");
     }
-    emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), columnCount() - 1));
+    emit dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));  // The leader's report affects every lag.
     emit reportReceived(static_cast<int>(row), entry.report);
+}
+
+int ServerTableModel::leaderRow() const {
+    int out = -1;
+    for (int row = 0; row < rowCount(); ++row)
+        if (const auto& report = reportAt(row);
+            report && report->mode == u"leader" && (out < 0 || report->zxid > reportAt(out)->zxid))
+            out = row;
+    return out;
 }
 
 QVariant ServerTableModel::data(const QModelIndex& index, int role) const {
@@ -79,6 +88,13 @@ QString ServerTableModel::cellText(const ServerReport& report, int column) const
             return report.mode;
         case Zxid:
             return toText(report.zxid);
+        case Lag: {
+            const int leader = leaderRow();
+            if (report.mode == u"leader" || report.mode == u"standalone") return QString(QChar(0x2013));
+            const auto lag =
+                leader < 0 || report.mode == u"read-only" ? std::nullopt : lagBehind(*reportAt(leader), report);
+            return lag ? locale.toString(*lag) : tr("unknown", "lag");
+        }
         case Latency:
             return tr("%1 ms, max %2")
                 .arg(locale.toString(report.meanLatencyMs, 'f', 1), locale.toString(report.maxLatencyMs));

@@ -15,13 +15,17 @@ namespace qs::app {
 class ServerTableModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Address, Role, Zxid, Latency, Connections, Outstanding, Znodes, Version };
+    enum Column { Address, Role, Zxid, Lag, Latency, Connections, Outstanding, Znodes, Version };
 
     ServerTableModel(const std::vector<client::ServerAddress>& servers, const std::optional<TlsOptions>& tls,
                      QObject* parent = nullptr);
 
     std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
+    /// Returns the latest report of the server in `row`, or nullopt if it is not serving or has not responded.
+    const std::optional<ServerReport>& reportAt(int row) const { return m_rows[static_cast<std::size_t>(row)].report; }
+    /// Returns the row of the leader with the highest zxid, or -1 if no server has reported that it leads.
+    int leaderRow() const;
 
 signals:
     /// Emitted after each poll of the server in row `server`. `report` is nullopt if the server did not respond or is

@@ -1,5 +1,6 @@
 #include "app/workspaces/remote/sign_in_dialog.h"
 
+#include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLineEdit>
@@ -13,8 +14,11 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
-    : QDialog(parent), m_user(new QLineEdit(this)), m_password(new QLineEdit(this)) {
+SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget* parent)
+    : QDialog(parent),
+      m_method(named(new QComboBox(this), u"signInMethod"_s)),
+      m_user(new QLineEdit(this)),
+      m_password(new QLineEdit(this)) {
     setWindowTitle(tr("Sign in"));
     m_user->setObjectName(u"signInUser"_s);
     m_password->setObjectName(u"signInPassword"_s);
@@ -27,9 +31,19 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
                               : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
     auto* note = new WrappedLabel(this);
     note->setForegroundRole(QPalette::PlaceholderText);
-    note->setWrappedText(
-        tr("ZooKeeper does not verify the password at sign-in. An incorrect password grants no access."));
+    m_method->addItems({tr("Digest (addauth)"), tr("SASL (DIGEST-MD5)")});
+    m_method->setCurrentIndex(suggestsSasl ? 1 : 0);
+    const auto explain = [this, note] {
+        note->setWrappedText(
+            usesSasl()
+                ? tr("This starts a new session. Ephemeral znodes that you have created are deleted.")
+                : tr("ZooKeeper does not verify the password at sign-in. An incorrect password grants no access."));
+    };
+    connect(m_method, &QComboBox::currentIndexChanged, this, explain);
+    explain();
+    m_user->setFocus();
     auto* form = new QFormLayout;
+    form->addRow(tr("&Method"), m_method);
     form->addRow(tr("&User"), m_user);
     form->addRow(tr("&Password"), m_password);
     QDialogButtonBox* buttons = makeDialogButtons(this);
@@ -40,7 +54,7 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
         QPushButton* out = buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole);
         out->setObjectName(u"signOut"_s);
         out->setAutoDefault(false);
-        out->setToolTip(tr("Start a new session. Ephemeral znodes created by this window are deleted."));
+        out->setToolTip(tr("Start a new session. Ephemeral znodes that you have created are deleted."));
         connect(out, &QPushButton::clicked, this, [this] {
             emit signOutRequested();
             reject();
@@ -49,6 +63,10 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     vbox(this, {intro, form, note, buttons});
     connect(m_user, &QLineEdit::textChanged, this,
             [signIn](const QString& text) { signIn->setEnabled(!text.trimmed().isEmpty() && !text.contains(u':')); });
+}
+
+bool SignInDialog::usesSasl() const {
+    return m_method->currentIndex() == 1;
 }
 
 QString SignInDialog::user() const {

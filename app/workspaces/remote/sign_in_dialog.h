@@ -3,6 +3,7 @@
 
 #include <QDialog>
 
+class QComboBox;
 class QLineEdit;
 
 namespace qs::app {
@@ -11,8 +12,9 @@ class SignInDialog : public QDialog {
     Q_OBJECT
 public:
     /// `users` lists the users that are already signed in.
-    explicit SignInDialog(const QStringList& users, QWidget* parent = nullptr);
+    SignInDialog(const QStringList& users, bool suggestsSasl, QWidget* parent = nullptr);
 
+    bool usesSasl() const;
     QString user() const;
     QString password() const;
 
@@ -20,6 +22,7 @@ signals:
     void signOutRequested();
 
 private:
+    QComboBox* m_method;
     QLineEdit* m_user;
     QLineEdit* m_password;
 };

@@ -3,10 +3,104 @@
 #include <QTimer>
 #include <utility>
 
+#include "app/common/plain_error.h"
 #include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/editor/async.h"
+#include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
+
+namespace {
+
+/// Collects the znodes of a walk into a tree.
+class TreeCollector : public QObject {
+    Q_DECLARE_TR_FUNCTIONS(TreeCollector)
+public:
+    using Done = std::function<void(const Result<tree::Tree>&)>;
+
+    TreeCollector(RemoteClient& client, TreeQuery query, QObject* context, Done done)
+        : QObject(context), m_client(client), m_query(std::move(query)), m_done(std::move(done)) {
+        constexpr int TypingDelayMs = 250;  // A filtered query follows the user's typing.
+        QTimer::singleShot(m_query.isWanted ? TypingDelayMs : 0, this,
+                           [this] { m_query.root == "/" ? walk() : checkParent(); });
+    }
+
+private:
+    static constexpr std::size_t MaxDataBytes = std::size_t{256} << 20U;
+
+    void checkParent() {
+        m_client.sendRequest(
+            {client::Verb::Exists, std::string(tree::parentPath(m_query.root))}, this,
+            [this](const client::Response& response) {
+                if (response.error == tree::ErrorCode::NoNode) return finish(tree::Tree());
+                const QString problem = failureReason(response);
+                problem.isEmpty()
+                    ? walk()
+                    : finish(plainError(tr("Cannot read %1: %2.").arg(QString::fromStdString(m_query.root), problem)));
+            });
+    }
+
+    void walk() {
+        for (std::string ancestor = m_query.root; ancestor != "/";) {
+            ancestor = tree::parentPath(ancestor);
+            m_znodes.add(ancestor, znodeOf({}));
+        }
+        const auto isWanted = [this](const std::string& path) {
+            return path != "/zookeeper" && (!m_query.isWanted || m_query.isWanted(path));
+        };
+        m_walk = new SubtreeWalk(m_client, m_query.root, {m_query.needsData, false, m_query.needsAcl, isWanted}, this);
+        connect(m_walk, &ZnodeWalk::znodeVisited, this, &TreeCollector::add);
+        connect(m_walk, &ZnodeWalk::finished, this, [this](const QString& problem) {
+            finish(problem.isEmpty() ? std::move(m_znodes).build(m_lastZxid) : plainError(problem));
+        });
+    }
+
+    void add(const std::string& path, const tree::Znode& znode) {
+        m_znodes.add(path, znode);
+        m_lastZxid = std::max(m_lastZxid, znode.mzxid);
+        m_dataBytes += znode.data.size();
+        // Without the admin permission, a server replaces each password hash with "x". A copy would lock everyone out.
+        const auto isMasked = [](const tree::Acl& entry) {
+            return entry.scheme == "digest" && entry.id.ends_with(":x");
+        };
+        if (m_query.needsData && std::ranges::any_of(*znode.acl, isMasked)) {
+            finish(plainError(
+                tr("Cannot copy the ACL of %1 without the admin permission.").arg(QString::fromStdString(path))));
+        } else if (m_dataBytes > MaxDataBytes) {
+            finish(plainError(tr("The subtree has more than %1 MiB of data.").arg(MaxDataBytes >> 20U)));
+        }
+    }
+
+    void finish(const Result<tree::Tree>& result) {
+        if (m_walk) m_walk->stop();
+        deleteLater();
+        m_done(result);
+    }
+
+    RemoteClient& m_client;
+    const TreeQuery m_query;
+    const Done m_done;
+    SubtreeWalk* m_walk = nullptr;
+    tree::Tree::Builder m_znodes;
+    Zxid m_lastZxid;
+    std::size_t m_dataBytes = 0;
+};
+
+}  // namespace
+
+TreeReader remoteTreeReader(RemoteClient& client) {
+    return [&client](const TreeQuery& query, QObject* context, TreeCollector::Done done) {
+        new TreeCollector(client, query, context, std::move(done));
+    };
+}
+
+std::optional<tree::Znode> znodeWithAcl(const client::Response& response) {
+    auto entries = tree::parseAcl(response.data);
+    if (!failureReason(response).isEmpty() || !entries) return std::nullopt;
+    tree::Znode out = znodeOf(response.stat);
+    out.acl = tree::makeAcl(std::move(*entries));
+    return out;
+}
 
 tree::Znode znodeOf(const tree::Stat& stat) {
     tree::Znode out;
@@ -26,7 +120,7 @@ tree::Znode znodeOf(const tree::Stat& stat) {
 }
 
 SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, WalkOptions options, QObject* parent)
-    : ZnodeWalk(parent), m_client(client), m_options(options) {
+    : ZnodeWalk(parent), m_client(client), m_options(std::move(options)) {
     constexpr int ProgressMs = 100;
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, &ZnodeWalk::progressChanged);
@@ -77,13 +171,31 @@ void SubtreeWalk::readZnode(const std::string& path) {
                  [this, path](client::Response& response) {
                      tree::Znode znode = znodeOf(response.stat);
                      znode.data = tree::Data(response.data);
-                     emit znodeVisited(path, znode);
-                     if (!m_isStopped && response.stat.numChildren > 0) listChildren(path);
+                     if (!m_options.fetchesAcl) return visit(path, znode);
+                     issueRequest(client::Verb::GetAcl, path, [this, path, znode](const client::Response& acl) mutable {
+                         const std::optional<tree::Znode> withAcl = znodeWithAcl(acl);
+                         if (!withAcl) {
+                             m_isStopped = true;
+                             return emit finished(
+                                 tr("The ACL of %1 has an unsupported entry.").arg(QString::fromStdString(path)));
+                         }
+                         znode.acl = withAcl->acl;
+                         znode.aversion = withAcl->aversion;
+                         visit(path, znode);
+                     });
                  });
+}
+
+void SubtreeWalk::visit(const std::string& path, const tree::Znode& znode) {
+    emit znodeVisited(path, znode);
+    if (!m_isStopped && znode.childCount > 0) listChildren(path);
 }
 
 void SubtreeWalk::listChildren(const std::string& path) {
     issueRequest(client::Verb::List, path, [this, path](client::Response& response) {
+        if (m_options.isWanted)
+            std::erase_if(response.children,
+                          [&](const std::string& name) { return !m_options.isWanted(childPath(path, name)); });
         constexpr std::size_t OverheadPerPath = 64;
         for (const std::string& name : response.children)
             m_pathBytes += path.size() + name.size() + OverheadPerPath;

@@ -1,11 +1,13 @@
-// Walks a subtree of an external ensemble. Each znode takes one request for its stat or data, and one more to list any
-// children. The walk sets no watches and limits the requests in flight so that other clients are not starved.
+// Walks a subtree of an external ensemble. Each znode takes one request for its stat or data, one for its ACL if
+// needed, and one more to list any children. The walk sets no watches and limits the requests in flight so that other
+// clients are not starved.
 #pragma once
 
 #include <deque>
 #include <string>
 #include <vector>
 
+#include "app/views/znodes/actions/tree_reader.h"
 #include "app/views/znodes/browser/znode_source.h"
 #include "app/workspaces/remote/remote_client.h"
 
@@ -13,6 +15,11 @@ namespace qs::app {
 
 /// Returns a znode with this stat, the open ACL and no data.
 tree::Znode znodeOf(const tree::Stat& stat);
+
+/// Returns the stat and ACL from a getACL response, or nullopt if the request failed.
+std::optional<tree::Znode> znodeWithAcl(const client::Response& response);
+/// Returns a reader that walks the ensemble's znodes. `client` must outlive it.
+TreeReader remoteTreeReader(RemoteClient& client);
 
 class SubtreeWalk : public ZnodeWalk {
     Q_OBJECT
@@ -26,6 +33,8 @@ public:
     struct WalkOptions {
         bool fetchesData = false;
         bool skipsProtectedZnodes = false;  ///< Skip znodes whose ACL denies access instead of failing.
+        bool fetchesAcl = false;
+        std::function<bool(const std::string& path)> isWanted = {};  ///< See TreeQuery::isWanted.
     };
 
     /// Walks the subtree at `path`. Znodes that are deleted during the walk are omitted. A znode that is skipped
@@ -43,6 +52,7 @@ private:
     void sendNextRequests();
     void issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done);
     void readZnode(const std::string& path);
+    void visit(const std::string& path, const tree::Znode& znode);
     void listChildren(const std::string& path);
 
     RemoteClient& m_client;

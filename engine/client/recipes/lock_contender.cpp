@@ -12,11 +12,12 @@ struct Marker {
     LockContender::Kind kind;
     LockContender::Library library;
 };
-constexpr std::array<Marker, 5> Markers{{{"__rlock__", LockContender::Kind::Reader, LockContender::Library::Kazoo},
+constexpr std::array<Marker, 6> Markers{{{"__rlock__", LockContender::Kind::Reader, LockContender::Library::Kazoo},
                                          {"__READ__", LockContender::Kind::Reader, LockContender::Library::Curator},
                                          {"__lock__", LockContender::Kind::Writer, LockContender::Library::Kazoo},
                                          {"__WRIT__", LockContender::Kind::Writer, LockContender::Library::Curator},
-                                         {"-lock-", LockContender::Kind::Writer, LockContender::Library::Curator}}};
+                                         {"-lock-", LockContender::Kind::Writer, LockContender::Library::Curator},
+                                         {"-latch-", LockContender::Kind::Writer, LockContender::Library::Curator}}};
 /// Minimum length of a sequence number, including any minus sign.
 constexpr std::size_t MinSequenceLength = 10;
 
@@ -38,6 +39,9 @@ std::optional<LockContender> parseContender(std::string_view name) {
     }
     const auto last = name.find_last_not_of("0123456789");
     const std::size_t digits = last == std::string_view::npos ? 0 : last + 1;
+    if (name.size() - digits > MinSequenceLength)
+        return LockContender{.sequenceNumber = *parseSequence(name.substr(name.size() - MinSequenceLength)),
+                             .hasLongerNumber = true};
     // A hyphen before the digits is a minus sign only if it follows '-' or '_'. Otherwise the hyphen separates the
     // prefix from the sequence number.
     const bool minus = digits >= 2 && name[digits - 1] == '-' && (name[digits - 2] == '-' || name[digits - 2] == '_');

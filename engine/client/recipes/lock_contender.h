@@ -1,5 +1,6 @@
 // A znode in a lock queue, as parsed from its name. Recognizes the names used by Quorumscope, kazoo
-// (UUID__lock__0000000003, UUID__rlock__...) and Curator (_c_UUID-lock-0000000003, -__READ__..., -__WRIT__...).
+// (UUID__lock__0000000003, UUID__rlock__...) and Curator (_c_UUID-lock-0000000003, -__READ__..., -__WRIT__...,
+// -latch-...).
 #pragma once
 
 #include <cstdint>
@@ -20,6 +21,8 @@ struct LockContender {
     std::int64_t sequenceNumber = 0;  ///< the sequence number that orders the queue; negative after an overflow
     Kind kind = Kind::Unknown;
     Library library = Library::Other;
+    /// Further digits precede the sequence number. The name more likely ends in a timestamp or an ID.
+    bool hasLongerNumber = false;
 };
 
 /// Parses a znode name. Returns nullopt if it does not end in a sequence number.

@@ -16,6 +16,8 @@ namespace {
 /// jute.maxbuffer.
 constexpr std::size_t MaxReplyBytes = std::size_t{64} << 20U;
 
+/// The server echoes this xid. No other request is outstanding during authentication.
+constexpr std::int32_t SaslXid = 0;
 constexpr std::int32_t AnyWatches = static_cast<std::int32_t>(tree::WatcherType::AnyWatches);
 
 tree::CreateRequest createOf(const Request& r, std::string path) {
@@ -212,6 +214,7 @@ VirtualTime Client::connectionDue() const {
             return m_attempted + m_config.reconnectBackoff;
         case Stage::Dialing:
         case Stage::Handshake:
+        case Stage::Authenticating:
             return m_attempted + fractionOf(m_timeoutMs, 1, static_cast<std::int64_t>(m_config.servers.size()));
         case Stage::Established:
             return std::min(m_lastSent + fractionOf(m_timeoutMs, 1, 3), m_lastReceived + fractionOf(m_timeoutMs, 2, 3));
@@ -246,6 +249,7 @@ void Client::onTimer(Effects& out) {
             break;
         case Stage::Dialing:
         case Stage::Handshake:
+        case Stage::Authenticating:
             drop(out);
             break;
         case Stage::Established:
@@ -273,13 +277,38 @@ void Client::onHandshake(const std::string& payload, Effects& out) {
         expire(out);
         return;
     }
-    const bool resumed = response->session == m_session;
+    m_isResumed = response->session == m_session;
     m_session = response->session;
     m_password = response->password;
     m_local = response->readOnly;
     m_timeoutMs = response->timeoutMs;
+    if (!m_config.sasl) return establish(out);
+    m_stage = Stage::Authenticating;
+    m_attempted = m_now;
+    authenticate(std::nullopt, out);
+}
+
+/// Source: ZooKeeper 3.8.6 ZooKeeperSaslClient and ZooKeeperServer.processSasl().
+void Client::authenticate(const std::optional<std::string>& challenge, Effects& out) {
+    const SaslStep step = m_config.sasl(challenge);
+    if (step.status == SaslStep::Status::Failed) return refuse(tree::ErrorCode::AuthFailed, out);
+    if (step.status == SaslStep::Status::Complete) return establish(out);
+    send(codec::encodeRequest(SaslXid, codec::SaslRequest{tree::Data(step.token)}), out);
+}
+
+/// Closes the client, because another attempt with the same credentials would fail too.
+void Client::refuse(tree::ErrorCode error, Effects& out) {
+    m_refusal = error;
+    for (std::deque<Pending>* requests : {&m_sent, &m_queued})
+        for (const Pending& p : std::exchange(*requests, {}))
+            out.push_back(withoutReply(p.number, error, m_config.servers[m_server]));
+    m_stage = Stage::Closed;
+    out.push_back(Close{});
+}
+
+void Client::establish(Effects& out) {
     m_stage = Stage::Established;
-    out.push_back(SessionEstablished{m_session, resumed, m_config.servers[m_server], m_timeoutMs, m_local});
+    out.push_back(SessionEstablished{m_session, m_isResumed, m_config.servers[m_server], m_timeoutMs, m_local});
     resendAuth(out);
     restoreWatches(out);
     flush(out);
@@ -331,7 +360,8 @@ void Client::restoreWatches(Effects& out) {
 void Client::onSubmit(const Request& request, Effects& out) {
     ++m_number;
     if (m_closing || m_stage == Stage::Closed) {
-        out.push_back(withoutReply(m_number, tree::ErrorCode::SessionExpired, m_config.servers[m_server]));
+        const tree::ErrorCode error = m_refusal == tree::ErrorCode::Ok ? tree::ErrorCode::SessionExpired : m_refusal;
+        out.push_back(withoutReply(m_number, error, m_config.servers[m_server]));
         return;
     }
     m_closing = request.verb == Verb::Close;
@@ -389,6 +419,15 @@ void Client::onFrame(const std::string& payload, Effects& out) {
         drop(out);
         return;
     }
+    if (m_stage == Stage::Authenticating) {
+        if (header->error != tree::ErrorCode::Ok) return refuse(tree::ErrorCode::AuthFailed, out);
+        const auto body = codec::decodeReplyBody(payload, static_cast<std::int32_t>(codec::Opcode::Sasl));
+        if (!body) return drop(out);
+        // A server without a SASL configuration sends no token.
+        if (body->data.size() == 0) return refuse(tree::ErrorCode::Unimplemented, out);
+        return authenticate(std::string(*body->data), out);
+    }
+    if (header->error == tree::ErrorCode::SessionClosedRequireSaslAuth) return refuse(header->error, out);
     if (header->xid == codec::XidNotification) {
         onWatchEvent(payload, out);
         return;
@@ -406,7 +445,7 @@ void Client::onWatchEvent(const std::string& payload, Effects& out) {
         return;
     }
     m_watches.onWatchFired(event->type, event->path);
-    out.push_back(WatchEvent{event->type, stripChroot(event->path)});
+    out.push_back(WatchEvent{event->type, withoutChroot(m_config.chroot, event->path)});
 }
 
 /// Replies arrive in request order. After an out-of-order reply, the client can no longer match replies to requests, so
@@ -429,7 +468,7 @@ void Client::onReply(const std::string& payload, const codec::ReplyHeader& heade
     Response response{p.number,
                       errorOf(header, *body),
                       false,
-                      stripChroot(body->path),
+                      withoutChroot(m_config.chroot, body->path),
                       std::string(*body->data),
                       body->children,
                       header.zxid,
@@ -438,17 +477,14 @@ void Client::onReply(const std::string& payload, const codec::ReplyHeader& heade
                       m_config.servers[m_server]};
     if (p.request.verb == Verb::GetAcl && ok) response.data = tree::formatAcl(body->acl);
     for (const codec::ReplyBody::Part& part : body->parts) {
-        if (!part.failed && !part.body.path.empty()) response.children.push_back(stripChroot(part.body.path));
+        if (!part.failed && !part.body.path.empty())
+            response.children.push_back(withoutChroot(m_config.chroot, part.body.path));
     }
     out.push_back(std::move(response));
     if (p.request.verb == Verb::Close) {
         m_stage = Stage::Closed;
         out.push_back(Close{});
     }
-}
-
-std::string Client::stripChroot(const std::string& path) const {
-    return withoutChroot(m_config.chroot, path);
 }
 
 /// Remembers the request's watch if the server registered one. That is the case on success, and for an exists() on a

@@ -8,6 +8,8 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -38,6 +40,15 @@ struct Request {
     std::vector<Request> operations = {};  ///< for Multi, the creates, sets, deletes and checks
 };
 
+/// The result of one step of a SASL mechanism.
+struct SaslStep {
+    enum class Status : std::uint8_t { Continue, Complete, Failed };
+    Status status = Status::Failed;
+    std::string token = {};  ///< the token to send, if the status is Continue
+};
+/// Processes the server's next token. The first call of each authentication passes nullopt.
+using SaslMechanism = std::function<SaslStep(const std::optional<std::string>& challenge)>;
+
 struct ClientConfig {
     std::vector<NodeId> servers;    ///< tried round-robin in this order; must not be empty
     std::string chroot = {};        ///< optional prefix that is added to every path
@@ -53,6 +64,7 @@ struct ClientConfig {
     /// Mimics a badly behaved third-party client. It restarts xids at 1 on every connection, and retries a disconnected
     /// server once before trying the next one.
     bool emulateBuggyClient = false;
+    SaslMechanism sasl = {};  ///< if set, the client authenticates on every connection before it sends any request
 };
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
@@ -135,11 +147,14 @@ public:
     bool isEstablished() const { return m_stage == Stage::Established; }
     /// Returns the number of queued and outstanding requests.
     int pendingCount() const { return static_cast<int>(m_queued.size() + m_sent.size()); }
-    /// Returns true after a Verb::Close request, or after the session expired and was not renewed.
+    /// Returns why the ensemble has permanently refused the client, or ErrorCode::Ok. A refused client is closed, and
+    /// all its requests fail with this error.
+    tree::ErrorCode refusal() const { return m_refusal; }
+    /// Returns true after a Verb::Close request, after a refusal, or after the session expired and was not renewed.
     bool isClosed() const { return m_stage == Stage::Closed; }
 
 private:
-    enum class Stage : std::uint8_t { Idle, Waiting, Dialing, Handshake, Established, Closed };
+    enum class Stage : std::uint8_t { Idle, Waiting, Dialing, Handshake, Authenticating, Established, Closed };
     struct Pending {
         std::uint64_t number = 0;
         Request request;
@@ -157,6 +172,9 @@ private:
     void onSubmit(const Request& request, Effects& out);
     void withdraw(Effects& out);
     void onHandshake(const std::string& payload, Effects& out);
+    void authenticate(const std::optional<std::string>& challenge, Effects& out);
+    void establish(Effects& out);
+    void refuse(tree::ErrorCode error, Effects& out);
     void onFrame(const std::string& payload, Effects& out);
     void onWatchEvent(const std::string& payload, Effects& out);
     void onReply(const std::string& payload, const codec::ReplyHeader& header, Effects& out);
@@ -164,11 +182,10 @@ private:
     void restoreWatches(Effects& out);
     void resendAuth(Effects& out);
     bool consumeResentAuthReply(const codec::ReplyHeader& header);
-    std::string stripChroot(const std::string& path) const;
     void flush(Effects& out);
     void send(std::string frame, Effects& out);
     void rememberWatch(const Request& request, tree::ErrorCode error);
-    bool connected() const { return m_stage == Stage::Handshake || m_stage == Stage::Established; }
+    bool connected() const { return m_stage >= Stage::Handshake && m_stage <= Stage::Established; }
     VirtualTime connectionDue() const;
     VirtualTime withdrawalDue() const;
     void armTimer(Effects& out);
@@ -179,6 +196,8 @@ private:
     std::size_t m_server = 0;  ///< index of the current or next server
     SessionId m_session;
     std::string m_password;
+    bool m_isResumed = false;  ///< the last handshake resumed m_session
+    tree::ErrorCode m_refusal = tree::ErrorCode::Ok;
     bool m_local = false;  ///< the session is local to a read-only server
     /// Negotiated session timeout, or the requested one before the handshake; always positive.
     std::int32_t m_timeoutMs;

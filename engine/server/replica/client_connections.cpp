@@ -10,6 +10,7 @@
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
 #include "engine/server/replica/write_path.h"
+#include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::node {
@@ -30,6 +31,23 @@ const char* operationNameOf(const PendingRequest& r) {
     const bool rejected = r.isForwarded && r.error != ErrorCode::Ok;
     return rejected && !std::holds_alternative<tree::MultiRequest>(r.frame.request) ? NoOperationName
                                                                                     : operationName(r.frame.opcode);
+}
+
+/// Returns the text for trace::ClientCall::path.
+std::string tracedPathOf(const codec::Request& request) {
+    std::string out(codec::pathOf(request));
+    if (const auto* multi = std::get_if<tree::MultiRequest>(&request)) {
+        for (const tree::MultiRequest::Part& part : multi->parts)
+            std::visit([&](const auto& each) { trace::appendOperation(out, codec::opcodeOf(part), each.path); }, part);
+    } else if (const auto* reads = std::get_if<codec::MultiReadRequest>(&request)) {
+        for (const codec::MultiReadRequest::Part& part : reads->parts)
+            std::visit(
+                [&](const auto& each) {
+                    trace::appendOperation(out, codec::opcodeOf(codec::Request(each)), each.path);
+                },
+                part);
+    }
+    return out;
 }
 
 }  // namespace
@@ -175,8 +193,7 @@ void ClientConnections::enqueue(ClientConnection& c, codec::DecodedRequest&& fra
     auto op = machine::forwardedOp(frame);
     const bool isTraced = shouldTrace(ctx.config.traceLevel, frame.request, op.has_value());
     if (isTraced) {
-        ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},
-                      std::string(codec::pathOf(frame.request)));
+        ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}}, tracedPathOf(frame.request));
     }
     // An auth request takes effect on arrival, because later writes are forwarded before the auth reply is sent. If
     // authentication fails, the request's scheme is cleared so that ReadPath later rejects it.

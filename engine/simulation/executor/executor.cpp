@@ -6,6 +6,21 @@
 
 namespace qs::executor {
 
+namespace {
+
+Text unknownClientText(const std::string& name, const FaultTarget& target) {
+    constexpr int MaxListed = 20;
+    std::string known;
+    for (int count = 0; const std::string& each : target.clientNames()) {
+        if (each == name || count > MaxListed) continue;
+        known += (count == 0 ? "" : ", ") + (count == MaxListed ? "..." : each);
+        ++count;
+    }
+    return known.empty() ? makeText<Phrase::NoSuchClient>(name) : makeText<Phrase::NoSuchClientAmong>(name, known);
+}
+
+}  // namespace
+
 using Response = CommandExecutor::Response;
 
 Response CommandExecutor::execute() {
@@ -240,7 +255,7 @@ Response CommandExecutor::run(const command::StartClient& c) {
 Response CommandExecutor::run(const command::ClientRequest& c) {
     const ClientInfo client = m_target.client(c.client);
     if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(c.client));
-    if (!client.startCommand) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (!client.startCommand) return reject(unknownClientText(c.client, m_target));
     if (m_target.recipes().contains(c.client)) return reject(makeText<Phrase::ClientRunsRecipe>(c.client));
     Text reason = recipe::rejectionReason(client.process.state, c.client);
     if (reason.empty()) reason = inactiveReason(c.client, client);
@@ -261,6 +276,7 @@ Response CommandExecutor::run(const command::ClientAction& c) {
     const std::string name = recipes.targetClientName(c);
     const ClientInfo client = m_target.client(name);
     if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(name));
+    if (!name.empty() && !client.exists()) return reject(unknownClientText(name, m_target));
     const auto process = client.startCommand ? std::optional(client.process) : std::nullopt;
     if (Text reason = recipes.rejectionReason(c, name, process); !reason.empty()) return reject(std::move(reason));
     recordCommand();
@@ -271,7 +287,7 @@ Response CommandExecutor::run(const command::ClientAction& c) {
 
 Response CommandExecutor::run(const command::ResetClient& c) {
     const ClientInfo client = m_target.client(c.client);
-    if (!client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (!client.exists()) return reject(unknownClientText(c.client, m_target));
     if (!client.connected) return reject(makeText<Phrase::ClientNotConnected>(c.client));
     recordCommand();
     m_target.resetClient(c);
@@ -280,7 +296,7 @@ Response CommandExecutor::run(const command::ResetClient& c) {
 
 Response CommandExecutor::run(const command::DropResponse& c) {
     const ClientInfo client = m_target.client(c.client);
-    if (!client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (!client.exists()) return reject(unknownClientText(c.client, m_target));
     if (!client.connected || !client.session) return reject(makeText<Phrase::ClientNotConnected>(c.client));
     recordCommand();
     m_target.dropResponse(client.session);
@@ -293,7 +309,7 @@ Response CommandExecutor::setClientCuts(const std::string& name, const command::
     const auto nodes = select(selection.set.empty() ? command::NodeSelection{command::NodeSelector::all()} : selection);
     if (!nodes) return nodes.error();
     const ClientInfo client = m_target.client(name);
-    if (cut && !client.exists()) return reject(makeText<Phrase::NoSuchClient>(name));
+    if (cut && !client.exists()) return reject(unknownClientText(name, m_target));
     command::ClientFault fault = client.fault;
     for (const NodeId n : *nodes)
         cut ? fault.unreachableNodes.insert(n) : fault.unreachableNodes.erase(n);
@@ -306,7 +322,7 @@ Response CommandExecutor::setClientCuts(const std::string& name, const command::
 Response CommandExecutor::run(const command::DelayClient& c) {
     const ClientInfo client = m_target.client(c.client);
     if (c.latency.us == 0 && client.fault.delay.us == 0) return reject(makeText<Phrase::NotDelayed>());
-    if (c.latency.us != 0 && !client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (c.latency.us != 0 && !client.exists()) return reject(unknownClientText(c.client, m_target));
     recordCommand();
     m_target.setClientFault(c.client, {client.fault.unreachableNodes, c.latency});
     return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
@@ -325,7 +341,7 @@ Response CommandExecutor::run(const command::ExpireSession& c) {
     const SessionId session = c.client.empty() ? c.session : client.session;
     if (!session)
         return reject(client.exists() ? makeText<Phrase::ClientHasNoSession>(c.client)
-                                      : makeText<Phrase::NoSuchClient>(c.client));
+                                      : unknownClientText(c.client, m_target));
     const NodeId leader = m_target.nodeRoles().leader;
     if (!leader || m_target.node(leader).frozen) return reject(makeText<Phrase::NoLeader>());
     if (!m_target.hasSession(session)) return reject(makeText<Phrase::NoSuchSession>(toString(session)));

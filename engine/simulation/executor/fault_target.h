@@ -88,6 +88,8 @@ public:
     virtual bool healOtherFaults() = 0;
 
     virtual ClientInfo client(const std::string& name) const = 0;
+    /// Returns the names of the built-in clients, and of the external clients that have a session.
+    virtual std::set<std::string> clientNames() const = 0;
     virtual const recipe::RecipeClients& recipes() const = 0;
     /// Returns true if the session exists in the leader's session table. The cluster must have a leader.
     virtual bool hasSession(SessionId session) = 0;

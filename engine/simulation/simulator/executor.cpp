@@ -85,6 +85,14 @@ public:
         return m_sim.journal.pendingRecords().size() > recordsBefore;
     }
 
+    std::set<std::string> clientNames() const override {
+        std::set<std::string> out;
+        for (const auto& [name, builtIn] : m_sim.clients.all())
+            out.insert(name);
+        for (const auto& [session, name] : m_sim.clientNetwork.sessionNames())
+            if (m_sim.clientNetwork.isExternal(name)) out.insert(name);
+        return out;
+    }
     executor::ClientInfo client(const std::string& name) const override {
         executor::ClientInfo info;
         if (const SimClient* builtIn = m_sim.clients.find(name)) {

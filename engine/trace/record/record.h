@@ -355,7 +355,7 @@ struct ClientCall {
     SessionId session;
     std::int32_t xid;
     std::int32_t opcode;
-    TextRef path;
+    TextRef path;  ///< For a multi or multiRead, its operations. See multi_operations.h.
 };
 QS_FIELDS(ClientCall, connection, session, xid, opcode, path);
 struct ClientReturn {

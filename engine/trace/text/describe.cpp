@@ -1,5 +1,6 @@
 #include "engine/trace/text/describe.h"
 
+#include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::trace {
@@ -410,7 +411,8 @@ public:
     }
     Description operator()(const ClientCall& e) const {
         if (e.path.index == 0) return tr("%1 requested %2", client(e.connection), opcodeName(e.opcode));
-        return tr("%1 requested %2 %3", client(e.connection), opcodeName(e.opcode), text(e.path));
+        return tr("%1 requested %2 %3", client(e.connection), opcodeName(e.opcode),
+                  hasOperations(e.opcode) ? summarizeOperations(text(e.path)) : text(e.path));
     }
     Description operator()(const ClientReturn& e) const {
         return tr("%1 got %2 for %3 (zxid %4)", client(e.connection), e.error, opcodeName(e.opcode), e.zxid);

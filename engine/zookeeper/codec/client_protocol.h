@@ -197,7 +197,9 @@ struct AuthRequest {
 };
 /// A SASL authentication request, which clients with a login configuration send automatically. The server responds with
 /// a null token to indicate that it does not support SASL.
-struct SaslRequest {};
+struct SaslRequest {
+    tree::Data token;
+};
 /// A request with an opcode that this server does not implement.
 struct UnsupportedRequest {};
 /// A request whose body cannot be decoded. The server responds with MarshallingError.

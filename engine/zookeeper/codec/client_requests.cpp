@@ -74,8 +74,7 @@ Request readBody(JuteReader& r, Opcode opcode) {
         case Opcode::WhoAmI:
             return WhoAmIRequest{};
         case Opcode::Sasl:
-            r.readBuffer();
-            return SaslRequest{};
+            return SaslRequest{r.readBuffer()};
         case Opcode::Reconfig:
             return tree::ReconfigRequest{.joining = r.readBuffer(),
                                          .leaving = r.readBuffer(),
@@ -114,7 +113,7 @@ void writeBody(JuteWriter& w, const Request& request) {
                    [&](const GetEphemeralsRequest& r) { w.writeString(r.path); },
                    [&](const GetAllChildrenNumberRequest& r) { w.writeString(r.path); },
                    [](const WhoAmIRequest&) {},
-                   [&](const SaslRequest&) { w.writeBuffer(tree::Data("")); },
+                   [&](const SaslRequest& r) { w.writeBuffer(r.token); },
                    [&](const tree::ReconfigRequest& r) {
                        w.writeBuffer(r.joining);
                        w.writeBuffer(r.leaving);

@@ -13,15 +13,18 @@ namespace qs::tree {
 
 namespace {
 
-constexpr std::array<std::pair<ErrorCode, std::string_view>, 22> ErrorNames{{
+constexpr std::array<std::pair<ErrorCode, std::string_view>, 30> ErrorNames{{
     {ErrorCode::Ok, "ok"},
     {ErrorCode::SystemError, "SystemError"},
     {ErrorCode::RuntimeInconsistency, "RuntimeInconsistency"},
+    {ErrorCode::DataInconsistency, "DataInconsistency"},
     {ErrorCode::MarshallingError, "MarshallingError"},
     {ErrorCode::Unimplemented, "Unimplemented"},
     {ErrorCode::BadArguments, "BadArguments"},
+    {ErrorCode::UnknownSession, "UnknownSession"},
     {ErrorCode::NewConfigNoQuorum, "NewConfigNoQuorum"},
     {ErrorCode::ReconfigInProgress, "ReconfigInProgress"},
+    {ErrorCode::ApiError, "ApiError"},
     {ErrorCode::NoNode, "NoNode"},
     {ErrorCode::NoAuth, "NoAuth"},
     {ErrorCode::BadVersion, "BadVersion"},
@@ -29,13 +32,18 @@ constexpr std::array<std::pair<ErrorCode, std::string_view>, 22> ErrorNames{{
     {ErrorCode::NodeExists, "NodeExists"},
     {ErrorCode::NotEmpty, "NotEmpty"},
     {ErrorCode::SessionExpired, "SessionExpired"},
+    {ErrorCode::InvalidCallback, "InvalidCallback"},
     {ErrorCode::InvalidAcl, "InvalidACL"},
     {ErrorCode::AuthFailed, "AuthFailed"},
     {ErrorCode::SessionMoved, "SessionMoved"},
     {ErrorCode::NotReadOnly, "NotReadOnly"},
+    {ErrorCode::EphemeralOnLocalSession, "EphemeralOnLocalSession"},
     {ErrorCode::NoWatcher, "NoWatcher"},
+    {ErrorCode::RequestTimeout, "RequestTimeout"},
     {ErrorCode::ReconfigDisabled, "ReconfigDisabled"},
+    {ErrorCode::SessionClosedRequireSaslAuth, "SessionClosedRequireSaslAuth"},
     {ErrorCode::QuotaExceeded, "QuotaExceeded"},
+    {ErrorCode::Throttled, "Throttled"},
 }};
 
 /// Feeds the fields of a transaction into one running hash.

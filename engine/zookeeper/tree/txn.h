@@ -21,11 +21,14 @@ enum class ErrorCode : std::int32_t {
     Ok = 0,
     SystemError = -1,
     RuntimeInconsistency = -2,  ///< Reported for the operations of a multi that follow the failed operation.
+    DataInconsistency = -3,
     MarshallingError = -5,
     Unimplemented = -6,
     BadArguments = -8,
+    UnknownSession = -12,
     NewConfigNoQuorum = -13,
     ReconfigInProgress = -14,
+    ApiError = -100,
     NoNode = -101,
     NoAuth = -102,
     BadVersion = -103,
@@ -33,13 +36,18 @@ enum class ErrorCode : std::int32_t {
     NodeExists = -110,
     NotEmpty = -111,
     SessionExpired = -112,
+    InvalidCallback = -113,
     InvalidAcl = -114,
     AuthFailed = -115,
     SessionMoved = -118,
     NotReadOnly = -119,  ///< a write or a sync was sent to a read-only server
+    EphemeralOnLocalSession = -120,
     NoWatcher = -121,
+    RequestTimeout = -122,
     ReconfigDisabled = -123,
+    SessionClosedRequireSaslAuth = -124,
     QuotaExceeded = -125,
+    Throttled = -127,
 };
 /// Returns a name such as "NoNode", or "error -77" for an unknown code.
 std::string toString(ErrorCode code);

@@ -63,7 +63,8 @@ private:
             {"delete", [this] { return new DeleteDialog({u"/zookeeper"_s}, plan()); }},
             {"import",
              [this] {
-                 return new ImportDialog({"/app", Zxid{}, subtreeOf(m_tree, "/")}, "/app", m_tree);
+                 return new ImportDialog({"/app", Zxid{}, subtreeOf(m_tree, "/")}, "/app",
+                                         localTreeReader([this] { return m_tree; }));
              }},
             {"merge",
              [] {
@@ -71,11 +72,13 @@ private:
              }},
             {"move",
              [this] {
-                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Move, "/zookeeper", m_tree);
+                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Move, "/zookeeper", m_tree,
+                                                  localTreeReader([this] { return m_tree; }));
              }},
             {"duplicate",
              [this] {
-                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Duplicate, "/zookeeper", m_tree);
+                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Duplicate, "/zookeeper", m_tree,
+                                                  localTreeReader([this] { return m_tree; }));
              }},
         };
     }

@@ -272,7 +272,7 @@ wait 1s
         files.addRecentFile(file, false);
         QCOMPARE(m_inspector->inspectPopups([&] { scene->window().findChild<QMenu*>(u"recentFiles"_s)->popup({}); }),
                  1);
-        QCOMPARE(m_inspector->inspectPopups([&] { showConnectDialog(&scene->window()); }), 1);
+        QCOMPARE(m_inspector->inspectPopups([&] { emit scene->window().runFiles().connectDialogRequested(); }), 1);
         NewClusterDialog dialog(2181, {});
         dialog.findChild<QLineEdit*>(u"clusterName"_s)->setText(name);
         QCOMPARE(m_inspector->inspectPopups([&] { dialog.show(); }), 1);
@@ -302,7 +302,7 @@ wait 1s
         QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         showSessions();
         QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachSessions", 0).size(), 1, WaitTimeoutMs);
-        part<QTabWidget>("attachPages")->setCurrentIndex(0);
+        showTab(ZnodesTab);
         for (const char* action : {"attachCreate", "attachChangeAcl", "attachWho"})
             QVERIFY2(m_inspector->inspectPopups([&] { part<QAction>(action)->trigger(); }) > 0, action);
         for (QTabWidget* tabs : m_window->findChildren<QTabWidget*>()) {

@@ -15,7 +15,8 @@
 #include "app/ui/frame/window_frame.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
+#include "app/workspaces/remote/connect_dialog.h"
+#include "app/workspaces/remote/remote_ensemble_page.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/temporary_settings.h"
@@ -28,6 +29,14 @@ using namespace Qt::StringLiterals;
 
 class TestUnsavedText : public QObject {
     Q_OBJECT
+    RemoteEnsemblePage* connectToRemoteEnsemble() {
+        emit m_window->runFiles().connectDialogRequested();
+        auto* dialog = m_window->findChild<ConnectDialog*>();
+        dialog->setConnection({u"127.0.0.1:1"_s});
+        dialog->accept();
+        return m_window->findChild<RemoteEnsemblePage*>();
+    }
+
 private slots:
     /// Opens a local cluster window with a simulated tree, and edits the data of /a.
     void init() {
@@ -94,8 +103,7 @@ private slots:
     void attachWindowCanCancelQuit() {
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(text(), Qt::Key_Backspace);
-        const QPointer other = new RemoteEnsembleWindow(connectionFor(u"127.0.0.1:1"_s));
-        other->show();
+        const QPointer other = connectToRemoteEnsemble();
         tree::Znode znode;
         znode.data = tree::Data("x");
         auto* editor = other->findChild<ZnodeEditor*>();
@@ -120,8 +128,7 @@ private slots:
     }
 
     void confirmsNewZnodeInAttachWindow() {
-        const QPointer other = new RemoteEnsembleWindow(connectionFor(u"127.0.0.1:1"_s));
-        other->show();
+        const QPointer other = connectToRemoteEnsemble();
         auto* dialog = new CreateZnodeDialog("/", other);
         dialog->open();
         QTest::keyClicks(dialog->findChild<QLineEdit*>(), u"name"_s);

@@ -8,6 +8,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
 #include "app/model/text/slot_text.h"
+#include "engine/trace/record/multi_operations.h"
 
 namespace qs::app {
 
@@ -89,7 +90,9 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
         return {{},
                 record.node,
                 toQString(trace::opcodeName(call->opcode)),
-                tr("%1 from %2").arg(pathOf(call->path), nameOf(call->session)).trimmed()};
+                tr("%1 from %2")
+                    .arg(trace::hasOperations(call->opcode) ? QString() : pathOf(call->path), nameOf(call->session))
+                    .trimmed()};
     if (const auto* fired = trace::as<trace::WatchFired>(record))
         return {record.node,
                 {},

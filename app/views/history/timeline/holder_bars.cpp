@@ -40,7 +40,7 @@ void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& p
                            const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime end = index.liveState().now();
     const auto positionOf = [&](VirtualTime at) { return at >= end ? band.totalWidth() : band.positionOf(at, end); };
-    const std::vector<LockHold>& holds = clients.locks.lockHolds();
+    const std::vector<LockHold>& holds = clients.locks.holdsIncluding(path);
     const std::size_t limit = out.size() + MaxExternalBars;
     for (auto each = holds.rbegin(); each != holds.rend() && out.size() < limit; ++each) {
         if (each->path != path || index.liveState().recipes().clientOf(each->session)) continue;

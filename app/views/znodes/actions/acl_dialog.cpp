@@ -331,7 +331,8 @@ std::vector<tree::Acl> AclDialog::entries() const {
 bool AclDialog::locksOut() const {
     return std::ranges::none_of(entries(), [this](const tree::Acl& entry) {
         const bool isMine = entry.scheme == "world" || entry.scheme == "auth" ||
-                            (entry.scheme == "digest" && m_identities.contains(QString::fromStdString(entry.id)));
+                            ((entry.scheme == "digest" || entry.scheme == "sasl") &&
+                             m_identities.contains(QString::fromStdString(entry.id)));
         return isMine && (grants(entry, tree::AclPermission::Read) || grants(entry, tree::AclPermission::Admin));
     });
 }
@@ -367,10 +368,14 @@ void AclDialog::accept() {
             "Only the users listed in the ACL will have access to this znode, and you are not signed in as one of "
             "them. A mistyped password cannot be corrected later.");
     if (isRecursive())
-        warnings << tr(
-            "This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are updated one "
-            "at a time, and the operation stops at the first error. This cannot be undone.",
-            nullptr, m_descendantCount);
+        warnings
+            << (!m_descendantCount
+                    ? tr("This replaces the ACL of all descendants, even if the existing ACL is stricter. Znodes are "
+                         "updated one at a time, and the operation stops at the first error. This cannot be undone.")
+                    : tr("This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are "
+                         "updated one "
+                         "at a time, and the operation stops at the first error. This cannot be undone.",
+                         nullptr, *m_descendantCount));
     if (warnings.isEmpty()) return QDialog::accept();
     auto* box =
         new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
@@ -416,9 +421,10 @@ QString AclDialog::znodeMismatchError(const tree::Znode* current) const {
     return current && current->czxid != m_czxid ? tr("the znode has since been deleted and recreated") : QString();
 }
 
-void AclDialog::enableRecursiveOption(int count) {
+void AclDialog::enableRecursiveOption(std::optional<int> count) {
     m_descendantCount = count;
-    m_recursive->setText(tr("Apply to the whole su&btree (%n descendant(s))", nullptr, count));
+    m_recursive->setText(!count ? tr("Apply to the whole su&btree")
+                                : tr("Apply to the whole su&btree (%n descendant(s))", nullptr, *count));
     m_recursive->show();
 }
 

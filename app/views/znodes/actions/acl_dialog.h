@@ -16,7 +16,7 @@ class QTableWidget;
 
 namespace qs::app {
 
-/// Returns the distinct user names of identities in the form "user:HASH".
+/// Returns the distinct user names of identities in the form "user:HASH" or, for SASL, "user".
 QStringList userNamesOf(const QStringList& identities);
 /// Appends the digest identity for "user:password" to the list, removing any earlier occurrence.
 void addIdentity(QStringList& identities, const std::string& userAndPassword);
@@ -35,8 +35,8 @@ public:
     /// Returns an error if `current` is not the znode whose ACL was read, or an empty string otherwise. The servers
     /// compare only the ACL version, which a recreated znode may share.
     QString znodeMismatchError(const tree::Znode* current) const;
-    /// Shows an option to apply the same ACL to the znode's `count` descendants.
-    void enableRecursiveOption(int count);
+    /// Shows an option to apply the same ACL to the znode's descendants. `count` is their number, if it is known.
+    void enableRecursiveOption(std::optional<int> count);
     bool isRecursive() const;
 
 signals:
@@ -86,7 +86,7 @@ private:
     QLabel* m_hint;
     QLabel* m_errorLabel;
     QCheckBox* m_recursive;
-    int m_descendantCount = 0;
+    std::optional<int> m_descendantCount;
     QPushButton* m_save = nullptr;
 };
 

@@ -14,11 +14,12 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 DuplicateOrMoveDialog::DuplicateOrMoveDialog(Operation purpose, const std::string& path, const tree::Tree& tree,
-                                             QWidget* parent)
+                                             TreeReader reader, QWidget* parent)
     : QDialog(parent),
       m_purpose(purpose),
       m_path(path),
       m_tree(tree),
+      m_destination(std::move(reader), [this] { replan(); }),
       m_target(named(new QLineEdit(this), u"targetPath"_s)),
       m_hint(named(wrappingLabel(this), u"targetHint"_s)) {
     const QString from = QString::fromStdString(path);
@@ -32,9 +33,9 @@ DuplicateOrMoveDialog::DuplicateOrMoveDialog(Operation purpose, const std::strin
     form->addRow(tr("New &path"), m_target);
     form->addRow(QString(), m_hint);
     form->addRow(buttons);
-    connect(m_target, &QLineEdit::textChanged, this, &DuplicateOrMoveDialog::replan);
+    connect(m_target, &QLineEdit::textChanged, this, &DuplicateOrMoveDialog::lookUpTarget);
     resize(460, 160);
-    replan();
+    lookUpTarget();
 }
 
 std::string DuplicateOrMoveDialog::targetPath() const {
@@ -44,19 +45,30 @@ std::string DuplicateOrMoveDialog::targetPath() const {
 QString DuplicateOrMoveDialog::validationError() const {
     const std::string path = targetPath();
     if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
-    if (m_tree.find(path)) return tr("This znode already exists.");
+    const tree::Tree* existing = m_destination.tree();
+    if (!existing) return m_destination.error();
+    if (existing->find(path)) return tr("This znode already exists.");
     if (path.starts_with(m_path + "/")) return tr("The new path cannot be inside the source subtree.");
-    if (!m_tree.find(tree::parentPath(path))) return tr("The parent znode does not exist.");
+    if (!existing->find(tree::parentPath(path))) return tr("The parent znode does not exist.");
     return {};
+}
+
+void DuplicateOrMoveDialog::lookUpTarget() {
+    m_destination.clear();
+    replan();
+    if (validationError().isEmpty())
+        m_destination.start(
+            targetPath(), [](const std::string&) { return false; }, false);
 }
 
 void DuplicateOrMoveDialog::replan() {
     m_plan.clear();
     const bool moves = m_purpose == Operation::Move;
-    if (validationError().isEmpty()) {
+    if (m_destination.tree() && validationError().isEmpty()) {
         m_plan.submit(isLargeSubtree(m_tree, m_path), [moves, tree = m_tree, path = m_path, to = targetPath()] {
             return moves ? planMove(tree, path, to)
-                         : planCreation(subtreeOf(tree, path), to, tree, {false, EphemeralPolicy::MakePersistent});
+                         : planCreation(subtreeOf(tree, path), to, tree::Tree(),
+                                        {false, EphemeralPolicy::MakePersistent});
         });
     }
     showPlan();

@@ -4,6 +4,7 @@
 #include <QDialog>
 
 #include "app/views/znodes/actions/subtree.h"
+#include "app/views/znodes/actions/tree_reader.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
 class QLabel;
@@ -17,7 +18,8 @@ class DuplicateOrMoveDialog : public QDialog {
 public:
     enum class Operation { Duplicate, Move };
 
-    DuplicateOrMoveDialog(Operation purpose, const std::string& path, const tree::Tree& tree,
+    /// `tree` contains the subtree at `path`. `reader` is used to check the destination.
+    DuplicateOrMoveDialog(Operation purpose, const std::string& path, const tree::Tree& tree, TreeReader reader,
                           QWidget* parent = nullptr);
 
     std::string targetPath() const;
@@ -25,6 +27,7 @@ public:
     WritePlan takePlan() { return m_plan.takeResult(); }
 
 private:
+    void lookUpTarget();
     void replan();
     void showPlan();
     QString validationError() const;
@@ -32,6 +35,7 @@ private:
     Operation m_purpose;
     std::string m_path;
     tree::Tree m_tree;
+    DestinationLookup m_destination;
     LatestAsyncResult<WritePlan> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QLabel* m_hint;

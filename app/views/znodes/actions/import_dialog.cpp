@@ -13,10 +13,10 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tree::Tree& tree, QWidget* parent)
+ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, QWidget* parent)
     : QDialog(parent),
       m_file(std::make_shared<SubtreeFile>(std::move(file))),
-      m_tree(tree),
+      m_destination(std::move(reader), [this] { replan(); }),
       m_target(named(new QLineEdit(QString::fromStdString(target), this), u"importTarget"_s)),
       m_overwrite(named(new QCheckBox(tr("&Overwrite the data of existing znodes"), this), u"importOverwrite"_s)),
       m_ephemerals(named(new QCheckBox(tr("Import &ephemerals as persistent instead of skipping them"), this),
@@ -36,11 +36,11 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
     form->addRow(QString(), m_ephemerals);
     form->addRow(QString(), m_summary);
     form->addRow(buttons);
-    connect(m_target, &QLineEdit::textChanged, this, &ImportDialog::replan);
+    connect(m_target, &QLineEdit::textChanged, this, &ImportDialog::lookUpTarget);
     connect(m_overwrite, &QCheckBox::toggled, this, &ImportDialog::replan);
     connect(m_ephemerals, &QCheckBox::toggled, this, &ImportDialog::replan);
     resize(520, 240);
-    replan();
+    lookUpTarget();
 }
 
 ImportDialog::~ImportDialog() {
@@ -55,20 +55,33 @@ QString ImportDialog::validationError() const {
     const std::string path = targetPath();
     if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (isReservedPath(path)) return tr("/zookeeper is reserved for the server.");
-    if (path != "/" && !m_tree.find(tree::parentPath(path))) {
+    if (!m_destination.tree()) return m_destination.error();
+    if (path != "/" && !m_destination.tree()->find(tree::parentPath(path))) {
         return tr("The parent znode %1 does not exist.")
             .arg(QString::fromStdString(std::string(tree::parentPath(path))));
     }
     return {};
 }
 
+void ImportDialog::lookUpTarget() {
+    m_destination.clear();
+    replan();
+    const auto isInFile = [this, target = targetPath()](const std::string& path) {
+        if (m_filePaths.empty())
+            for (const SubtreeZnode& znode : m_file->znodes)
+                m_filePaths.insert(znode.path);
+        return m_filePaths.contains(std::string_view(path).substr(target == "/" ? 0 : target.size()));
+    };
+    if (validationError().isEmpty()) m_destination.start(targetPath(), isInFile, true);
+}
+
 void ImportDialog::replan() {
     m_plan.clear();
     const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::Skip;
     const ImportPolicy policy{m_overwrite->isChecked(), ephemerals};
-    if (validationError().isEmpty()) {
+    if (m_destination.tree() && validationError().isEmpty()) {
         m_plan.submit(m_file->znodes.size() > LargeSubtreeZnodeCount,
-                      [file = m_file, to = targetPath(), tree = m_tree, policy] {
+                      [file = m_file, to = targetPath(), tree = *m_destination.tree(), policy] {
                           return planCreation(file->znodes, to, tree, policy);
                       });
     }

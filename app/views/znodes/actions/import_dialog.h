@@ -3,8 +3,10 @@
 #pragma once
 
 #include <QDialog>
+#include <set>
 
 #include "app/views/znodes/actions/subtree_file.h"
+#include "app/views/znodes/actions/tree_reader.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
 class QCheckBox;
@@ -17,9 +19,8 @@ namespace qs::app {
 class ImportDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `target` is the suggested path. `tree` is used to check which znodes exist. The dialog copies the tree, because
-    /// the replica keeps changing.
-    ImportDialog(SubtreeFile file, const std::string& target, const tree::Tree& tree, QWidget* parent = nullptr);
+    /// `target` is the suggested path. `reader` is used to check which znodes exist.
+    ImportDialog(SubtreeFile file, const std::string& target, TreeReader reader, QWidget* parent = nullptr);
     ~ImportDialog() override;
 
     std::string targetPath() const;
@@ -27,12 +28,15 @@ public:
     WritePlan takePlan() { return m_plan.takeResult(); }
 
 private:
+    void lookUpTarget();
     void replan();
     void showPlan();
     QString validationError() const;
 
     std::shared_ptr<const SubtreeFile> m_file;
-    tree::Tree m_tree;
+    /// The relative paths of the file's znodes. Built on first use, because only a remote reader asks for them.
+    std::set<std::string_view> m_filePaths;
+    DestinationLookup m_destination;
     LatestAsyncResult<WritePlan> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QCheckBox* m_overwrite;

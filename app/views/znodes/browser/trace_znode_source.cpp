@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/plain_text.h"
 #include "app/model/store/time_slice.h"
 #include "app/model/store/znode_text.h"
 #include "app/ui/style/icons.h"
@@ -175,7 +176,8 @@ QVariant TraceZnodeSource::nameData(const std::string& path, int role) const {
     const tree::Znode* znode = find(path);
     const bool isProtected = znode && !tree::permits(znode->acl, tree::AclPermission::Read, {});
     if (role == Qt::DecorationRole) return isProtected ? QVariant(lineIcon(Icon::Lock)) : QVariant();
-    const QString name = QString::fromUtf8(role == Qt::DisplayRole ? znodeName(path) : std::string_view(path));
+    const QString name =
+        role == Qt::DisplayRole ? percentDecoded(QString::fromUtf8(znodeName(path))) : pathToolTip(path);
     if (role == Qt::DisplayRole) return znode ? nameWithKind(name, znode->kind) : name;
     return isProtected ? tr("%1  (protected)").arg(name) : name;
 }

@@ -239,6 +239,7 @@ void ZnodePanel::connectDetails() {
                        {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
     connect(m_actions, &ZnodeActions::watchRequested, m_watches, &WatchView::addWatch);
+    connect(m_actions, &ZnodeActions::recipeRequested, &m_state, &ViewState::recipeRequested);
     connect(m_actions, &ZnodeActions::unwatchRequested, m_watches, &WatchView::removeWatches);
     connect(m_actions, &ZnodeActions::aboutToCreate, this, [this](const std::string& path) {
         m_pendingPath = path;

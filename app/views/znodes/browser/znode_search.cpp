@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/plain_text.h"
+#include "app/views/znodes/editor/data_envelope.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/read_only_format.h"
 
@@ -75,13 +77,15 @@ bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
     const qsizetype nameSize = path.size() - path.lastIndexOf(u'/') - 1;
     const std::optional<std::string> decompressed = m_inData ? decompress(bytes) : std::nullopt;
     const std::string_view data = decompressed ? std::string_view(*decompressed) : bytes;
+    const QString decodedName = path.contains(u'%') ? percentDecoded(path.right(nameSize)) : QString();
     bool matchesThisZnode = false;  // True if a term matches this znode and not just an ancestor.
     for (const Word& word : m_words) {
         // Search only the end of the path, so that any match overlaps the znode's own name or ends at the slash before
         // the name.
         const QStringView end = QStringView(path).right(nameSize + word.text.size());
-        const bool matches =
-            end.contains(word.text, Qt::CaseInsensitive) || (m_inData && containsIgnoringCase(data, word.bytes));
+        const bool matches = end.contains(word.text, Qt::CaseInsensitive) ||
+                             decodedName.contains(word.text, Qt::CaseInsensitive) ||
+                             (m_inData && containsIgnoringCase(data, word.bytes));
         matchesThisZnode |= matches;
         if (!matches && !path.contains(word.text, Qt::CaseInsensitive)) return false;
     }

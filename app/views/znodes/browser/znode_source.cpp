@@ -1,9 +1,17 @@
 #include "app/views/znodes/browser/znode_source.h"
 
+#include "app/common/plain_text.h"
+
 namespace qs::app {
 
 std::string_view znodeName(std::string_view path) {
     return path == "/" ? path : tree::baseName(path);
+}
+
+QString pathToolTip(const std::string& path) {
+    const QString name = QString::fromUtf8(znodeName(path));
+    const QString decoded = percentDecoded(name);
+    return QString::fromStdString(path) + (decoded == name ? QString() : u'\n' + decoded);
 }
 
 }  // namespace qs::app

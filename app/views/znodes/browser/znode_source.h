@@ -85,5 +85,7 @@ signals:
 
 /// Returns the last component of `path`, or "/" for the root.
 std::string_view znodeName(std::string_view path);
+/// Returns the path, followed by the decoded name on a second line if the name is percent-encoded.
+QString pathToolTip(const std::string& path);
 
 }  // namespace qs::app

@@ -110,6 +110,13 @@ bool isEditableText(const std::string& bytes) {
            isPlainText(withoutCarriageReturns(bytes));
 }
 
+std::optional<std::string> editableContent(const std::string& bytes, const DataEnvelope& envelope) {
+    constexpr std::size_t MaxContentBytes = std::size_t{1} << 20U;
+    std::optional<std::string> content = unwrap(bytes, envelope);
+    const bool isTooLarge = envelope.compression != Compression::None && content && content->size() > MaxContentBytes;
+    return content && !isTooLarge && isEditableText(*content) ? content : std::nullopt;
+}
+
 QString dataPreviewText(const tree::Data& data) {
     constexpr std::size_t SampleBytes = 4096;
     std::string head(utf8Prefix(*data, SampleBytes));
@@ -136,11 +143,19 @@ DataFormat detectFormat(const std::string& bytes) {
 
 QString toDisplayText(const std::string& bytes, DataDisplayOptions view) {
     if (view.format == DataFormat::Hex) return toHexText(bytes);
+    if (view.envelope != DataEnvelope())
+        return toDisplayText(unwrap(bytes, view.envelope).value(), {view.format, view.isPrettyPrinted});
     return QString::fromStdString(view.isPrettyPrinted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
 }
 
 std::optional<std::string> fromDisplayText(const QString& text, DataDisplayOptions view, const std::string& before) {
     if (view.format == DataFormat::Hex) return fromHexText(text);
+    if (view.envelope != DataEnvelope()) {
+        const std::optional<std::string> old = unwrap(before, view.envelope);
+        const auto content = fromDisplayText(text, {view.format, view.isPrettyPrinted}, old.value_or(std::string()));
+        // Compressing unchanged content again would yield different bytes.
+        return content == old ? before : wrap(*content, view.envelope);
+    }
     if (text.isEmpty()) return std::string();
     if (view.isPrettyPrinted) return restoreJsonWhitespace(text.toStdString(), before);
     if (before.find('\r') == std::string::npos) return text.toStdString();
@@ -166,6 +181,18 @@ std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat forma
         }
     }
     return std::nullopt;
+}
+
+std::optional<SyntaxError> findEncodingError(const QString& text, const QByteArray& encoding) {
+    const auto canEncode = [&](qsizetype length) {
+        if (length > 0 && length < text.size() && text[length].isLowSurrogate()) --length;
+        return wrap(text.first(length).toStdString(), {Compression::None, encoding}).has_value();
+    };
+    if (encoding.isEmpty() || canEncode(text.size())) return std::nullopt;
+    qsizetype good = 0;
+    for (qsizetype bad = text.size(); good + 1 < bad;)
+        (canEncode((good + bad) / 2) ? good : bad) = (good + bad) / 2;
+    return errorAt(text, good, FormatText::tr("%1 has no such character").arg(QString::fromLatin1(encoding)));
 }
 
 QString formattedXml(const QString& text) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "app/views/znodes/editor/data_envelope.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
@@ -17,6 +18,7 @@ struct DataDisplayOptions {
     DataFormat format = DataFormat::Text;
     /// If true, single-line JSON is pretty-printed with one value per line. Whitespace typed by the user is ignored.
     bool isPrettyPrinted = false;
+    DataEnvelope envelope = {};  ///< Always empty for the Hex format.
 };
 
 /// Text that is being edited, with the state needed to resume editing it.
@@ -24,12 +26,14 @@ struct DataDraft {
     QString text;
     DataDisplayOptions displayOptions;
     std::string originalBytes;         ///< The bytes from which the text was created.
-    std::optional<std::string> bytes;  ///< The bytes that the text represents, or nullopt for invalid hex.
+    std::optional<std::string> bytes;  ///< The bytes that the text represents, or nullopt if there are none.
 };
 
 /// Returns true if the bytes can be edited as text, meaning that they satisfy isPlainText() (see znode_text.h) apart
 /// from CRLF line endings.
 bool isEditableText(const std::string& bytes);
+/// Returns the content of the envelope if it satisfies isEditableText() and is no larger than a znode can be.
+std::optional<std::string> editableContent(const std::string& bytes, const DataEnvelope& envelope);
 /// Like contentPreview() (see znode_text.h), but reads only the start of the data, so it is fast for large values.
 /// Accepts CRLF line endings.
 QString dataPreviewText(const tree::Data& data);
@@ -40,11 +44,11 @@ bool isSingleLineJson(const std::string& bytes);
 /// Returns the most suitable format for the bytes.
 DataFormat detectFormat(const std::string& bytes);
 
-/// Converts bytes to editor text. Unless the format is Hex, the bytes must satisfy isEditableText(). For
-/// pretty-printing, they must also satisfy isSingleLineJson().
+/// Converts bytes to editor text. Unless the format is Hex, the bytes must have an editableContent(). For
+/// pretty-printing, it must also satisfy isSingleLineJson().
 QString toDisplayText(const std::string& bytes, DataDisplayOptions view);
 /// The inverse of toDisplayText(). Unedited parts keep the line endings and JSON whitespace of `before`, the bytes from
-/// which the text was created. Returns nullopt if the format is Hex and `text` is not valid hex.
+/// which the text was created. Returns nullopt if `text` is not valid hex, or has a character that the encoding lacks.
 std::optional<std::string> fromDisplayText(const QString& text, DataDisplayOptions view, const std::string& before);
 
 struct SyntaxError {
@@ -54,6 +58,8 @@ struct SyntaxError {
 };
 /// Returns the first syntax error, or nullopt if `text` is well-formed in `format`. Plain text is always well-formed.
 std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat format);
+/// Returns the position of the first character that the encoding lacks, or nullopt if there is none.
+std::optional<SyntaxError> findEncodingError(const QString& text, const QByteArray& encoding);
 /// Pretty-prints XML with one element per line, for display only. Returns `text` unchanged if it is malformed or if
 /// formatting would make it many times larger.
 QString formattedXml(const QString& text);

@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QFontDatabase>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QStackedWidget>
@@ -14,6 +15,7 @@
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/async.h"
+#include "app/views/znodes/editor/data_highlighter.h"
 #include "app/views/znodes/editor/find_bar.h"
 #include "app/views/znodes/editor/text_find.h"
 #include "engine/zookeeper/codec/frame.h"
@@ -24,6 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr int MinFormatChars = 10;
 constexpr int MinLines = 3;  ///< Minimum height of the editor, in lines of text.
 
 /// Returns the maximum size of the data in a setData request for `path`.
@@ -32,21 +35,41 @@ std::size_t maxDataSize(const std::string& path) {
     return codec::MaxRequestFrameBytes - OtherFields - std::min(path.size(), codec::MaxRequestFrameBytes - OtherFields);
 }
 
+QString encodingName(const QByteArray& encoding) {
+    return encoding.isEmpty() ? u"UTF-8"_s : QString::fromLatin1(encoding);
+}
+
+/// Names what is unusual about the envelope, as in "gzip" or "Big5".
+QString envelopeLabel(const DataEnvelope& envelope) {
+    if (envelope.compression == Compression::None || !envelope.encoding.isEmpty())
+        return encodingName(envelope.encoding);
+    return envelope.compression == Compression::Gzip ? u"gzip"_s : u"zlib"_s;
+}
+
 }  // namespace
 
 DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     : QWidget(parent),
       m_formatBox(named(new QComboBox(this), u"znodeFormat"_s)),
+      m_encoding(makeToolButton(
+          u"znodeEncoding"_s, {},
+          tr("Text encoding, remembered for each znode. Compressed text is compressed again when you save it."), this)),
       m_pretty(makeToolButton(u"znodePretty"_s, tr("Pretty"),
                               tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
       m_stack(new QStackedWidget(this)),
       m_text(named(new ZnodeDataEdit(m_stack), u"znodeData"_s)),
       m_prettyText(named(new LongLineEdit(m_stack), u"znodePrettyData"_s)),
-      m_problem(named(wrappingLabel(this), u"znodeProblem"_s)) {
+      m_problem(named(wrappingLabel(this), u"znodeProblem"_s)),
+      m_textColors(new DataHighlighter(*m_text)),
+      m_prettyTextColors(new DataHighlighter(*m_prettyText)) {
     m_formatBox->setAccessibleName(tr("Data format"));
     m_formatBox->setToolTip(tr("Display format, remembered for each znode"));
     m_formatBox->addItems({tr("Text"), tr("JSON"), tr("XML"), tr("Hex")});
     m_formatBox->addItems({tr("Hex dump"), tr("Decompressed"), tr("Decoded (base64)"), tr("Numbers")});
+    m_encoding->setAccessibleName(tr("Text encoding"));
+    connect(m_encoding, &QToolButton::clicked, this, &DataPane::showEncodingMenu);
+    // In a narrow panel, the format selector gives up space to the buttons.
+    m_formatBox->setMinimumWidth(MinFormatChars * fontMetrics().averageCharWidth());
     m_pretty->setCheckable(true);
     for (LongLineEdit* edit : std::initializer_list<LongLineEdit*>{m_text, m_prettyText}) {
         edit->setTabChangesFocus(true);
@@ -62,7 +85,8 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
 
     m_stack->addWidget(m_text);
     m_stack->addWidget(m_prettyText);
-    vbox(this, NoMargins, {hbox({m_formatBox, m_pretty, Spacer{1}, button}), notice, {m_stack, 1}, m_problem});
+    vbox(this, NoMargins,
+         {hbox({m_formatBox, m_encoding, m_pretty, Spacer{1}, button}), notice, {m_stack, 1}, m_problem});
     setTabOrder(m_pretty, button);
     for (QWidget* previous = button; QPushButton * next : notice->findChildren<QPushButton*>())
         setTabOrder(std::exchange(previous, next), next);
@@ -124,6 +148,7 @@ void DataPane::showPreview(const tree::Znode& znode, const DataDraft* draft) {
 
 void DataPane::refresh(bool canChangeFormat) {
     m_formatBox->setEnabled(canChangeFormat);
+    m_encoding->setEnabled(canChangeFormat);
     showFormat();
     showProblem();
     showPretty();
@@ -136,19 +161,28 @@ void DataPane::selectSearchTerms() {
 /// Returns the display options for the `wanted` format, or for the most suitable format if none is given. Binary data
 /// is always shown as hex.
 DataDisplayOptions DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
-    const DataFormat best = wanted == DataFormat::Hex ? DataFormat::Hex : detectFormat(bytes);
-    if (best == DataFormat::Hex) return {DataFormat::Hex};
+    if (wanted == DataFormat::Hex) return {DataFormat::Hex};
+    const auto chosen = m_encodings.find(m_path);
+    DataEnvelope envelope{compressionOf(bytes), chosen == m_encodings.end() ? QByteArray() : chosen->second};
+    std::optional<std::string> content = editableContent(bytes, envelope);
+    // Ordinary text can begin like a zlib stream.
+    if (!content && std::exchange(envelope.compression, Compression::None) == Compression::Zlib)
+        content = editableContent(bytes, envelope);
+    if (!content) return {DataFormat::Hex};
+    const DataFormat best = detectFormat(*content);
     const DataFormat format = wanted.value_or(best);
-    return {format, format == DataFormat::Json && best == format && m_prettyJson && isSingleLine(bytes)};
+    return {format, format == DataFormat::Json && best == format && m_prettyJson && isSingleLine(*content), envelope};
 }
 
 bool DataPane::showReadOnlyFormat(const std::string& bytes, int choice) {
     if (choice == static_cast<int>(DataFormat::Hex)) return false;
+    if (choice < FirstReadOnlyFormat && viewFor(bytes).format != DataFormat::Hex) return false;
     const ReadOnlyFormat readOnlyFormat = choice < FirstReadOnlyFormat
                                               ? ReadOnlyFormat::Plain
                                               : static_cast<ReadOnlyFormat>(choice - FirstReadOnlyFormat);
-    const bool isLong = readOnlyFormat == ReadOnlyFormat::Decompressed &&
-                        decompressedSize(bytes) > std::size_t{LongLineEdit::LargeTextMinLength};
+    const bool isLong =
+        readOnlyFormat == ReadOnlyFormat::Decompressed &&
+        decompress(bytes).value_or(std::string()).size() > std::size_t{LongLineEdit::LargeTextMinLength};
     const std::optional<QString> text = isLong ? QString() : formatReadOnly(bytes, readOnlyFormat);
     if (!text) return false;
     m_isDecompressing = isLong;
@@ -185,10 +219,10 @@ void DataPane::changePretty(bool on) {
 void DataPane::changeFormat() {
     const int choice = m_formatBox->currentIndex();
     const std::optional<std::string> bytes = m_text->bytes();
-    if (!bytes) return rejectFormat(tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte."));
+    if (!bytes) return rejectFormat(invalidTextReason());
     const bool isRead = showReadOnlyFormat(*bytes, choice);
     if (!isRead && choice >= FirstReadOnlyFormat) return rejectFormat(tr("The data cannot be shown in this format."));
-    if (!isRead && choice != static_cast<int>(DataFormat::Hex) && !isEditableText(*bytes))
+    if (!isRead && choice != static_cast<int>(DataFormat::Hex) && viewFor(*bytes).format == DataFormat::Hex)
         return rejectFormat(tr("The data is binary. Saving it as text would corrupt it."));
     m_formats[m_path] = choice;
     if (!isRead) {
@@ -196,6 +230,39 @@ void DataPane::changeFormat() {
         m_text->editBytes(*bytes, viewFor(*bytes, static_cast<DataFormat>(choice)));
     }
     emit formatChanged();
+}
+
+void DataPane::showEncodingMenu() {
+    auto* menu = new QMenu(m_encoding);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const QByteArray& encoding : QList<QByteArray>{QByteArray()} + textEncodings()) {
+        QAction* action = menu->addAction(encodingName(encoding), this, [this, encoding] { changeEncoding(encoding); });
+        action->setCheckable(true);
+        action->setChecked(encoding == m_text->displayOptions().envelope.encoding);
+    }
+    menu->popup(m_encoding->mapToGlobal(m_encoding->rect().bottomLeft()));
+}
+
+/// Interprets the same bytes in another encoding. It never converts them.
+void DataPane::changeEncoding(const QByteArray& encoding) {
+    const std::optional<std::string> bytes = m_text->bytes();
+    if (!bytes) return rejectFormat(invalidTextReason());
+    const QByteArray previous = std::exchange(m_encodings[m_path], encoding);
+    const DataDisplayOptions view = viewFor(*bytes);
+    if (view.format == DataFormat::Hex) {
+        m_encodings[m_path] = previous;
+        return rejectFormat(tr("The data is not editable text in %1.").arg(encodingName(encoding)));
+    }
+    m_formats.erase(m_path);
+    m_readOnlyFormat.reset();
+    m_text->editBytes(*bytes, view);
+    emit formatChanged();
+}
+
+QString DataPane::invalidTextReason() const {
+    if (m_text->displayOptions().format == DataFormat::Hex)
+        return tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte.");
+    return tr("The text has a character that its encoding lacks.");
 }
 
 void DataPane::rejectFormat(const QString& reason) {
@@ -210,6 +277,8 @@ void DataPane::showFormat() {
     m_formatBox->setCurrentIndex(isListed           ? FirstReadOnlyFormat + static_cast<int>(*m_readOnlyFormat)
                                  : m_readOnlyFormat ? static_cast<int>(DataFormat::Text)
                                                     : static_cast<int>(view.format));
+    m_encoding->setText(envelopeLabel(view.envelope));
+    m_textColors->setDataFormat(view.format);
     m_pretty->setChecked(view.isPrettyPrinted || (view.format == DataFormat::Xml && m_prettyXml));
     m_pretty->setVisible(!m_readOnlyFormat && (view.format == DataFormat::Xml || m_text->canPrettyPrint()));
 }
@@ -218,6 +287,7 @@ void DataPane::showPretty() {
     const bool isXml = !m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Xml && m_pretty->isChecked();
     const bool pretty = isXml && !m_text->prettyXml().isEmpty();
     if (pretty && m_prettyText->text() != m_text->prettyXml()) m_prettyText->setText(m_text->prettyXml());
+    m_prettyTextColors->setDataFormat(pretty && !m_previewed ? DataFormat::Xml : DataFormat::Text);
     // A hex dump must not wrap, because wrapping would misalign its columns.
     const bool isTable = m_readOnlyFormat == ReadOnlyFormat::HexDump;
     m_prettyText->setLineWrapMode(isTable ? LongLineEdit::NoWrap : LongLineEdit::WidgetWidth);
@@ -240,9 +310,9 @@ void DataPane::showProblem() {
     } else if (m_readOnlyFormat == ReadOnlyFormat::Plain) {
         message =
             tr("Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select "
-               "Hex to edit the data.");
+               "another encoding or Hex to edit the data.");
     } else if (m_readOnlyFormat == ReadOnlyFormat::Decompressed) {
-        message = tr("Read-only: the editor cannot recompress the data. Select Hex to edit the compressed bytes.");
+        message = tr("Read-only. Compressed text of up to 1 MiB can be edited as Text, and other data as Hex.");
     } else if (m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Hex) {
         message = tr("Read-only. Select Hex to edit the data.");
     } else if (m_readOnlyFormat) {
@@ -289,6 +359,8 @@ void DataPane::findFrom(int position) {
 
 /// Handles Ctrl+F, overriding the shortcut of the window.
 bool DataPane::event(QEvent* event) {
+    if (event->type() == QEvent::PaletteChange)
+        QTimer::singleShot(0, this, [this] { refresh(m_formatBox->isEnabled()); });
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Find)) return QWidget::event(event);
     if (event->type() == QEvent::KeyPress) openFind();

@@ -1,5 +1,5 @@
-// Shows a znode's data as editable text, JSON, XML or hex, or in a read-only format such as decompressed. Provides the
-// format selector, syntax messages and the find bar. Versions and saving are handled by the owner.
+// Shows a znode's data as editable text, JSON, XML or hex, or in a read-only format such as a hex dump. Provides the
+// format and encoding selectors, syntax messages and the find bar. Versions and saving are handled by the owner.
 #pragma once
 
 #include <QWidget>
@@ -17,6 +17,7 @@ class QToolButton;
 
 namespace qs::app {
 
+class DataHighlighter;
 class FindBar;
 
 class DataPane : public QWidget {
@@ -50,7 +51,10 @@ public:
     void setSearchTerms(const QStringList& terms) { m_searchTerms = terms; }
     /// Selects the first match of the search terms as soon as the data is available, and then clears the terms.
     void selectSearchTerms();
-    void takeFormatsFrom(DataPane& other) { m_formats = std::move(other.m_formats); }
+    void takeFormatsFrom(DataPane& other) {
+        m_formats = std::move(other.m_formats);
+        m_encodings = std::move(other.m_encodings);
+    }
 
 signals:
     /// Emitted when the display format changes. The owner must then call refresh().
@@ -75,6 +79,9 @@ private:
     bool showReadOnlyFormat(const std::string& bytes, int choice);
     void showDecompressed();
     void changeFormat();
+    void showEncodingMenu();
+    void changeEncoding(const QByteArray& encoding);
+    QString invalidTextReason() const;
     void rejectFormat(const QString& reason);
     void changePretty(bool on);
     void showFormat();
@@ -92,17 +99,21 @@ private:
     QFutureWatcher<std::optional<QString>> m_decompression;
     bool m_isDecompressing = false;        ///< True if m_decompression is running for the latest showReadOnlyFormat().
     std::map<std::string, int> m_formats;  ///< The user's choice in the format selector for each path.
+    std::map<std::string, QByteArray> m_encodings;  ///< The encoding that the user has chosen for each path.
     bool m_prettyJson = true;
     bool m_prettyXml = false;
     QStringList m_searchTerms;
 
     QComboBox* m_formatBox;
+    QToolButton* m_encoding;
     QToolButton* m_pretty;
     FindBar* m_find = nullptr;  ///< Created on first use.
     QStackedWidget* m_stack;
     ZnodeDataEdit* m_text;
     LongLineEdit* m_prettyText;  ///< Shows previews, pretty-printed XML and read-only formats.
     QLabel* m_problem;
+    DataHighlighter* m_textColors;
+    DataHighlighter* m_prettyTextColors;
 };
 
 }  // namespace qs::app

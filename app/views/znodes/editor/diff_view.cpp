@@ -51,9 +51,10 @@ DiffView::DiffView(const std::vector<const std::string*>& values, DataDisplayOpt
       m_count(named(new Label(this), u"differenceCount"_s)),
       m_splitter(new QSplitter(this)) {
     for (const std::string* value : values) {
-        if (!isEditableText(*value)) m_view = {DataFormat::Hex};
-        m_view.isPrettyPrinted = m_view.isPrettyPrinted && isSingleLineJson(*value);
-        m_isLong = m_isLong || value->size() > LongLineEdit::LargeTextMinLength;
+        const std::optional<std::string> content = editableContent(*value, m_view.envelope);
+        if (!content) m_view = {DataFormat::Hex};
+        m_view.isPrettyPrinted = m_view.isPrettyPrinted && isSingleLineJson(*content);
+        m_isLong = m_isLong || content.value_or(*value).size() > LongLineEdit::LargeTextMinLength;
     }
     m_splitter->setChildrenCollapsible(false);
     addNavigationAction(tr("\u25b2 Previous"), u"previousDifference"_s, {Qt::SHIFT | Qt::Key_F8, Qt::ALT | Qt::Key_Up},

@@ -102,7 +102,9 @@ void MergeDialog::onMineEdited() {
 }
 
 bool MergeDialog::canSave() const {
-    return m_panes->displayOptions().format != DataFormat::Hex || fromHexText(m_mine->text());
+    const DataDisplayOptions view = m_panes->displayOptions();
+    if (view.format == DataFormat::Hex) return fromHexText(m_mine->text()).has_value();
+    return view.envelope.encoding.isEmpty() || !findEncodingError(m_mine->text(), view.envelope.encoding);
 }
 
 std::string MergeDialog::bytes() const {

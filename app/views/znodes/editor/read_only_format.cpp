@@ -9,7 +9,6 @@
 #include "app/model/store/znode_text.h"
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/editor/data_format.h"
-#include "engine/zookeeper/codec/gzip.h"
 
 namespace qs::app {
 
@@ -18,12 +17,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::size_t MaxHexDumpBytes = std::size_t{64} * 1024;
-constexpr std::size_t MaxDecompressedBytes =
-    /// Limits the decompressed size, because a small file can expand to a thousand times its size.
-    std::size_t{2} * 1024 * 1024;
-/// The start of a gzip header (RFC 1952): two magic bytes, followed by the code for deflate, the only compression
-/// method.
-constexpr std::string_view GzipMagic("\x1f\x8b\x08", 3);
 
 struct ReadOnlyFormatText {
     Q_DECLARE_TR_FUNCTIONS(DataReading)
@@ -146,19 +139,6 @@ QString numbers(const std::string& bytes) {
 }
 
 }  // namespace
-
-std::optional<std::size_t> decompressedSize(std::string_view bytes) {
-    constexpr std::size_t Length = 4;
-    if (!bytes.starts_with(GzipMagic) || bytes.size() < Length) return std::nullopt;
-    const std::size_t size = numberOf(std::string(bytes.substr(bytes.size() - Length)), false);
-    return size <= MaxDecompressedBytes ? std::optional(size) : std::nullopt;
-}
-
-std::optional<std::string> decompress(std::string_view bytes) {
-    if (!decompressedSize(bytes)) return std::nullopt;
-    auto content = codec::gunzip(bytes);
-    return content ? std::optional(std::move(content).value()) : std::nullopt;
-}
 
 std::optional<QString> formatReadOnly(const std::string& bytes, ReadOnlyFormat format) {
     switch (format) {

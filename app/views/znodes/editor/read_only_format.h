@@ -11,17 +11,13 @@ namespace qs::app {
 
 enum class ReadOnlyFormat {
     HexDump,        ///< Offsets, hex bytes and characters.
-    Decompressed,   ///< The contents of gzip data.
+    Decompressed,   ///< The contents of gzip or zlib data.
     Base64Decoded,  ///< Decoded Base64.
     /// A decimal number, or a 32-bit or 64-bit integer in both byte orders, with its value as a timestamp if plausible.
     Numbers,
     Plain,  ///< Text that is not UTF-8, or has line endings or spaces that an editor would change.
 };
 
-/// Returns the uncompressed size declared by gzip data, or nullopt if the data is not gzip or is too large to show.
-std::optional<std::size_t> decompressedSize(std::string_view bytes);
-/// Returns the decompressed data, or nullopt if the data is not gzip, is corrupt, or is too large to show.
-std::optional<std::string> decompress(std::string_view bytes);
 /// Formats the data, or returns nullopt if the format does not apply. Long data is truncated with a closing note.
 /// ReadOnlyFormat::Plain never applies to text that satisfies isEditableText().
 std::optional<QString> formatReadOnly(const std::string& bytes, ReadOnlyFormat format);

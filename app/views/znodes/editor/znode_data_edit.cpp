@@ -14,7 +14,9 @@ constexpr int DebounceMs = 400;
 std::optional<SyntaxError> syntaxErrorIn(const QString& text, DataDisplayOptions view) {
     // Longer text is not validated. No znode's data is this long, even when shown as hex.
     constexpr qsizetype MaxValidatedLength = 4 << 20;
-    return text.size() > MaxValidatedLength ? std::nullopt : findSyntaxError(text, view.format);
+    if (text.size() > MaxValidatedLength) return std::nullopt;
+    const auto encodingError = findEncodingError(text, view.envelope.encoding);
+    return encodingError ? encodingError : findSyntaxError(text, view.format);
 }
 
 }  // namespace
@@ -33,7 +35,9 @@ ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : LongLineEdit(parent) {
 }
 
 ZnodeDataEdit::Origin ZnodeDataEdit::originOf(const std::string& bytes, DataDisplayOptions view) {
-    return {view, bytes, view.isPrettyPrinted || (view.format == DataFormat::Json && isSingleLineJson(bytes))};
+    return {view, bytes,
+            view.isPrettyPrinted || (view.format == DataFormat::Json &&
+                                     isSingleLineJson(unwrap(bytes, view.envelope).value_or(std::string())))};
 }
 
 /// Replaces the text and clears the undo history. If the text is unchanged, the cursor is preserved.

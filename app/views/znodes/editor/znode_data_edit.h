@@ -34,7 +34,7 @@ public:
     /// Returns false while a change to long text is waiting to be converted. Calling bytes() is slow in that state.
     bool areBytesUpToDate() const { return m_isConverted; }
     void convertTextToBytes() const;
-    /// Returns the bytes that the text represents, or nullopt for invalid hex.
+    /// Returns the bytes that the text represents, or nullopt if fromDisplayText() fails.
     const std::optional<std::string>& bytes() const;
     /// Returns false while long text is waiting to be validated. Calling syntaxError() is slow in that state.
     bool isValidated() const { return m_validation.has_value(); }

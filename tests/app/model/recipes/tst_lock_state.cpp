@@ -389,11 +389,11 @@ private slots:
         b.ensemble.create("/plain-0000000000");
         b.ensemble.flush();
         RecipePaths paths;
-        paths.scanNewTxns(b.ensemble.index.tables());
+        paths.scanNewTxns(b.ensemble.index.tables(), b.clients.locks);
         QCOMPARE(paths.pathsFor(command::Recipe::Lock), (std::deque<std::string>{"/other", "/lock"}));
         b.join("b", "z__lock__0000000001");
         b.ensemble.flush();
-        paths.scanNewTxns(b.ensemble.index.tables());
+        paths.scanNewTxns(b.ensemble.index.tables(), b.clients.locks);
         QCOMPARE(paths.pathsFor(command::Recipe::Lock), (std::deque<std::string>{"/lock", "/other"}));
     }
 };

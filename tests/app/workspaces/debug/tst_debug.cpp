@@ -96,7 +96,8 @@ private slots:
         QCOMPARE(send("get -w /a"), u"billing | get /a | version 1"_s);
         QCOMPARE(send("ls /a"), u"billing | ls /a | 1 child(ren)"_s);
         QCOMPARE(send("delete /b"), u"billing | delete /b | no such znode"_s);
-        QCOMPARE(send("multi create /m; delete /b"), u"billing | multi | no such znode"_s);
+        QCOMPARE(send("multi create /m; delete /b"),
+                 u"billing | multi create /m; delete /b | delete /b: no such znode (operation 2 of 2)"_s);
         b.executeCommand("client you at 1");
         b.executeCommand("client you: set /a z");
         b.advance(1000);

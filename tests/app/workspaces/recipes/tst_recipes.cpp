@@ -383,7 +383,7 @@ private slots:
         b.press("recipe-config");
         b.press("configAdd");
         QCOMPARE(Fixture::cards(b.after(2000)),
-                 (QStringList{u"(empty): no longer in use"_s, u"v1: cached by 3 client(s)"_s, u"bob: up to date"_s,
+                 (QStringList{u"(empty): read, then replaced"_s, u"v1: cached by 3 client(s)"_s, u"bob: up to date"_s,
                               u"cem: up to date"_s, u"dan: up to date"_s}));
         b.press("configFreeze");
         b.press("configBurst");

@@ -21,7 +21,7 @@
 #include "app/views/znodes/browser/znode_browser.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/connect_dialog.h"
-#include "app/workspaces/remote/remote_ensemble_window.h"
+#include "app/workspaces/remote/remote_ensemble_page.h"
 #include "app/workspaces/remote/session_table.h"
 #include "app/workspaces/remote/subtree_walk.h"
 #include "tests/support/attach_driver.h"
@@ -124,24 +124,6 @@ private slots:
         m_tree->expand(rowOf("/folder"));
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/folder/60000"), WaitTimeoutMs);
         QCOMPARE(m_tree->model()->rowCount(rowOf("/folder")), 50'000);
-    }
-
-    void aNewWindowStaysInFrontAfterADoubleClick() {
-        const auto restore =
-            qScopeGuard([usual = QApplication::doubleClickInterval()] { QApplication::setDoubleClickInterval(usual); });
-        QApplication::setDoubleClickInterval(3000);  // long enough for a slow machine
-        showConnectDialog(m_window);
-        auto* dialog = m_window->findChild<ConnectDialog*>();
-        dialog->setConnection(SavedConnection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
-        dialog->accept();
-        const QWidgetList all = QApplication::topLevelWidgets();
-        const auto other = std::ranges::find_if(
-            all, [this](QWidget* each) { return each != m_window && each->objectName() == u"attachWindow"_s; });
-        QVERIFY(other != all.end());
-        const std::unique_ptr<QWidget> window(*other);
-        m_window->activateWindow();  // simulates the second click
-        QVERIFY(QTest::qWaitForWindowActive(m_window));
-        QTRY_VERIFY_WITH_TIMEOUT(window->isActiveWindow(), WaitTimeoutMs);
     }
 
     void isReadOnlyUntilChangesAreAllowed() {
@@ -363,7 +345,7 @@ private slots:
     void loadsEnsembleThatStartsLate() {
         SimulatorBackendOptions options = simulatorOptions();
         options.clientPort = 21'720;
-        RemoteEnsembleWindow window(SavedConnection{u"127.0.0.1:21720"_s});
+        RemoteEnsemblePage window(SavedConnection{u"127.0.0.1:21720"_s});
         window.setAttribute(Qt::WA_DeleteOnClose, false);
         window.show();
         const QAbstractItemModel& tree = *window.findChild<QTreeView*>(u"attachTree"_s)->model();

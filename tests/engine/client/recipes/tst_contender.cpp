@@ -25,7 +25,9 @@ private slots:
         row("_c_6dbd3c0a-9f1d-4f6c-8b6f-0c7f9f6f1b2a-lock-0000000005", 5, Writer);
         row("_c_6dbd3c0a-9f1d-4f6c-8b6f-0c7f9f6f1b2a-__READ__0000000006", 6, Reader);
         row("_c_6dbd3c0a-9f1d-4f6c-8b6f-0c7f9f6f1b2a-__WRIT__0000000007", 7, Writer);
+        row("_c_6dbd3c0a-9f1d-4f6c-8b6f-0c7f9f6f1b2a-latch-0000000002", 2, Writer);
         row("member_0000000008", 8, Unknown);
+        row("member9999999999990000000008", 8, Unknown);
         row("-lock-2147483647", 2147483647, Writer);
         row("-lock--2147483648", -2147483648LL, Writer);
         row("x__lock__-2147483647", -2147483647LL, Writer);

@@ -141,7 +141,7 @@ private slots:
         QCOMPARE(b.execute("name conn 3 billing"), "a different client named billing already exists");
         b.run({"expire client billing"});
         b.advance(200);
-        QCOMPARE(b.execute("expire client billing"), "client billing does not exist");
+        QCOMPARE(b.execute("expire client billing"), "client billing does not exist; the clients are: other");
     }
 
     void newSessionTakesNameFromOlderSession() {

@@ -109,7 +109,7 @@ private slots:
         QFETCH(QString, from);
         QFETCH(QString, to);
         QFETCH(QString, after);
-        constexpr DataDisplayOptions Formatted{DataFormat::Json, true};
+        const DataDisplayOptions Formatted{DataFormat::Json, true};
         QString text = toDisplayText(before.toStdString(), Formatted);
         text.replace(from, to);
         QCOMPARE(QString::fromStdString(*fromDisplayText(text, Formatted, before.toStdString())), after);

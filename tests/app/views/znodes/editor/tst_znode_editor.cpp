@@ -4,11 +4,13 @@
 #include <QComboBox>
 #include <QDialog>
 #include <QLabel>
+#include <QMenu>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTextBlock>
 #include <QTimer>
 #include <QToolButton>
 
@@ -504,6 +506,72 @@ private slots:
         QCOMPARE(read->toPlainText().section(u'\n', 0, 0), u"00000  63 61 66 e9 20 61 75 20  caf· au "_s);
     }
 
+    void editsCompressedText_data() {
+        QTest::addColumn<QByteArray>("compressed");
+        QTest::addColumn<QString>("label");
+        // Python's zlib and gzip modules produced these from "state=active".
+        QTest::newRow("zlib") << QByteArray::fromHex("78012b2e492c49b54d4c2ec92c4b05001fae04db") << u"zlib"_s;
+        QTest::newRow("gzip") << QByteArray::fromHex("1f8b08000500000002ff2b2e492c49b54d4c2ec92c4b0500617ef35e0c000000")
+                              << u"gzip"_s;
+    }
+    void editsCompressedText() {
+        QFETCH(QByteArray, compressed);
+        QFETCH(QString, label);
+        Fixture b;
+        b.open(compressed.toStdString(), 0);
+        QCOMPARE(b.text->toPlainText(), u"state=active"_s);
+        QCOMPARE(b.editor.findChild<QToolButton*>(u"znodeEncoding"_s)->text(), label);
+        QTest::keyClicks(b.text, u"#"_s);
+        QTest::keyClick(b.text, Qt::Key_Backspace);
+        QVERIFY(!b.editor.canSave());
+        QTest::keyClicks(b.text, u"#"_s);
+        b.editor.save();
+        QVERIFY(compressionOf(b.savedBytes()) == compressionOf(compressed.toStdString()));
+        QCOMPARE(decompress(b.savedBytes()).value(), std::string("#state=active"));
+        QVERIFY2(!decompress((compressed + compressed).toStdString()), "editing would drop the second stream");
+    }
+
+    void editsTextInAnotherEncoding() {
+        Fixture b;
+        b.open("caf\xe9", 0);
+        auto* button = b.editor.findChild<QToolButton*>(u"znodeEncoding"_s);
+        button->click();
+        for (QAction* action : button->findChild<QMenu*>()->actions())
+            if (action->text() == u"ISO-8859-1") action->trigger();
+        QVERIFY(b.text->isVisible() && !b.editor.canSave());
+        b.text->moveCursor(QTextCursor::End);
+        b.text->insertPlainText(u" 中"_s);
+        QVERIFY(!b.editor.canSave());
+        QVERIFY2(b.problem->text().contains(u"column 6"), qPrintable(b.problem->text()));
+        QTest::keyClick(b.text, Qt::Key_Backspace);
+        b.text->insertPlainText(u"ü"_s);
+        b.editor.save();
+        QCOMPARE(b.savedBytes(), std::string("caf\xe9 \xfc"));
+    }
+
+    void everyEncodingSurvivesARoundTrip() {
+        for (const QByteArray& encoding : textEncodings()) {
+            const DataEnvelope envelope{Compression::Zlib, encoding};
+            QVERIFY2(unwrap(wrap("a\nb", envelope).value(), envelope) == "a\nb", encoding.constData());
+        }
+        if (textEncodings().contains("GB18030")) QVERIFY(unwrap("\xd6\xd0", {Compression::None, "GB18030"}) == "中");
+    }
+
+    void highlightsJsonAndXml() {
+        const auto colorCount = [](const std::string& data) {
+            Fixture b;
+            b.open(data, 0);
+            std::set<QRgb> colors;
+            for (QTextBlock block = b.text->document()->begin(); block.isValid(); block = block.next())
+                for (const QTextLayout::FormatRange& range : block.layout()->formats())
+                    colors.insert(range.format.foreground().color().rgb());
+            return b.editor.canSave() ? -1 : static_cast<int>(colors.size());
+        };
+        QCOMPARE(colorCount(R"({"key": ["text", 1]})"), 3);
+        QCOMPARE(colorCount(R"(<a b="c"><!-- d --></a>)"), 4);
+        QCOMPARE(colorCount(R"(key "text" 1)"), 0);
+    }
+
     void readOnlyHintNamesOnlyUsableFormats() {
         Fixture b;
         b.open(std::string("\x00\xff", 2), 0);
@@ -589,14 +657,12 @@ private slots:
     }
 
     void decompressesLongDataInBackground() {
-        const std::string compressed = QByteArray::fromHex(
-                                           "1f8b0800000000000203edc13101000000c2a0da8b6f094fa000000000000000000000"
-                                           "000000000000000000000000000000000000003e06fdb0657530750000")
-                                           .toStdString();
+        constexpr int TooLongToEdit = 1'100'000;
+        const std::string compressed = wrap(std::string(TooLongToEdit, 'x'), {Compression::Gzip}).value();
         Fixture b;
         auto* view = b.editor.findChild<LongLineEdit*>(u"znodePrettyData"_s);
         b.open(compressed, 0);
-        QTRY_COMPARE(view->text(), QString(30'000, u'x'));
+        QTRY_COMPARE(view->text(), QString(TooLongToEdit, u'x'));
         std::string damaged = compressed;
         damaged[damaged.size() - 5] ^= 1;
         b.open(damaged, 1);

@@ -1,6 +1,6 @@
-// A window for inspecting an external ZooKeeper ensemble: its servers, znodes, charts and sessions. The window is
-// read-only until the user allows changes. If the user assigned a color to the connection, the window has a frame in
-// that color that shows the ensemble's name.
+// The page of the Clusters tab for an external ZooKeeper ensemble: its topology, znodes, charts, sessions and watches.
+// The page is read-only until the user allows changes. If the user assigned a color to the connection, the page has a
+// frame in that color that shows the ensemble's name.
 #pragma once
 
 #include <QTimer>
@@ -20,12 +20,14 @@ class RemoteZnodePanel;
 class ServerTableModel;
 class RemoteSessionPage;
 
-class RemoteEnsembleWindow : public QWidget {
+class RemoteEnsemblePage : public QWidget {
     Q_OBJECT
 public:
-    /// The window deletes itself when closed. `tls` is loaded from the connection's files, or is nullopt for plain TCP.
-    /// The connection's address must be valid.
-    explicit RemoteEnsembleWindow(const SavedConnection& connection, const std::optional<TlsOptions>& tls = {});
+    /// The page deletes itself when it is closed, which ends its session. `tls` is loaded from the connection's files,
+    /// or is nullopt for plain TCP. The connection's address must be valid.
+    explicit RemoteEnsemblePage(const SavedConnection& connection, const std::optional<TlsOptions>& tls = {});
+
+    const SavedConnection& connection() const { return m_connection; }
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -35,7 +37,8 @@ private:
     void setUpActions();
     QWidget* createBanner();
     QWidget* createServerTable();
-    QTabWidget* createTabs();
+    QWidget* createTopology();
+    QTabWidget* createTabs(const std::optional<TlsOptions>& tls);
 
     void setChangesAllowed(bool allowed);
     void showState();
@@ -55,13 +58,5 @@ private:
     RemoteSessionPage* m_sessions;
     QTimer m_messageTimer;  ///< Clears the status message after a delay.
 };
-
-/// Opens a window for the ensemble at `address`, using the saved name, color and TLS files. Shows the connect dialog if
-/// a file cannot be loaded, for example because the key needs a passphrase. The address must be valid.
-void openRemoteEnsembleWindow(const QString& address);
-/// Shows the connect dialog and opens a window for the selected ensemble.
-void showConnectDialog(QWidget* parent);
-/// Closes all remote ensemble windows. Returns false if the user kept a window open because of unsaved changes.
-bool closeRemoteEnsembleWindows();
 
 }  // namespace qs::app

@@ -1,7 +1,6 @@
-#include "app/workspaces/remote/remote_ensemble_window.h"
+#include "app/workspaces/remote/remote_ensemble_page.h"
 
 #include <QAction>
-#include <QApplication>
 #include <QCloseEvent>
 #include <QHeaderView>
 #include <QMessageBox>
@@ -16,10 +15,10 @@
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/second_click.h"
-#include "app/ui/widgets/window_placement.h"
 #include "app/views/znodes/actions/acl_dialog.h"
-#include "app/workspaces/remote/connect_dialog.h"
 #include "app/workspaces/remote/remote_session_page.h"
+#include "app/workspaces/remote/remote_topology.h"
+#include "app/workspaces/remote/remote_watch_page.h"
 #include "app/workspaces/remote/remote_znodes.h"
 #include "app/workspaces/remote/server_charts.h"
 #include "app/workspaces/remote/server_table.h"
@@ -31,7 +30,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QSize DefaultSize(1100, 720);
 constexpr int MaxVisibleServers = 5;  ///< The server table scrolls if it has more rows than this.
 constexpr int FrameWidth = 5;         ///< Width of the colored frame, in pixels.
 constexpr int MessageTimeoutMs = 20'000;
@@ -53,7 +51,7 @@ QList<QPointer<QDialog>> openDialogsOf(const QWidget& window) {
 
 }  // namespace
 
-RemoteEnsembleWindow::RemoteEnsembleWindow(const SavedConnection& connection, const std::optional<TlsOptions>& tls)
+RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const std::optional<TlsOptions>& tls)
     : m_connection(connection),
       m_ensemble(client::parseConnectString(connection.address.toStdString()).value()),
       m_client(m_ensemble, tls),
@@ -67,19 +65,20 @@ RemoteEnsembleWindow::RemoteEnsembleWindow(const SavedConnection& connection, co
       m_sessions(new RemoteSessionPage(m_client, m_ensemble.servers, tls, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"attachWindow"_s);
-    setWindowTitle(tr("%1 - Quorumscope").arg(abbreviated(connection.title())));
     setUpActions();
     auto* tools = new QHBoxLayout;
     tools->addWidget(m_state, 1);
     if (!connection.backgroundColor().isValid()) tools->addWidget(m_accessLabel);
-    for (QAction* action : {m_allow, m_signIn}) {
+    auto* disconnect = named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
+    connect(disconnect, &QAction::triggered, this, &QWidget::close);
+    for (QAction* action : {m_allow, m_signIn, disconnect}) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(action);
         tools->addWidget(button);
     }
     auto* inner = new QWidget(this);
     inner->setAutoFillBackground(true);
-    vbox(inner, {tools, createServerTable(), {createTabs(), 1}, m_messageLabel});
+    vbox(inner, {tools, {createTabs(tls), 1}, m_messageLabel});
     auto* whole = new QVBoxLayout(this);
     const int frame = connection.backgroundColor().isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
@@ -88,25 +87,23 @@ RemoteEnsembleWindow::RemoteEnsembleWindow(const SavedConnection& connection, co
     whole->addWidget(inner, 1);
     m_messageTimer.setSingleShot(true);
     connect(&m_messageTimer, &QTimer::timeout, m_messageLabel, &QLabel::clear);
-    connect(&m_client, &RemoteClient::stateChanged, this, &RemoteEnsembleWindow::showState);
+    connect(&m_client, &RemoteClient::stateChanged, this, &RemoteEnsemblePage::showState);
     showState();
     setChangesAllowed(false);
-    resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
-    m_znodes->setFocus();
 }
 
-void RemoteEnsembleWindow::setUpActions() {
+void RemoteEnsemblePage::setUpActions() {
     m_allow->setCheckable(true);
     m_allow->setToolTip(tr("The connection is read-only until you turn on this option."));
     m_signIn->setToolTip(
         tr("Authenticate the session with a user name and password to access znodes protected by an ACL."));
-    connect(m_allow, &QAction::toggled, this, &RemoteEnsembleWindow::setChangesAllowed);
+    connect(m_allow, &QAction::toggled, this, &RemoteEnsemblePage::setChangesAllowed);
     connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
-    connect(m_signIn, &QAction::triggered, this, &RemoteEnsembleWindow::showSignInDialog);
+    connect(m_signIn, &QAction::triggered, this, &RemoteEnsemblePage::showSignInDialog);
 }
 
 /// Creates the banner at the top of the frame, which shows the ensemble's name.
-QWidget* RemoteEnsembleWindow::createBanner() {
+QWidget* RemoteEnsemblePage::createBanner() {
     auto* band = named(new QWidget(this), u"attachBand"_s);
     auto* name = new ElidedLabel(band);
     name->setText(m_connection.title());
@@ -122,7 +119,7 @@ QWidget* RemoteEnsembleWindow::createBanner() {
     return band;
 }
 
-QWidget* RemoteEnsembleWindow::createServerTable() {
+QWidget* RemoteEnsemblePage::createServerTable() {
     auto* view = named(new QTableView(this), u"attachServers"_s);
     view->setAccessibleName(tr("Servers"));
     view->setModel(m_servers);
@@ -139,33 +136,52 @@ QWidget* RemoteEnsembleWindow::createServerTable() {
     return view;
 }
 
-QTabWidget* RemoteEnsembleWindow::createTabs() {
+QWidget* RemoteEnsemblePage::createTopology() {
+    auto* out = new QWidget(this);
+    auto* note = new ElidedLabel(out);
+    note->setForegroundRole(QPalette::PlaceholderText);
+    note->setText(
+        tr("Each server is polled every five seconds. The lag is the approximate number of transactions behind the "
+           "leader."));
+    vbox(out, {0, 8, 0, 0}, {{new RemoteTopology(*m_servers, out), 1}, createServerTable(), note});
+    return out;
+}
+
+QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<TlsOptions>& tls) {
     auto* pages = named(new QTabWidget(this), u"attachPages"_s);
     pages->setDocumentMode(true);
     auto* charts = new ServerCharts(namesOf(m_ensemble), this);
+    auto* watches = new RemoteWatchPage(m_ensemble.servers, tls, this);
+    setFocusProxy(pages);
+    pages->addTab(createTopology(), tr("T&opology"));
     pages->addTab(m_znodes, tr("&Znodes"));
     pages->addTab(charts, tr("Cha&rts"));
-    pages->addTab(m_sessions, tr("S&essions"));
+    pages->addTab(m_sessions, tr("Sess&ions"));
+    pages->addTab(watches, tr("&Watches"));
     connect(m_servers, &ServerTableModel::reportReceived, charts,
             qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::addSample));
-    connect(m_znodes, &RemoteZnodePanel::statusMessageChanged, this, &RemoteEnsembleWindow::showMessage);
-    connect(m_znodes, &RemoteZnodePanel::showSessionRequested, this, [this, pages](SessionId session) {
+    connect(m_znodes, &RemoteZnodePanel::statusMessageChanged, this, &RemoteEnsemblePage::showMessage);
+    const auto showSession = [this, pages](SessionId session) {
         pages->setCurrentWidget(m_sessions);
         m_sessions->selectSession(session);
-    });
-    connect(m_sessions, &RemoteSessionPage::znodeRequested, this, [this, pages](const QString& path) {
+    };
+    const auto showZnode = [this, pages](const QString& path) {
         pages->setCurrentWidget(m_znodes);
         m_znodes->goToServerPath(path);
-    });
+    };
+    connect(m_znodes, &RemoteZnodePanel::showSessionRequested, this, showSession);
+    connect(watches, &RemoteWatchPage::sessionRequested, this, showSession);
+    connect(m_sessions, &RemoteSessionPage::znodeRequested, this, showZnode);
+    connect(watches, &RemoteWatchPage::znodeRequested, this, showZnode);
     return pages;
 }
 
-void RemoteEnsembleWindow::setChangesAllowed(bool allowed) {
+void RemoteEnsemblePage::setChangesAllowed(bool allowed) {
     m_accessLabel->setText(allowed ? tr("\u26a0 changes allowed") : tr("read-only"));
     m_znodes->setChangesAllowed(allowed);
 }
 
-void RemoteEnsembleWindow::showState() {
+void RemoteEnsemblePage::showState() {
     m_state->setText(m_client.statusText());
     const QStringList users = userNamesOf(m_client.identities());
     m_signIn->setText(users.isEmpty() ? tr("&Sign in...")
@@ -173,11 +189,12 @@ void RemoteEnsembleWindow::showState() {
 }
 
 /// The password is sent to the server with the next request and is stored only in the session.
-void RemoteEnsembleWindow::showSignInDialog() {
-    auto* dialog = new SignInDialog(userNamesOf(m_client.identities()), this);
+void RemoteEnsemblePage::showSignInDialog() {
+    auto* dialog = new SignInDialog(userNamesOf(m_client.identities()), m_client.isRefused(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &SignInDialog::signOutRequested, this, [this] { m_client.signOut(); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        if (dialog->usesSasl()) return m_client.signInWithSasl(dialog->user(), dialog->password());
         m_client.signIn(dialog->user(), dialog->password(), this, [this](const QString& problem) {
             showMessage(problem);
             m_znodes->reload();
@@ -186,80 +203,33 @@ void RemoteEnsembleWindow::showSignInDialog() {
     dialog->open();
 }
 
-void RemoteEnsembleWindow::showMessage(const QString& message) {
+void RemoteEnsemblePage::showMessage(const QString& message) {
     m_messageLabel->setText(message);
     m_messageTimer.start(MessageTimeoutMs);
 }
 
-void RemoteEnsembleWindow::paintEvent(QPaintEvent* event) {
+void RemoteEnsemblePage::paintEvent(QPaintEvent* event) {
     QWidget::paintEvent(event);
     if (m_connection.backgroundColor().isValid()) QPainter(this).fillRect(rect(), m_connection.backgroundColor());
 }
 
 /// Asks synchronously whether to discard unsaved editor text. Ignoring the close event in order to ask later would
-/// prevent the application from quitting. If a dialog has unsaved input, the dialog shows its own prompt and the window
+/// prevent the application from quitting. If a dialog has unsaved input, the dialog shows its own prompt and the page
 /// stays open.
-void RemoteEnsembleWindow::closeEvent(QCloseEvent* event) {
+void RemoteEnsemblePage::closeEvent(QCloseEvent* event) {
     for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
         if (dialog && !dialog->close()) return event->ignore();
     const QString unsaved = m_znodes->unsavedChangesSummary();
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
-    QMessageBox box(
-        QMessageBox::Question, tr("Unsaved changes"),
-        tr("Close the window for %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),
-        QMessageBox::Cancel, this);
+    QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
+                    tr("Disconnect from %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),
+                    QMessageBox::Cancel, this);
     const QPushButton* discard = box.addButton(tr("Discard"), QMessageBox::DestructiveRole);
     box.setDefaultButton(QMessageBox::Cancel);
     box.exec();
     event->setAccepted(box.clickedButton() == discard);
 }
 
-// --- Opening and closing windows ---
-
-namespace {
-
-ConnectDialog* makeDialog(QWidget* parent) {
-    auto* dialog = new ConnectDialog(parent);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    QObject::connect(dialog, &QDialog::accepted, dialog, [dialog, below = QPointer(parent)] {
-        auto* window = new RemoteEnsembleWindow(dialog->connection(), dialog->tlsOptions());
-        window->show();
-        // If the user double-clicked to close the dialog, the second click raises the main window. Raise the new window
-        // again in that case.
-        QTimer::singleShot(QApplication::doubleClickInterval(), window, [window, below] {
-            if (!below || !below->isActiveWindow()) return;
-            window->raise();
-            window->activateWindow();
-        });
-    });
-    return dialog;
-}
-
-}  // namespace
-
-void showConnectDialog(QWidget* parent) {
-    makeDialog(parent)->open();
-}
-
-bool closeRemoteEnsembleWindows() {
-    QList<QPointer<RemoteEnsembleWindow>> open;  // a window can be deleted while another shows its prompt
-    for (QWidget* each : QApplication::topLevelWidgets())
-        open << qobject_cast<RemoteEnsembleWindow*>(each);
-    return std::ranges::all_of(open, [](RemoteEnsembleWindow* window) { return !window || window->close(); });
-}
-
-void openRemoteEnsembleWindow(const QString& address) {
-    const SavedConnection connection = connectionFor(address);
-    if (!connection.tls.enabled) return (new RemoteEnsembleWindow(connection))->show();
-    const TlsLoadResult loaded = loadTls(connection.tls, {});
-    if (loaded.error.isEmpty()) return (new RemoteEnsembleWindow(connection, loaded.tls))->show();
-    ConnectDialog* dialog = makeDialog(nullptr);
-    dialog->setConnection(connection);
-    QObject::connect(dialog, &QDialog::rejected, qApp, &QCoreApplication::quit);
-    dialog->open();
-    dialog->accept();  // validates the TLS files and shows the resulting error
-}
-
 }  // namespace qs::app
 
-#include "moc_remote_ensemble_window.cpp"
+#include "moc_remote_ensemble_page.cpp"

@@ -1,0 +1,19 @@
+// SASL authentication with the DIGEST-MD5 mechanism (RFC 2831), through GNU SASL. This is what a Java client does if
+// its JAAS configuration names DigestLoginModule. Source: SecurityUtils.createSaslClient() in ZooKeeper 3.8.0.
+#pragma once
+
+#include <string>
+
+#include "engine/client/session/client.h"
+
+namespace qs::app {
+
+struct SaslCredentials {
+    std::string user;
+    std::string password;
+};
+
+/// The mechanism also verifies that the server knows the password. Use it on one thread.
+client::SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials);
+
+}  // namespace qs::app

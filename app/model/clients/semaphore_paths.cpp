@@ -1,0 +1,63 @@
+#include "app/model/clients/semaphore_paths.h"
+
+#include "engine/client/recipes/lock_contender.h"
+
+namespace qs::app {
+
+namespace {
+
+SemaphorePaths curatorPaths(const std::string& path) {
+    const std::string prefix = path == "/" ? path : path + '/';
+    return {path, prefix + "locks", prefix + "leases"};
+}
+
+SemaphorePaths kazooPaths(const std::string& path) {
+    return {path, path + std::string(KazooGateSuffix), path};
+}
+
+bool isCuratorLease(std::string_view name) {
+    return name.find("-lease-") != std::string_view::npos;
+}
+
+/// Curator creates the parent of the leases as a container, and it is empty while nobody holds the semaphore.
+bool hasCuratorLeases(const tree::Tree& tree, const std::string& leases) {
+    const tree::Znode* parent = tree.find(leases);
+    if (!parent) return false;
+    bool out = parent->kind == tree::ZnodeKind::Container;
+    tree.forEachChild(leases, [&out](std::string_view name, const tree::Znode&) {
+        out = isCuratorLease(name);
+        return false;
+    });
+    return out;
+}
+
+/// kazoo never deletes its gate, so the gate may be left over from an earlier use of the path.
+bool hasLockQueue(const tree::Tree& tree, const std::string& path) {
+    bool out = false;
+    tree.forEachChild(path, [&out](std::string_view name, const tree::Znode&) {
+        const auto contender = recipe::parseContender(name);
+        out = contender && contender->kind != recipe::LockContender::Kind::Unknown;
+        return false;
+    });
+    return out;
+}
+
+}  // namespace
+
+SemaphorePaths semaphoreOfLease(const std::string& znode) {
+    const std::string parent(tree::parentPath(znode));
+    const bool isCurator = tree::baseName(parent) == "leases" && isCuratorLease(tree::baseName(znode));
+    return isCurator ? curatorPaths(std::string(tree::parentPath(parent))) : kazooPaths(parent);
+}
+
+std::optional<SemaphorePaths> findSemaphore(const tree::Tree& tree, const std::string& path) {
+    const std::size_t suffixSize = path.ends_with(KazooGateSuffix) ? KazooGateSuffix.size() : 0;
+    SemaphorePaths kazoo = kazooPaths(path.substr(0, path.size() - suffixSize));
+    if (tree.find(kazoo.gate) && !hasLockQueue(tree, kazoo.path)) return kazoo;
+    if (SemaphorePaths own = curatorPaths(path); hasCuratorLeases(tree, own.leases)) return own;
+    if (!path.ends_with("/locks") && !path.ends_with("/leases")) return std::nullopt;
+    SemaphorePaths parent = curatorPaths(std::string(tree::parentPath(path)));
+    return hasCuratorLeases(tree, parent.leases) ? std::optional(std::move(parent)) : std::nullopt;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,95 @@
+// The actions that copy, move, import and export the selected znode or its subtree, along with their dialogs. They work
+// for any ensemble: they read through a TreeReader and write through a WriteBatch.
+#pragma once
+
+#include <QAction>
+#include <QList>
+#include <QObject>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "app/views/znodes/actions/duplicate_or_move_dialog.h"
+#include "app/views/znodes/actions/subtree_file.h"
+#include "app/views/znodes/actions/tree_reader.h"
+#include "app/views/znodes/actions/write_batch.h"
+
+namespace qs::app {
+
+class SubtreeActions : public QObject {
+    Q_OBJECT
+public:
+    /// `selectedZnode` returns the state of the current znode, or null. Dialogs are shown on top of `window`.
+    SubtreeActions(WriteBatch& batch, TreeReader reader, std::function<const tree::Znode*()> selectedZnode,
+                   QWidget* window);
+
+    /// `path` is the current znode, or empty if there is none. `all` lists the selected znodes.
+    void setSelection(const std::string& path, std::vector<std::string> all);
+    /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
+    void setReadOnly(const QString& reason);
+    /// All actions and separators, in the order of the menus.
+    const QList<QAction*>& allActions() const { return m_all; }
+
+    /// Exports the selected subtree to `file`.
+    void exportTo(const QString& file);
+    /// Reads exported znodes from `file` and, once the user confirms, writes them to the ensemble.
+    void importFrom(const QString& file);
+    /// Sets the ACL of all descendants of `path`.
+    void applyAclBelow(const std::string& path, const std::string& acl);
+
+signals:
+    /// Emitted before a request that creates `path` is sent, so that the znode can be selected when it appears.
+    void aboutToCreate(const std::string& path);
+    /// Emitted after the subtree at `from` has been moved to `to`.
+    void subtreeMoved(const std::string& from, const std::string& to);
+    /// Emitted with the contents of a file that the user chose as the selected znode's data.
+    void dataImported(const std::string& bytes);
+    /// Emitted with a message to show in the status line.
+    void statusMessage(const QString& message);
+
+protected:
+    QAction* add(const QString& text, const QString& name, const QKeySequence& keys, std::function<void()> f);
+    void addSeparator();
+    /// Enables the actions that apply to the selection.
+    virtual void refresh();
+    void updateWriteAction(QAction* action, bool possible, const QString& tip);
+    QStringList selectedPaths() const;
+    const tree::Znode* znode() const { return m_path.empty() ? nullptr : m_selectedZnode(); }
+
+    WriteBatch& m_batch;
+    QWidget* const m_window;
+    std::string m_path;
+    std::vector<std::string> m_paths;
+    QList<QAction*> m_all;
+
+private:
+    /// Waits for the subtree behind a progress dialog. Returns nullopt if the user cancels, or after reporting an
+    /// error.
+    std::optional<tree::Tree> readSubtree(const std::string& path);
+    void duplicateOrMove(DuplicateOrMoveDialog::Operation operation);
+    void startRecursiveAcl();
+    void copyData();
+    void writeDataFile();
+    void readDataFile();
+    void copySubtree();
+    void pasteSubtree();
+    void importInto(const std::string& target, SubtreeFile subtree);
+    void promptExport();
+    void promptImport();
+
+    const TreeReader m_reader;
+    const std::function<const tree::Znode*()> m_selectedZnode;
+    /// A path and the requests that apply its ACL to its descendants.
+    LatestAsyncResult<std::pair<std::string, std::vector<command::ClientRequest>>> m_recursiveAcl{
+        [this] { startRecursiveAcl(); }};
+    QString m_readOnly;
+    QList<QAction*> m_readActions;  ///< The actions that only require the znode to exist.
+    QAction* m_copyPath = nullptr;
+    QAction* m_duplicate = nullptr;
+    QAction* m_move = nullptr;
+    QAction* m_pasteTree = nullptr;
+    QAction* m_fromFile = nullptr;
+    QAction* m_import = nullptr;
+};
+
+}  // namespace qs::app

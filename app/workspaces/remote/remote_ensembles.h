@@ -1,0 +1,40 @@
+// Owns the pages of the remote ensembles that the user is connected to. They outlive the main window, which is replaced
+// whenever the user starts another run. The Clusters tab borrows them.
+#pragma once
+
+#include <QList>
+#include <QPointer>
+
+#include "app/workspaces/remote/remote_ensemble_page.h"
+
+namespace qs::app {
+
+class ConnectDialog;
+
+class RemoteEnsembles : public QObject {
+    Q_OBJECT
+public:
+    ~RemoteEnsembles() override;
+
+    /// Returns the page of the ensemble at `address`, or null if the user is not connected to it.
+    RemoteEnsemblePage* find(const QString& address) const;
+    /// Connects with the saved name, color and TLS files. Shows the connect dialog on top of `parent` if a file cannot
+    /// be loaded, for example because the key needs a passphrase. The address must be valid.
+    void connectTo(const QString& address, QWidget* parent);
+    void showConnectDialog(QWidget* parent);
+    /// Closes all pages. Returns false if the user kept one open because of unsaved changes.
+    bool closeAll();
+
+signals:
+    /// Requests that the page for `address` be shown.
+    void showRequested(const QString& address);
+    void pageClosed();
+
+private:
+    ConnectDialog* makeDialog(QWidget* parent);
+    void open(const SavedConnection& connection, const std::optional<TlsOptions>& tls);
+
+    QList<QPointer<RemoteEnsemblePage>> m_pages;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,114 @@
+// Operates the page for a remote ensemble against the Apache servers that test_sasl.py starts. QS_SERVERS lists them.
+#include <QComboBox>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTemporaryDir>
+
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/views/znodes/actions/subtree_actions.h"
+#include "app/workspaces/remote/remote_topology.h"
+#include "tests/support/attach_driver.h"
+#include "tests/support/temporary_settings.h"
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TestRemoteWithSasl : public QObject, test::AttachDriver {
+    Q_OBJECT
+
+    QString state() const { return part<QLabel>("attachState")->text(); }
+    void goTo(const QString& path) {
+        type(path);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path.toStdString(), WaitTimeoutMs);
+    }
+    /// Runs `action`, enters `target` in the dialog that it opens, and confirms.
+    void completeDialog(const std::function<void()>& action, const char* field, const QString& target,
+                        const char* button) {
+        QTimer poll;
+        connect(&poll, &QTimer::timeout, this, [&] {
+            if (!part<QLineEdit>(field)) return;
+            if (part<QLineEdit>(field)->text() != target) part<QLineEdit>(field)->setText(target);
+            part<QPushButton>(button)->click();  // It is enabled once the destination has been checked.
+        });
+        poll.start(20);
+        action();
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), target.toStdString(), WaitTimeoutMs);
+    }
+
+    test::TemporarySettings m_settings;
+
+private slots:
+    void initTestCase() { open(SavedConnection{qEnvironmentVariable("QS_SERVERS")}); }
+    void cleanupTestCase() { delete m_window; }
+
+    void refusalIsExplainedAndFinal() {
+        QTRY_VERIFY_WITH_TIMEOUT(state().contains(u"requires SASL"), WaitTimeoutMs);
+        signIn(u"bob"_s, u"wrong"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(state().contains(u"rejected the SASL user name or password"), qPrintable(state()),
+                                  WaitTimeoutMs);
+        const QString refused = state();
+        QVERIFY(!QTest::qWaitFor([&] { return state() != refused; }, 2500));  // A retry would come after one second.
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+
+    void signsIn() {
+        signIn(u"bob"_s, u"p\"ä ss"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(childNamesOf("/").contains(u"app"_s), qPrintable(state()), WaitTimeoutMs);
+        goTo(u"/app/secret"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(part<QPlainTextEdit>("znodeData")->toPlainText(), u"three"_s, WaitTimeoutMs);
+    }
+
+    void drawsOneLeaderAndItsFollowers() {
+        const auto* topology = m_window->findChild<RemoteTopology*>();
+        QTRY_COMPARE_WITH_TIMEOUT(topology->scene().links.size(), std::size_t{2}, WaitTimeoutMs);
+        QCOMPARE(std::ranges::count(topology->scene().nodes, trace::Role::Leading, &NodeItem::role), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTableModel::Lag).count(u"0"_s), 2, WaitTimeoutMs);
+    }
+
+    void listsWatchesOnRequest() {
+        QCOMPARE(columnOf("attachWatches", 0), QStringList());
+        part<QPushButton>("listWatches")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("watchStatus")->text().endsWith(u" listed."), WaitTimeoutMs);
+        // The page itself watches the znodes that have been selected.
+        QStringList paths = columnOf("attachWatches", 0);
+        paths.sort();
+        QCOMPARE(paths, (QStringList{u"/"_s, u"/app/secret"_s}));
+    }
+
+    void duplicatesExportsImportsAndMoves() {
+        goTo(u"/app"_s);
+        QVERIFY(!part<QAction>("znodeDuplicate")->isEnabled());
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"app.json"_s);
+        auto* actions = m_window->findChild<SubtreeActions*>();
+        actions->exportTo(file);
+        QVERIFY2(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()));
+        allowChanges();
+        completeDialog([&] { part<QAction>("znodeDuplicate")->trigger(); }, "targetPath", u"/copy"_s, "targetConfirm");
+        completeDialog([&] { actions->importFrom(file); }, "importTarget", u"/imported"_s, "importConfirm");
+        goTo(u"/app/plain"_s);
+        completeDialog([&] { part<QAction>("znodeMove")->trigger(); }, "targetPath", u"/moved"_s, "targetConfirm");
+    }
+
+    void setsAclsRecursively() {
+        goTo(u"/imported"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
+        part<QAction>("attachChangeAcl")->trigger();
+        auto* dialog = m_window->findChild<AclDialog*>();
+        for (QPushButton* preset : dialog->findChildren<QPushButton*>())
+            if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
+        part<QAbstractButton>("aclBelow")->setChecked(true);
+        part<QPushButton>("aclSave")->click();
+        auto* question = dialog->findChild<QMessageBox*>();
+        QVERIFY(question);
+        for (QAbstractButton* button : question->buttons())
+            if (question->buttonRole(button) != QMessageBox::RejectRole) button->click();
+        QTRY_COMPARE_WITH_TIMEOUT(statusMessage(), u"Setting ACLs under /imported: done."_s, WaitTimeoutMs);
+    }
+};
+
+QTEST_MAIN(TestRemoteWithSasl)
+
+#include "remote_with_sasl.moc"
