@@ -3,7 +3,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Svg Charts LinguistTool
 find_package(CLI11 REQUIRED)
 find_package(GIF 5.1 REQUIRED GLOBAL)
 find_package(PkgConfig REQUIRED)
-pkg_check_modules(libgsasl REQUIRED IMPORTED_TARGET GLOBAL libgsasl)
+pkg_check_modules(libsasl2 REQUIRED IMPORTED_TARGET GLOBAL libsasl2)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends most of its time in Qt and in the engine. -O1 compiles much faster than -O2.
@@ -37,7 +37,7 @@ qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/confi
 qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants common
           backend/api backend/net backend/local backend/cluster)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net
-          LINKS PkgConfig::libgsasl)
+          LINKS PkgConfig::libsasl2)
 qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/invariants common
           backend/api backend/net)
 qs_module(backend USES engine/base backend/simulator backend/local backend/daemon backend/recording)

@@ -8,6 +8,7 @@ dependencies:
   - binutils=2.46.1
   - cli11=2.7.2
   - cmake=4.4.4
+  - cyrus-sasl=2.1.28
   - fmt=12.2.0
   - font-ttf-dejavu=2.37
   - font-ttf-noto-cjk=2.004
@@ -17,7 +18,6 @@ dependencies:
   - kazoo=2.10.0
   - libdeflate=1.25
   - libgl-devel=1.7.0
-  - libgsasl=2.2.2
   - mimalloc=3.4.1
   - nettle=3.10.1
   - ninja=1.13.2

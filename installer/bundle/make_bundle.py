@@ -95,6 +95,7 @@ def assemble(toolchain, tree, root):
         bundle.add_binary(program)
     for plugin in PLUGINS:
         bundle.add_binary(bundle.copy("lib/qt6/plugins/%s.so" % plugin, bundle.libraries / ("plugins/%s.so" % plugin)))
+    bundle.add_binary(bundle.copy("lib/sasl2/libdigestmd5.so", bundle.libraries / "sasl2/libdigestmd5.so"))
     data = root / "share/quorumscope"
     for font in FONTS:
         bundle.copy("fonts/%s.ttf" % font, data / ("fonts/%s.ttf" % font))

@@ -76,11 +76,11 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
     WORLD_READ WORLD_EXECUTE)
 # dpkg-shlibdeps finds the linked libraries. CPACK_DEBIAN_PACKAGE_DEPENDS lists what the GUI loads at run time: the SVG
-# icon plugin, Qt's translations, and fonts. Without a Chinese font, the Chinese UI shows empty boxes. WenQuanYi Micro
-# Hei is listed first because it is small (1.6 MB, compared with 56 MB for Noto). apt installs it only if none of the
-# other fonts is installed.
+# icon plugin, the DIGEST-MD5 plugin, Qt's translations, and fonts. Without a Chinese font, the Chinese UI shows empty
+# boxes. WenQuanYi Micro Hei is listed first because it is small (1.6 MB, compared with 56 MB for Noto). apt installs it
+# only if none of the other fonts is installed.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.5), qt6-translations-l10n, fonts-dejavu-core, \
-fonts-wqy-microhei | fonts-noto-cjk | fonts-wqy-zenhei | fonts-droid-fallback")
+fonts-wqy-microhei | fonts-noto-cjk | fonts-wqy-zenhei | fonts-droid-fallback, libsasl2-modules")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-wayland")
 include(CPack)

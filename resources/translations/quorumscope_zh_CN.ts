@@ -13250,6 +13250,10 @@ token (czxid) %4</source>
         <source>Not connected. The server has rejected the SASL user name or password.</source>
         <translation>未连接。服务器拒绝了 SASL 用户名或密码。</translation>
     </message>
+    <message>
+        <source>Not connected. Install the DIGEST-MD5 plugin of Cyrus SASL (libsasl2-modules on Debian).</source>
+        <translation>未连接。请安装 Cyrus SASL 的 DIGEST-MD5 插件（在 Debian 上为 libsasl2-modules）。</translation>
+    </message>
 </context>
 <context>
     <name>RemoteEnsemblePage</name>

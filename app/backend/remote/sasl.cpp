@@ -1,50 +1,95 @@
 #include "app/backend/remote/sasl.h"
 
-#include <gsasl.h>
+#include <sasl/sasl.h>
 
+#include <QCoreApplication>
+#include <QFile>
+#include <array>
 #include <memory>
+#include <mutex>
 
 namespace qs::app {
 
 namespace {
 
+constexpr const char* MechanismName = "DIGEST-MD5";
+/// An entry without a function makes the library prompt for the value.
+constexpr std::array<sasl_callback_t, 4> Callbacks{{{SASL_CB_AUTHNAME, nullptr, nullptr},
+                                                    {SASL_CB_PASS, nullptr, nullptr},
+                                                    {SASL_CB_GETREALM, nullptr, nullptr},
+                                                    {SASL_CB_LIST_END, nullptr, nullptr}}};
+
+/// Guards every call into the library, whose connections share state.
+std::mutex libraryMutex;
+
+/// Loads the library's plugins, and returns whether one of them provides the mechanism.
+bool loadMechanism() {
+    const QString bundled = QCoreApplication::applicationDirPath() + QStringLiteral("/../lib/quorumscope/sasl2");
+    if (QFile::exists(bundled)) sasl_set_path(SASL_PATH_TYPE_PLUGIN, QFile::encodeName(bundled).data());
+    if (sasl_client_init(nullptr) != SASL_OK) return false;
+    for (const char** name = sasl_global_listmech(); name && *name; ++name)
+        if (std::string_view(*name) == MechanismName) return true;
+    return false;
+}
+
 class DigestMd5 {
 public:
     explicit DigestMd5(SaslCredentials credentials) : m_credentials(std::move(credentials)) {}
+    ~DigestMd5() {
+        const std::lock_guard lock(libraryMutex);
+        sasl_dispose(&m_connection);
+    }
+    Q_DISABLE_COPY_MOVE(DigestMd5)
 
     client::SaslStep step(const std::optional<std::string>& challenge) {
-        if (!challenge) start();
-        if (!m_session) return {};
-        const std::string input = challenge.value_or(std::string());
-        char* output = nullptr;
-        std::size_t size = 0;
-        const int status = gsasl_step(m_session.get(), input.c_str(), input.size(), &output, &size);
-        if (status != GSASL_OK && status != GSASL_NEEDS_MORE) return {};
-        const std::unique_ptr<char, decltype(&gsasl_free)> owner(output, gsasl_free);
-        if (status == GSASL_OK) return {client::SaslStep::Status::Complete};
-        return {client::SaslStep::Status::Continue, output ? std::string(output, size) : std::string()};
+        if (!isDigestMd5Available()) return {};
+        const std::lock_guard lock(libraryMutex);
+        if (!challenge) return start();
+        const char* token = nullptr;
+        unsigned size = 0;
+        int status = SASL_INTERACT;
+        for (sasl_interact_t* prompts = nullptr; status == SASL_INTERACT;) {
+            answer(prompts);
+            status = sasl_client_step(m_connection, challenge->c_str(), static_cast<unsigned>(challenge->size()),
+                                      &prompts, &token, &size);
+        }
+        if (status == SASL_OK) return {client::SaslStep::Status::Complete};
+        if (status != SASL_CONTINUE) return {};
+        return {client::SaslStep::Status::Continue, token ? std::string(token, size) : std::string()};
     }
 
 private:
-    /// Leaves m_session null if the library lacks the mechanism.
-    void start() {
-        m_session.reset();
-        if (Gsasl* library = nullptr; !m_library && gsasl_init(&library) == GSASL_OK) m_library.reset(library);
-        Gsasl_session* session = nullptr;
-        if (!m_library || gsasl_client_start(m_library.get(), "DIGEST-MD5", &session) != GSASL_OK) return;
-        m_session.reset(session);
-        gsasl_property_set(session, GSASL_AUTHID, m_credentials.user.c_str());
-        gsasl_property_set(session, GSASL_PASSWORD, m_credentials.password.c_str());
-        gsasl_property_set(session, GSASL_SERVICE, "zookeeper");
-        gsasl_property_set(session, GSASL_HOSTNAME, "zk-sasl-md5");  // ZooKeeper uses this name for every server.
+    /// The first token is empty, because ZooKeeper does not accept an initial response.
+    client::SaslStep start() {
+        sasl_dispose(&m_connection);
+        // ZooKeeper uses the same name for every server.
+        if (sasl_client_new("zookeeper", "zk-sasl-md5", nullptr, nullptr, Callbacks.data(), 0, &m_connection) !=
+                SASL_OK ||
+            sasl_client_start(m_connection, MechanismName, nullptr, nullptr, nullptr, nullptr) != SASL_CONTINUE)
+            return {};
+        return {client::SaslStep::Status::Continue};
+    }
+
+    void answer(sasl_interact_t* prompts) const {
+        for (; prompts && prompts->id != SASL_CB_LIST_END; ++prompts) {
+            std::string_view text = prompts->defresult ? prompts->defresult : "";
+            if (prompts->id == SASL_CB_AUTHNAME) text = m_credentials.user;
+            if (prompts->id == SASL_CB_PASS) text = m_credentials.password;
+            prompts->result = text.data();
+            prompts->len = static_cast<unsigned>(text.size());
+        }
     }
 
     const SaslCredentials m_credentials;
-    std::unique_ptr<Gsasl, decltype(&gsasl_done)> m_library{nullptr, gsasl_done};
-    std::unique_ptr<Gsasl_session, decltype(&gsasl_finish)> m_session{nullptr, gsasl_finish};
+    sasl_conn_t* m_connection = nullptr;
 };
 
 }  // namespace
+
+bool isDigestMd5Available() {
+    static const bool isAvailable = loadMechanism();
+    return isAvailable;
+}
 
 client::SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials) {
     return std::bind_front(&DigestMd5::step, std::make_shared<DigestMd5>(credentials));

@@ -154,6 +154,8 @@ QString RemoteClient::statusText() const {
         return tr("The ensemble requires SASL authentication. Click Sign in.");
     if (m_refusal == tree::ErrorCode::Unimplemented)
         return tr("Not connected. The server does not offer SASL, or has rejected the credentials.");
+    if (isRefused() && !isDigestMd5Available())
+        return tr("Not connected. Install the DIGEST-MD5 plugin of Cyrus SASL (libsasl2-modules on Debian).");
     if (isRefused()) return tr("Not connected. The server has rejected the SASL user name or password.");
     if (m_server && m_isReadOnly) return tr("Connected to %1 in read-only mode (no quorum).").arg(serverName(m_server));
     if (m_server) return tr("Connected to %1.").arg(serverName(m_server));
