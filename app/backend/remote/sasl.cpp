@@ -4,6 +4,7 @@
 
 #include <QCoreApplication>
 #include <QFile>
+#include <QRegularExpression>
 #include <array>
 #include <memory>
 #include <mutex>
@@ -32,6 +33,17 @@ bool loadMechanism() {
     return false;
 }
 
+/// Returns whether the text has the form of the server's first message (index 0) or its second. The plugin of Cyrus
+/// SASL 2.1.28 overflows a buffer if a value needs escaping, and crashes if the second message comes first.
+bool isWellFormed(const std::string& challenge, int index) {
+    constexpr std::size_t MaxSize = 2048;  // RFC 2831, section 2.1.1
+    static const QRegularExpression First(
+        QStringLiteral(R"(\A(?!(?i)rspauth)([a-zA-Z-]+=(?:[\w.-]+|"[^"\\\x00-\x1f]*"))(?:,(?1))*\z)"));
+    static const QRegularExpression Second(QStringLiteral(R"(\Arspauth=[0-9a-f]{32}\z)"));
+    return challenge.size() < MaxSize && index < 2 &&
+           (index == 0 ? First : Second).match(QString::fromStdString(challenge)).hasMatch();
+}
+
 class DigestMd5 {
 public:
     explicit DigestMd5(SaslCredentials credentials) : m_credentials(std::move(credentials)) {}
@@ -45,6 +57,7 @@ public:
         if (!isDigestMd5Available()) return {};
         const std::lock_guard lock(libraryMutex);
         if (!challenge) return start();
+        if (!isWellFormed(*challenge, m_challengeCount++)) return {};
         const char* token = nullptr;
         unsigned size = 0;
         int status = SASL_INTERACT;
@@ -61,6 +74,7 @@ public:
 private:
     /// The first token is empty, because ZooKeeper does not accept an initial response.
     client::SaslStep start() {
+        m_challengeCount = 0;
         sasl_dispose(&m_connection);
         // ZooKeeper uses the same name for every server.
         if (sasl_client_new("zookeeper", "zk-sasl-md5", nullptr, nullptr, Callbacks.data(), 0, &m_connection) !=
@@ -82,6 +96,7 @@ private:
 
     const SaslCredentials m_credentials;
     sasl_conn_t* m_connection = nullptr;
+    int m_challengeCount = 0;
 };
 
 }  // namespace

@@ -116,8 +116,9 @@ void applyWatches(LockState& state, std::size_t position, const ContenderZnode& 
     LockEntry& entry = state.queue[position];
     std::set<std::size_t> later;
     forEachWatch(entry.session, index, [&](const std::string& path, tree::WatcherType, const WatchSpan& watch) {
-        const auto watched =
-            tree::parentPath(path) == state.path ? positions.find(tree::baseName(path)) : positions.end();
+        const auto watched = !path.empty() && tree::parentPath(path) == state.path
+                                 ? positions.find(tree::baseName(path))
+                                 : positions.end();
         if (watched == positions.end()) return;
         // A session can have several entries, each with its own watch.
         if (watched->second < position) {

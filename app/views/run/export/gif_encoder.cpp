@@ -30,6 +30,7 @@ struct GifPalette {
 
 GifPalette paletteFor(const std::unordered_map<QRgb, int>& counts) {
     std::vector<std::pair<int, QRgb>> byCount;
+    byCount.reserve(counts.size());
     for (const auto& [color, count] : counts)
         byCount.emplace_back(count, color);
     std::ranges::sort(byCount, std::greater());
