@@ -205,7 +205,10 @@ Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set) {
     for (const auto& [key, entries] : byKey) {
         const bool isCommon =
             std::ranges::count(entries, entries.first().value, &ConfigEntry::value) == std::ssize(set.servers);
-        out += isCommon ? QList<ConfigEntry>{{key, entries.first().value}} : entries;
+        if (isCommon)
+            out.append(ConfigEntry{key, entries.first().value});
+        else
+            out += entries;
     }
     return out;
 }

@@ -1,5 +1,7 @@
 #include "app/model/store/txn_text.h"
 
+#include <fmt/ranges.h>
+
 #include <QTime>
 #include <algorithm>
 
