@@ -5852,7 +5852,7 @@ is running</source>
         <translation>不是十六进制数字（0-9、a-f）</translation>
     </message>
     <message>
-        <source>%1 has no such character</source>
+        <source>%1 cannot encode this character</source>
         <translation>%1 中没有此字符</translation>
     </message>
 </context>
@@ -5963,16 +5963,16 @@ is running</source>
         <translation>按 %1 解码后，数据不是可编辑的文本。</translation>
     </message>
     <message>
-        <source>The text has a character that its encoding lacks.</source>
-        <translation>文本中含有其编码不支持的字符。</translation>
-    </message>
-    <message>
         <source>Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select another encoding or Hex to edit the data.</source>
         <translation>只读：数据不是 UTF-8，或含有文本编辑器无法保留的空白字符。请选择其他编码或十六进制来编辑数据。</translation>
     </message>
     <message>
         <source>Read-only. Compressed text of up to 1 MiB can be edited as Text, and other data as Hex.</source>
         <translation>只读。不超过 1 MiB 的压缩文本可按文本编辑，其他数据可按十六进制编辑。</translation>
+    </message>
+    <message>
+        <source>The selected encoding cannot represent all of the text.</source>
+        <translation>文本中含有其编码不支持的字符。</translation>
     </message>
 </context>
 <context>
@@ -8553,10 +8553,6 @@ token (czxid) %4</source>
         <translation>目前没有客户端拥有此 znode。%1。</translation>
     </message>
     <message>
-        <source>a semaphore, which the owners of the leases hold</source>
-        <translation>信号量，由各租约的所有者持有</translation>
-    </message>
-    <message>
         <source>the owner of this ephemeral znode is assumed to be the leader</source>
         <translation>假定此临时 znode 的所有者是 Leader</translation>
     </message>
@@ -8592,6 +8588,10 @@ token (czxid) %4</source>
     <message>
         <source>The leader must send this token with each write. Your database must reject lower tokens.</source>
         <translation>Leader 每次写入都必须携带此令牌。数据库必须拒绝令牌值更小的写入。</translation>
+    </message>
+    <message>
+        <source>a semaphore, held by the lease owners</source>
+        <translation>信号量，由各租约的所有者持有</translation>
     </message>
 </context>
 <context>
@@ -19044,18 +19044,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>持久递归</translation>
     </message>
     <message>
-        <source>the server has reported an internal error</source>
-        <translation>服务器报告了内部错误</translation>
-    </message>
-    <message>
-        <source>an earlier operation of the same multi has failed</source>
-        <translation>同一 multi 中较早的操作已失败</translation>
-    </message>
-    <message>
-        <source>the server has found its data to be inconsistent</source>
-        <translation>服务器发现其数据不一致</translation>
-    </message>
-    <message>
         <source>the server could not decode the request</source>
         <translation>服务器无法解码该请求</translation>
     </message>
@@ -19080,32 +19068,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>另一个重新配置正在进行</translation>
     </message>
     <message>
-        <source>the server has reported an API error</source>
-        <translation>服务器报告了 API 错误</translation>
-    </message>
-    <message>
-        <source>the client has specified an invalid callback</source>
-        <translation>客户端指定了无效的回调</translation>
-    </message>
-    <message>
-        <source>authentication has failed</source>
-        <translation>认证失败</translation>
-    </message>
-    <message>
-        <source>the session has moved to another server</source>
-        <translation>会话已转移到另一台服务器</translation>
-    </message>
-    <message>
         <source>the server is in read-only mode</source>
         <translation>服务器处于只读模式</translation>
     </message>
     <message>
         <source>a local session cannot create ephemeral znodes</source>
         <translation>本地会话不能创建临时 znode</translation>
-    </message>
-    <message>
-        <source>the request has timed out</source>
-        <translation>请求已超时</translation>
     </message>
     <message>
         <source>reconfiguration is disabled</source>
@@ -19120,12 +19088,44 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>将超出该子树的配额</translation>
     </message>
     <message>
-        <source>the server is overloaded and has dropped the request</source>
-        <translation>服务器过载，已丢弃该请求</translation>
-    </message>
-    <message>
         <source>the connection was lost</source>
         <translation>连接丢失</translation>
+    </message>
+    <message>
+        <source>the server reported an internal error</source>
+        <translation>服务器报告了内部错误</translation>
+    </message>
+    <message>
+        <source>an earlier operation of the same multi failed</source>
+        <translation>同一 multi 中较早的操作已失败</translation>
+    </message>
+    <message>
+        <source>the server found inconsistent data</source>
+        <translation>服务器发现其数据不一致</translation>
+    </message>
+    <message>
+        <source>the server reported an API error</source>
+        <translation>服务器报告了 API 错误</translation>
+    </message>
+    <message>
+        <source>the client specified an invalid callback</source>
+        <translation>客户端指定了无效的回调</translation>
+    </message>
+    <message>
+        <source>authentication failed</source>
+        <translation>认证失败</translation>
+    </message>
+    <message>
+        <source>the session moved to another server</source>
+        <translation>会话已转移到另一台服务器</translation>
+    </message>
+    <message>
+        <source>the request timed out</source>
+        <translation>请求已超时</translation>
+    </message>
+    <message>
+        <source>the server was overloaded and dropped the request</source>
+        <translation>服务器过载，已丢弃该请求</translation>
     </message>
 </context>
 </TS>

@@ -193,11 +193,11 @@ QString errorReasonText(tree::ErrorCode error) {
         case tree::ErrorCode::NoWatcher:
             return ZnodeText::tr("this client has no watch on that path");
         case tree::ErrorCode::SystemError:
-            return ZnodeText::tr("the server has reported an internal error");
+            return ZnodeText::tr("the server reported an internal error");
         case tree::ErrorCode::RuntimeInconsistency:
-            return ZnodeText::tr("an earlier operation of the same multi has failed");
+            return ZnodeText::tr("an earlier operation of the same multi failed");
         case tree::ErrorCode::DataInconsistency:
-            return ZnodeText::tr("the server has found its data to be inconsistent");
+            return ZnodeText::tr("the server found inconsistent data");
         case tree::ErrorCode::MarshallingError:
             return ZnodeText::tr("the server could not decode the request");
         case tree::ErrorCode::Unimplemented:
@@ -211,19 +211,19 @@ QString errorReasonText(tree::ErrorCode error) {
         case tree::ErrorCode::ReconfigInProgress:
             return ZnodeText::tr("another reconfiguration is in progress");
         case tree::ErrorCode::ApiError:
-            return ZnodeText::tr("the server has reported an API error");
+            return ZnodeText::tr("the server reported an API error");
         case tree::ErrorCode::InvalidCallback:
-            return ZnodeText::tr("the client has specified an invalid callback");
+            return ZnodeText::tr("the client specified an invalid callback");
         case tree::ErrorCode::AuthFailed:
-            return ZnodeText::tr("authentication has failed");
+            return ZnodeText::tr("authentication failed");
         case tree::ErrorCode::SessionMoved:
-            return ZnodeText::tr("the session has moved to another server");
+            return ZnodeText::tr("the session moved to another server");
         case tree::ErrorCode::NotReadOnly:
             return ZnodeText::tr("the server is in read-only mode");
         case tree::ErrorCode::EphemeralOnLocalSession:
             return ZnodeText::tr("a local session cannot create ephemeral znodes");
         case tree::ErrorCode::RequestTimeout:
-            return ZnodeText::tr("the request has timed out");
+            return ZnodeText::tr("the request timed out");
         case tree::ErrorCode::ReconfigDisabled:
             return ZnodeText::tr("reconfiguration is disabled");
         case tree::ErrorCode::SessionClosedRequireSaslAuth:
@@ -231,7 +231,7 @@ QString errorReasonText(tree::ErrorCode error) {
         case tree::ErrorCode::QuotaExceeded:
             return ZnodeText::tr("the quota of the subtree would be exceeded");
         case tree::ErrorCode::Throttled:
-            return ZnodeText::tr("the server is overloaded and has dropped the request");
+            return ZnodeText::tr("the server was overloaded and dropped the request");
         case tree::ErrorCode::Ok:
             break;
     }
@@ -239,7 +239,7 @@ QString errorReasonText(tree::ErrorCode error) {
     constexpr tree::ErrorCode ConnectionLoss{-4};
     constexpr tree::ErrorCode OperationTimeout{-7};
     if (error == ConnectionLoss) return ZnodeText::tr("the connection was lost");
-    if (error == OperationTimeout) return ZnodeText::tr("the request has timed out");
+    if (error == OperationTimeout) return ZnodeText::tr("the request timed out");
     return QString::fromStdString(tree::toString(error));
 }
 

@@ -106,7 +106,7 @@ private:
     bool isSingleZnode() const { return m_lock.kind == LockState::Kind::SingleZnode; }
 
     QString ruleText() const {
-        if (m_lock.kind == LockState::Kind::Semaphore) return tr("a semaphore, which the owners of the leases hold");
+        if (m_lock.kind == LockState::Kind::Semaphore) return tr("a semaphore, held by the lease owners");
         if (isSingleZnode())
             return isElection() ? tr("the owner of this ephemeral znode is assumed to be the leader")
                                 : tr("the owner of this ephemeral znode is assumed to hold the lock");

@@ -192,7 +192,7 @@ std::optional<SyntaxError> findEncodingError(const QString& text, const QByteArr
     qsizetype good = 0;
     for (qsizetype bad = text.size(); good + 1 < bad;)
         (canEncode((good + bad) / 2) ? good : bad) = (good + bad) / 2;
-    return errorAt(text, good, FormatText::tr("%1 has no such character").arg(QString::fromLatin1(encoding)));
+    return errorAt(text, good, FormatText::tr("%1 cannot encode this character").arg(QString::fromLatin1(encoding)));
 }
 
 QString formattedXml(const QString& text) {

@@ -262,7 +262,7 @@ void DataPane::changeEncoding(const QByteArray& encoding) {
 QString DataPane::invalidTextReason() const {
     if (m_text->displayOptions().format == DataFormat::Hex)
         return tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte.");
-    return tr("The text has a character that its encoding lacks.");
+    return tr("The selected encoding cannot represent all of the text.");
 }
 
 void DataPane::rejectFormat(const QString& reason) {
