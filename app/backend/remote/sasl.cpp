@@ -37,11 +37,11 @@ bool loadMechanism() {
 /// SASL 2.1.28 overflows a buffer if a value needs escaping, and crashes if the second message comes first.
 bool isWellFormed(const std::string& challenge, int index) {
     constexpr std::size_t MaxSize = 2048;  // RFC 2831, section 2.1.1
-    static const QRegularExpression First(
+    static const QRegularExpression first(
         QStringLiteral(R"(\A(?!(?i)rspauth)([a-zA-Z-]+=(?:[\w.-]+|"[^"\\\x00-\x1f]*"))(?:,(?1))*\z)"));
-    static const QRegularExpression Second(QStringLiteral(R"(\Arspauth=[0-9a-f]{32}\z)"));
+    static const QRegularExpression second(QStringLiteral(R"(\Arspauth=[0-9a-f]{32}\z)"));
     return challenge.size() < MaxSize && index < 2 &&
-           (index == 0 ? First : Second).match(QString::fromStdString(challenge)).hasMatch();
+           (index == 0 ? first : second).match(QString::fromStdString(challenge)).hasMatch();
 }
 
 class DigestMd5 {

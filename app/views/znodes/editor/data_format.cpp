@@ -141,14 +141,14 @@ DataFormat detectFormat(const std::string& bytes) {
     return DataFormat::Text;
 }
 
-QString toDisplayText(const std::string& bytes, DataDisplayOptions view) {
+QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {
     if (view.format == DataFormat::Hex) return toHexText(bytes);
     if (view.envelope != DataEnvelope())
         return toDisplayText(unwrap(bytes, view.envelope).value(), {view.format, view.isPrettyPrinted});
     return QString::fromStdString(view.isPrettyPrinted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
 }
 
-std::optional<std::string> fromDisplayText(const QString& text, DataDisplayOptions view, const std::string& before) {
+std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view, const std::string& before) {
     if (view.format == DataFormat::Hex) return fromHexText(text);
     if (view.envelope != DataEnvelope()) {
         const std::optional<std::string> old = unwrap(before, view.envelope);

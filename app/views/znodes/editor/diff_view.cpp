@@ -47,7 +47,7 @@ void centerOn(LongLineEdit& edit, int line, int column) {
 
 DiffView::DiffView(const std::vector<const std::string*>& values, DataDisplayOptions wanted, QWidget* parent)
     : QWidget(parent),
-      m_view(wanted),
+      m_view(std::move(wanted)),
       m_count(named(new Label(this), u"differenceCount"_s)),
       m_splitter(new QSplitter(this)) {
     for (const std::string* value : values) {

@@ -16,7 +16,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-MergeDialog::MergeDialog(const QString& path, MergeInputs sides, DataDisplayOptions view, QWidget* parent)
+MergeDialog::MergeDialog(const QString& path, MergeInputs sides, const DataDisplayOptions& view, QWidget* parent)
     : QDialog(parent),
       m_sides(std::move(sides)),
       m_panes(new DiffView({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),

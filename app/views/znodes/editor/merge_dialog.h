@@ -30,7 +30,7 @@ class MergeDialog : public QDialog {
 public:
     enum class Choice { None, SaveMerged, TakeTheirs, Overwrite };
 
-    MergeDialog(const QString& path, MergeInputs sides, DataDisplayOptions view, QWidget* parent = nullptr);
+    MergeDialog(const QString& path, MergeInputs sides, const DataDisplayOptions& view, QWidget* parent = nullptr);
 
     Choice choice() const { return m_choice; }
     /// Returns the data to save. choice() must be SaveMerged or Overwrite.

@@ -11,7 +11,7 @@ namespace {
 
 constexpr int DebounceMs = 400;
 
-std::optional<SyntaxError> syntaxErrorIn(const QString& text, DataDisplayOptions view) {
+std::optional<SyntaxError> syntaxErrorIn(const QString& text, const DataDisplayOptions& view) {
     // Longer text is not validated. No znode's data is this long, even when shown as hex.
     constexpr qsizetype MaxValidatedLength = 4 << 20;
     if (text.size() > MaxValidatedLength) return std::nullopt;
@@ -34,7 +34,7 @@ ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : LongLineEdit(parent) {
     connect(this, &LongLineEdit::textChanged, this, &ZnodeDataEdit::onTextChanged);
 }
 
-ZnodeDataEdit::Origin ZnodeDataEdit::originOf(const std::string& bytes, DataDisplayOptions view) {
+ZnodeDataEdit::Origin ZnodeDataEdit::originOf(const std::string& bytes, const DataDisplayOptions& view) {
     return {view, bytes,
             view.isPrettyPrinted || (view.format == DataFormat::Json &&
                                      isSingleLineJson(unwrap(bytes, view.envelope).value_or(std::string())))};
@@ -59,7 +59,7 @@ void ZnodeDataEdit::setConverted(const QString& text, const std::optional<std::s
     scheduleConversion(0);
 }
 
-void ZnodeDataEdit::showBytes(const std::string& bytes, DataDisplayOptions view) {
+void ZnodeDataEdit::showBytes(const std::string& bytes, const DataDisplayOptions& view) {
     const QString text = toDisplayText(bytes, view);
     resetText(text, originOf(bytes, view));
     setConverted(text, bytes);
@@ -70,7 +70,7 @@ void ZnodeDataEdit::showDraft(const DataDraft& draft) {
     setConverted(draft.text, draft.bytes);
 }
 
-void ZnodeDataEdit::editBytes(const std::string& bytes, DataDisplayOptions view) {
+void ZnodeDataEdit::editBytes(const std::string& bytes, const DataDisplayOptions& view) {
     const QString text = toDisplayText(bytes, view);
     if (text != (m_isConverted ? m_conversion.text : this->text())) {
         const QSignalBlocker quiet(this);
@@ -107,7 +107,7 @@ void ZnodeDataEdit::invalidate() {
     m_isAsyncConversionCurrent = false;
 }
 
-ZnodeDataEdit::Validation ZnodeDataEdit::validateText(const QString& text, DataDisplayOptions view) {
+ZnodeDataEdit::Validation ZnodeDataEdit::validateText(const QString& text, const DataDisplayOptions& view) {
     const auto syntaxError = syntaxErrorIn(text, view);
     return {syntaxError, view.format == DataFormat::Xml && !syntaxError ? formattedXml(text) : QString()};
 }

@@ -20,9 +20,9 @@ public:
     explicit ZnodeDataEdit(QWidget* parent = nullptr);
 
     /// Shows `bytes` with the display options `view`. The bytes must meet the requirements of toDisplayText().
-    void showBytes(const std::string& bytes, DataDisplayOptions view);
+    void showBytes(const std::string& bytes, const DataDisplayOptions& view);
     /// Like showBytes(), but undoable. Emits changed().
-    void editBytes(const std::string& bytes, DataDisplayOptions view);
+    void editBytes(const std::string& bytes, const DataDisplayOptions& view);
     void showDraft(const DataDraft& draft);
     DataDraft draft() const;
     /// Records that the current text has been saved. `bytes` must equal bytes().
@@ -63,12 +63,12 @@ private:
         std::optional<SyntaxError> syntaxError;
         QString prettyXml;
     };
-    static Validation validateText(const QString& text, DataDisplayOptions view);
+    static Validation validateText(const QString& text, const DataDisplayOptions& view);
     /// Converts and validates short text immediately, and long text after `delayMs`.
     void scheduleConversion(int delayMs);
     void convertAsync();
     void invalidate();
-    static Origin originOf(const std::string& bytes, DataDisplayOptions view);
+    static Origin originOf(const std::string& bytes, const DataDisplayOptions& view);
     const Origin& origin() const { return m_origins.at(m_tag); }
     void resetText(const QString& text, Origin origin);
     void setConverted(const QString& text, const std::optional<std::string>& bytes);
