@@ -11,6 +11,7 @@
 #include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
+#include "app/ui/widgets/disconnect_children.h"
 
 namespace qs::app {
 
@@ -62,6 +63,10 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
     connect(&m_preferences, &Preferences::changed, this, &SettingsDialog::refresh);
     connect(&m_theme, &ThemeManager::themeChanged, this, &SettingsDialog::refresh);
     refresh();
+}
+
+SettingsDialog::~SettingsDialog() {
+    disconnectChildren(*this);
 }
 
 QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,

@@ -18,6 +18,7 @@ class SettingsDialog : public QDialog {
     Q_OBJECT
 public:
     SettingsDialog(Preferences& preferences, ThemeManager& theme, LanguageManager& language, QWidget* parent = nullptr);
+    ~SettingsDialog() override;
 
 private:
     QComboBox* makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,

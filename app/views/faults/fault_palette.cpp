@@ -14,6 +14,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/disconnect_children.h"
 #include "app/views/faults/network_shapes.h"
 #include "engine/base/result.h"
 
@@ -87,6 +88,10 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
     connect(&m_view, &ViewState::selectionChanged, this, &FaultPalette::syncSelection);
     selectTool(FaultTool::Cut);
     refreshShapes();
+}
+
+FaultPalette::~FaultPalette() {
+    disconnectChildren(*this);
 }
 
 // --- Tools ---------------------------------------------------------------------------------------------------------

@@ -28,6 +28,7 @@ class FaultPalette : public QWidget {
     Q_OBJECT
 public:
     FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent = nullptr);
+    ~FaultPalette() override;
 
     void selectTool(FaultTool tool);
     /// Enables or disables the selected tool and the shape buttons, based on the state at the displayed time.

@@ -18,6 +18,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/disconnect_children.h"
 #include "app/workspaces/recipes/code_panel.h"
 #include "app/workspaces/recipes/herd_panel.h"
 
@@ -97,6 +98,10 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
         const bool isPaused = m_context.live.speedSetting().paused;
         if (std::exchange(m_wasPaused, isPaused) != isPaused) refresh();
     });
+}
+
+RecipePage::~RecipePage() {
+    disconnectChildren(*this);
 }
 
 // --- Recipe selection ---

@@ -42,6 +42,7 @@ class RecipePage : public QWidget {
 public:
     RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
                QWidget* parent = nullptr);
+    ~RecipePage() override;
 
     /// Shows `path` as the recipe, whether or not it has been detected there.
     void showPath(command::Recipe recipe, const std::string& path);

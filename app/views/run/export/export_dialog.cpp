@@ -15,6 +15,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/disconnect_children.h"
 #include "app/ui/widgets/file_dialog.h"
 
 namespace qs::app {
@@ -82,6 +83,10 @@ ExportDialog::ExportDialog(const ViewContext& context, const TimeBandIndex& time
         ->button(static_cast<int>(context.run.viewState.isSequenceDiagramShown() && !view ? Content::SequenceDiagram
                                                                                           : Content::View))
         ->setChecked(true);
+}
+
+ExportDialog::~ExportDialog() {
+    disconnectChildren(*this);
 }
 
 QWidget* ExportDialog::createOptions() {

@@ -23,6 +23,7 @@ public:
     /// deletes itself when it closes.
     ExportDialog(const ViewContext& context, const TimeBandIndex& timeline, QWidget* view, const QString& title,
                  QWidget* parent);
+    ~ExportDialog() override;
 
     /// Cancels a running export, or else closes the dialog.
     void reject() override;

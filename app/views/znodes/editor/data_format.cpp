@@ -148,7 +148,8 @@ QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) 
     return QString::fromStdString(view.isPrettyPrinted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
 }
 
-std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view, const std::string& before) {
+std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view,
+                                           const std::string& before) {
     if (view.format == DataFormat::Hex) return fromHexText(text);
     if (view.envelope != DataEnvelope()) {
         const std::optional<std::string> old = unwrap(before, view.envelope);

@@ -49,7 +49,8 @@ DataFormat detectFormat(const std::string& bytes);
 QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view);
 /// The inverse of toDisplayText(). Unedited parts keep the line endings and JSON whitespace of `before`, the bytes from
 /// which the text was created. Returns nullopt if `text` is not valid hex, or has a character that the encoding lacks.
-std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view, const std::string& before);
+std::optional<std::string> fromDisplayText(const QString& text, const DataDisplayOptions& view,
+                                           const std::string& before);
 
 struct SyntaxError {
     int line = 1;    ///< 1-based.
