@@ -29,7 +29,7 @@ LockStatusBar::LockStatusBar(const ViewContext& context, const std::function<voi
 }
 
 QString LockStatusBar::holdersText(const LockState& lock) {
-    constexpr qsizetype MaxNames = 4;
+    constexpr qsizetype MaxListedHolders = 4;
     const QString path = abbreviated(toQString(lock.path));
     QStringList holders;
     QString dataText;
@@ -41,7 +41,7 @@ QString LockStatusBar::holdersText(const LockState& lock) {
     if (const QString deadlock = describeDeadlock(lock); holders.isEmpty())
         return deadlock.isEmpty() ? tr("Lock %1 is not held.").arg(path)
                                   : tr("Lock %1 is not held (%2).").arg(path, deadlock);
-    if (holders.size() > MaxNames)
+    if (holders.size() > MaxListedHolders)
         return tr("%n client(s) share lock %1.", nullptr, static_cast<int>(holders.size())).arg(path);
     if (holders.size() > 1) return tr("%1 share lock %2.").arg(QLocale().createSeparatedList(holders), path);
     if (dataText.isEmpty()) return tr("%1 holds lock %2.").arg(holders.first(), path);
