@@ -12,7 +12,7 @@ from servers import Servers, ask
 from wire import EPHEMERAL, Session, auth, create, delete, multi, set_data, set_watches, text, watch
 
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_ACL, PING, MULTI = 1, 2, 3, 4, 5, 6, 11, 14
-AUTH, SET_WATCHES, COUNT = 100, 101, 104
+AUTH, SET_WATCHES, COUNT, CLOSE_SESSION = 100, 101, 104, -11
 TIMEOUT_MS = 60000
 
 
@@ -112,6 +112,9 @@ class Greedy(unittest.TestCase):
                 link.sendall(handshake + struct.pack(">iii", 8, -2, PING) * 5000)
                 with link.makefile("rb") as responses:
                     self.assertEqual(len(responses.read(41 + 20 * 5000)), 41 + 20 * 5000)
+                    # An open session would expire during a later test, and shift the zxids that it compares.
+                    link.sendall(struct.pack(">iii", 8, 1, CLOSE_SESSION))
+                    self.assertEqual(struct.unpack(">iiqi", responses.read(20))[1::2], (1, 0))
 
     def test_apache_follower_syncs_large_writes_despite_idle_connections(self):
         """The Apache follower verifies each transaction's digest against its own data tree."""
