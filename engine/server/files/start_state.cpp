@@ -3,12 +3,26 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/server/files/ensemble_files.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/pre_standalone_backup.h"
 
 namespace qs::host {
+
+Result<NodeId> readServerId(const config::ZooConfig& config) {
+    if (!config.isEnsemble()) return NodeId{1};
+    const std::string file = (std::filesystem::path(config.dataDir) / "myid").string();
+    const auto text = io::readFile(file, io::MaxConfigBytes);
+    if (!text) return text.error();
+    const auto read = config::parseMyId(*text, file);
+    if (!read) return read.error();
+    if (read->warning) logLine(LogLevel::Warn, read->warning->message());
+    if (!config.ensemble.servers.contains(read->id))
+        return Error{file, "no entry for server." + toString(read->id) + " in zoo.cfg"};
+    return read->id;
+}
 
 node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs) {
     node::ReplicaConfig out;

@@ -10,6 +10,9 @@
 
 namespace qs::host {
 
+/// Returns the ID in dataDir/myid, or 1 for a standalone server. Fails if the configuration does not list that ID.
+Result<NodeId> readServerId(const config::ZooConfig& config);
+
 /// Returns the replica's settings, using the configuration from saveEnsembleFallback() if there is one. `nowMs` is the
 /// wall clock time in milliseconds since 1970.
 node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs);

@@ -90,4 +90,11 @@ node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, con
     return out;
 }
 
+void raiseOpenFileLimit() {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
+    limit.rlim_cur = limit.rlim_max;
+    ::setrlimit(RLIMIT_NOFILE, &limit);  // on failure, the soft limit stays unchanged
+}
+
 }  // namespace qs::host

@@ -8,5 +8,7 @@ namespace qs::host {
 
 /// Reads the current values. `own` is this server's entry in the ensemble configuration, or null in standalone mode.
 node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, const config::ServerLine* own);
+/// Raises the open file limit to the hard limit, as Java does, to allow more clients. The usual soft limit is 1024.
+void raiseOpenFileLimit();
 
 }  // namespace qs::host

@@ -2,7 +2,6 @@
 // supervisor's exit, with 1 after a runtime failure such as a disk error, and with 2 if it cannot start, for example
 // because of invalid input.
 #include <sched.h>
-#include <sys/resource.h>
 
 #include <CLI/CLI.hpp>
 #include <asio/signal_set.hpp>
@@ -22,7 +21,9 @@
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/pre_standalone_backup.h"
+#include "engine/server/files/start_state.h"
 #include "engine/server/process/control_link.h"
+#include "engine/server/process/environment.h"
 #include "engine/server/process/server.h"
 #include "engine/server/replay/input_log.h"
 
@@ -42,33 +43,12 @@ Result<std::string> readText(const std::string& file) {
     return io::readFile(file, io::MaxConfigBytes);
 }
 
-Result<NodeId> readMyId(const config::ZooConfig& config) {
-    if (!config.isEnsemble()) return NodeId{1};
-    const std::string file = (std::filesystem::path(config.dataDir) / "myid").string();
-    const auto text = readText(file);
-    if (!text) return text.error();
-    const auto read = config::parseMyId(*text, file);
-    if (!read) return read.error();
-    if (read->warning) host::logLine(host::LogLevel::Warn, read->warning->message());
-    if (!config.ensemble.servers.contains(read->id))
-        return Error{file, "no entry for server." + toString(read->id) + " in zoo.cfg"};
-    return read->id;
-}
-
 /// Switches to SCHED_BATCH, so that a server that wakes up does not preempt the one that woke it. This saves context
 /// switches when all cores are busy and adds no delay otherwise. A process started with a non-default policy keeps it.
 void useBatchScheduling() {
     if (::sched_getscheduler(0) != SCHED_OTHER) return;
     const sched_param none{};
     ::sched_setscheduler(0, SCHED_BATCH, &none);  // a failure costs only context switches
-}
-
-/// Raises the open file limit to the hard limit, as Java does, to allow more clients. The usual soft limit is 1024.
-void raiseOpenFileLimit() {
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
-    limit.rlim_cur = limit.rlim_max;
-    ::setrlimit(RLIMIT_NOFILE, &limit);  // on failure, the soft limit stays unchanged
 }
 
 using ServeResult = std::variant<int, zab::RestartReplica::HistorySource>;
@@ -175,7 +155,7 @@ int serve(const std::string& file, const std::string& inputs) {
                 {inputs, "the --record-inputs file must not be in the snapshot or transaction log directory"});
         for (const config::ConfigWarning& warning : config->warnings)
             host::logLine(host::LogLevel::Warn, warning.message());
-        const auto self = readMyId(*config);
+        const auto self = host::readServerId(*config);
         if (!self) return failStartup(self.error());
         const ServeResult end = serve(*config, *self, inputs, history);
         if (const int* code = std::get_if<int>(&end)) return *code;
@@ -211,7 +191,7 @@ int run(int argc, char** argv) {
     }
     std::signal(SIGPIPE, SIG_IGN);
     useBatchScheduling();
-    raiseOpenFileLimit();
+    host::raiseOpenFileLimit();
     return serve(file, inputs);
 }
 

@@ -7,10 +7,10 @@
 #include "engine/server/replica/admin_commands.h"
 #include "engine/server/replica/read_path.h"
 #include "engine/server/replica/replication.h"
+#include "engine/server/replica/request_tracing.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
 #include "engine/server/replica/write_path.h"
-#include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::node {
@@ -20,34 +20,12 @@ using Stage = ClientConnection::Stage;
 
 namespace {
 
-bool shouldTrace(trace::TraceLevel level, const codec::Request& request, bool forwarded) {
-    if (level == trace::TraceLevel::Protocol) return forwarded || codec::changesClientState(request);
-    return level == trace::TraceLevel::Full && !std::holds_alternative<codec::PingRequest>(request);
-}
-
 /// Returns the operation name for the statistics. A rejected write other than a multi has no name, because ZooKeeper
 /// 3.8 converts the write to an error before recording its name.
 const char* operationNameOf(const PendingRequest& r) {
     const bool rejected = r.isForwarded && r.error != ErrorCode::Ok;
     return rejected && !std::holds_alternative<tree::MultiRequest>(r.frame.request) ? NoOperationName
                                                                                     : operationName(r.frame.opcode);
-}
-
-/// Returns the text for trace::ClientCall::path.
-std::string tracedPathOf(const codec::Request& request) {
-    std::string out(codec::pathOf(request));
-    if (const auto* multi = std::get_if<tree::MultiRequest>(&request)) {
-        for (const tree::MultiRequest::Part& part : multi->parts)
-            std::visit([&](const auto& each) { trace::appendOperation(out, codec::opcodeOf(part), each.path); }, part);
-    } else if (const auto* reads = std::get_if<codec::MultiReadRequest>(&request)) {
-        for (const codec::MultiReadRequest::Part& part : reads->parts)
-            std::visit(
-                [&](const auto& each) {
-                    trace::appendOperation(out, codec::opcodeOf(codec::Request(each)), each.path);
-                },
-                part);
-    }
-    return out;
 }
 
 }  // namespace
