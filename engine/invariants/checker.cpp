@@ -48,6 +48,11 @@ void Checker::reportViolation(const trace::Record& record, Text text) {
     m_violations.push_back({std::string(m_status.id), record.seq, std::move(text)});
 }
 
+void Checker::setUnobservable() {
+    m_status.isObservable = false;
+    m_eventTypes = {};
+}
+
 std::vector<trace::Violation> Checker::takeViolations() {
     return std::exchange(m_violations, {});
 }
@@ -56,31 +61,39 @@ namespace {
 
 using Checkers = std::vector<std::unique_ptr<Checker>>;
 
+/// Returns `checker`, which is unobservable unless `evidence` is recorded. Inferred events assume that the server is
+/// correct, so a checker that depends on them could never fail, or would fail without reason.
+std::unique_ptr<Checker> needing(trace::Evidence evidence, std::unique_ptr<Checker> checker) {
+    if (evidence != trace::Evidence::Recorded) checker->setUnobservable();
+    return checker;
+}
+
 void addZabCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
     const Membership& membership = settings.membership;
     const TimeLimits& limits = settings.timeLimits;
+    const auto [state, disk, timers] = settings.coverage;
     out.push_back(makeSingleLeaderPerEpochChecker());
-    out.push_back(makeIntegrityChecker());
+    out.push_back(needing(state, makeIntegrityChecker()));
     out.push_back(makeAgreementChecker());
     out.push_back(makeLocalPrimaryOrderChecker(settings.initialZxidCounter));
     out.push_back(makeGlobalPrimaryOrderChecker());
     out.push_back(makePrimaryIntegrityChecker());
     out.push_back(makeLeaderCompletenessChecker());
     out.push_back(makeCommitConsistencyChecker());
-    out.push_back(makeHistoryConsistencyChecker(membership));
-    out.push_back(makeQuorumDurabilityChecker(membership));
-    out.push_back(makeAckImpliesDurableChecker(membership));
-    out.push_back(makeDurableEpochsChecker());
-    out.push_back(makeLogBeforeApplyChecker(membership));
-    out.push_back(makeCommitDurabilityChecker(membership));
+    out.push_back(needing(disk, makeHistoryConsistencyChecker(membership)));
+    out.push_back(needing(disk, makeQuorumDurabilityChecker(membership)));
+    out.push_back(needing(disk, makeAckImpliesDurableChecker(membership)));
+    out.push_back(needing(disk, makeDurableEpochsChecker()));
+    out.push_back(needing(disk, makeLogBeforeApplyChecker(membership)));
+    out.push_back(needing(disk, makeCommitDurabilityChecker(membership)));
     out.push_back(makeZxidDisciplineChecker(settings.initialZxidCounter));
-    out.push_back(makeNoLogGapsChecker());
-    out.push_back(makeMemoryMatchesLogChecker());
+    out.push_back(needing(disk, makeNoLogGapsChecker()));
+    out.push_back(needing(state, makeMemoryMatchesLogChecker()));
     out.push_back(makeServeAfterQuorumChecker(membership));
-    out.push_back(makeElectionsChecker(membership, limits));
-    out.push_back(makeMessageLegalityChecker(membership));
+    out.push_back(needing(timers, makeElectionsChecker(membership, limits)));
+    out.push_back(needing(state, makeMessageLegalityChecker(membership)));
     out.push_back(makeFifoChecker());
-    out.push_back(makeLivenessChecker(membership, limits));
+    out.push_back(needing(timers, makeLivenessChecker(membership, limits)));
 }
 
 void addPaxosCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
@@ -107,23 +120,23 @@ void addStoreCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
     out.push_back(makeNoLostUpdatesChecker(settings));
 }
 
-void addServiceCheckers(const CommittedTreePtr& tree, Checkers& out) {
+void addServiceCheckers(const CommittedTreePtr& tree, trace::Evidence state, Checkers& out) {
     out.push_back(makeLinearizableWritesChecker(tree));
     out.push_back(makeSingleSystemImageChecker());
     out.push_back(makeConsistentPrefixReadsChecker(tree));
-    out.push_back(makeAtomicMultiChecker(tree));
+    out.push_back(needing(state, makeAtomicMultiChecker(tree)));
     out.push_back(makeReliabilityChecker(tree));
-    out.push_back(makeZnodeVersionsChecker(tree));
+    out.push_back(needing(state, makeZnodeVersionsChecker(tree)));
     out.push_back(makeSequentialNamesChecker(tree));
     out.push_back(makeSessionLifetimeChecker());
-    out.push_back(makeEphemeralCleanupChecker(tree));
-    out.push_back(makeWatchesFireOnceChecker());
-    out.push_back(makeEventsBeforeResponsesChecker());
-    out.push_back(makeEventOrderChecker());
-    out.push_back(makeSpuriousEventChecker());
-    out.push_back(makeLostEventChecker(tree));
-    out.push_back(makeEventPermissionChecker(tree));
-    out.push_back(makeAccessControlChecker(tree));
+    out.push_back(needing(state, makeEphemeralCleanupChecker(tree)));
+    out.push_back(needing(state, makeWatchesFireOnceChecker()));
+    out.push_back(needing(state, makeEventsBeforeResponsesChecker()));
+    out.push_back(needing(state, makeEventOrderChecker()));
+    out.push_back(needing(state, makeSpuriousEventChecker()));
+    out.push_back(needing(state, makeLostEventChecker(tree)));
+    out.push_back(needing(state, makeEventPermissionChecker(tree)));
+    out.push_back(needing(state, makeAccessControlChecker(tree)));
 }
 
 }  // namespace
@@ -145,7 +158,7 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
             addStoreCheckers(settings, out);
             return out;  // The AP store does not provide ZooKeeper's guarantees.
     }
-    addServiceCheckers(shared.tree, out);
+    addServiceCheckers(shared.tree, settings.coverage.state, out);
     for (const auto& check : out)
         check->setSharedState(shared);
     return out;

@@ -49,6 +49,8 @@ public:
     const trace::EventTypeSet& eventTypes() const { return m_eventTypes; }
     /// Returns the violations found since the previous call.
     std::vector<trace::Violation> takeViolations();
+    /// Declares that the trace lacks the checker's evidence. The checker then observes no events.
+    void setUnobservable();
 
 protected:
     /// The ID, name and description must be string literals at the call site. CheckerStatus stores only views of them,

@@ -10,8 +10,6 @@ namespace qs::app {
 namespace {
 
 constexpr std::size_t RecordsPerRead = 4096;
-/// The signature of all versions of the trace stream.
-constexpr std::string_view StreamSignature = trace::StreamMagic.substr(0, trace::StreamMagic.size() - 1);
 
 Result<std::string> readStartOf(const QString& path, std::size_t count) {
     const auto file = openRecordingFile(path);
@@ -27,13 +25,13 @@ Error errorInFile(const QString& path, const Error& error) {
 bool isRecordedTrace(const QString& path) {
     if (path.isEmpty()) return false;
     const auto start = readStartOf(path, trace::RecordingMagic.size());
-    return start && (*start == trace::RecordingMagic || start->starts_with(StreamSignature));
+    return start && (*start == trace::RecordingMagic || start->starts_with(trace::StreamMagic));
 }
 
 Result<FileBackendOptions> readFileBackendOptions(const QString& path) {
     const auto start = readStartOf(path, trace::MaxRecordingHeaderBytes);
     if (!start) return start.error();
-    if (start->starts_with(StreamSignature)) {
+    if (start->starts_with(trace::StreamMagic)) {
         const auto reader = trace::StreamReader::open(*start);
         if (!reader) return errorInFile(path, reader.error());
         return FileBackendOptions{path, FileBackendOptions::Format::TraceStream, {reader->settings()}};

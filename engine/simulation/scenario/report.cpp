@@ -71,10 +71,12 @@ std::string withoutPassword(const std::string& command) {
 }
 
 std::string statusText(const trace::CheckerStatus& c) {
+    if (!c.isObservable) return "not observable";
     return c.violationCount > 0 ? "VIOLATED" : c.exercisedCount == 0 ? "not exercised" : "holds";
 }
 
 std::string formatCheckStatus(const trace::CheckerStatus& c) {
+    if (!c.isObservable) return fmt::format("{} {}: {}", c.id, c.name, statusText(c));
     return fmt::format("{} {}: {} (premise true {})", c.id, c.name, statusText(c), c.exercisedCount);
 }
 

@@ -288,6 +288,8 @@ public:
                 s.checkIds.empty() || std::find(s.checkIds.begin(), s.checkIds.end(), c.id) != s.checkIds.end();
             if (isSelected && c.violationCount > 0 && !m_evaluator.m_expected.contains(c.id))
                 return failed(std::string(c.id) + " was violated");
+            if (isSelected && !s.checkIds.empty() && !c.isObservable)
+                return failed(std::string(c.id) + " is not observable on this cluster");
         }
         return true;
     }

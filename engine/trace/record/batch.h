@@ -37,6 +37,8 @@ struct CheckerStatus {
     /// exercised.
     std::uint64_t exercisedCount = 0;
     std::uint64_t violationCount = 0;
+    /// False if the trace lacks the evidence that the checker needs (see Coverage). All counts are then 0.
+    bool isObservable = true;
 };
 
 struct Batch {

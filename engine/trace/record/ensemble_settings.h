@@ -8,6 +8,7 @@
 #include "engine/base/protocol.h"
 #include "engine/base/store_rules.h"
 #include "engine/base/time_limits.h"
+#include "engine/trace/record/coverage.h"
 
 namespace qs::trace {
 
@@ -23,6 +24,7 @@ struct EnsembleSettings {
     /// `timeLimits.tick` is the retransmission interval, and `timeLimits.connectTimeout` is the maximum response time.
     PaxosRules paxosRules = {};
     StoreRules storeRules = {};  ///< Used only by Protocol::Eventual.
+    Coverage coverage = {};
 };
 
 }  // namespace qs::trace

@@ -297,7 +297,7 @@ BlockPrefix decodePrefix(Decoder& in) {
 std::string encodeRecordingHeader(const RecordingHeader& header) {
     std::string bytes(RecordingMagic);
     Encoder out(bytes);
-    out.integer(RecordingVersion);
+    out.integer(std::uint32_t{header.settings.coverage.isComplete() ? 1U : 2U});
     out.integer(header.startUnixMs);
     out.field(header.tracesAllReads);
     out.settings(header.settings);
@@ -308,13 +308,13 @@ std::string encodeRecordingHeader(const RecordingHeader& header) {
 Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size) {
     if (!bytes.starts_with(RecordingMagic)) return errorAt(0, "not a recording: missing QSRECORD signature");
     Decoder in(bytes, RecordingMagic.size());
-    if (const auto version = in.integer<std::uint32_t>(); version != RecordingVersion)
-        in.fail(fmt::format("the recording has format version {}, and this build reads version {}", version,
-                            RecordingVersion));
+    const auto version = in.integer<std::uint32_t>();
+    if (version != 1 && version != 2)
+        in.fail(fmt::format("the recording has format version {}, and this build reads versions 1 and 2", version));
     RecordingHeader out;
     out.startUnixMs = in.timestamp().us;
     out.tracesAllReads = in.boolean();
-    out.settings = in.settings();
+    out.settings = in.settings(version == 2);
     in.verifyChecksum(0);
     if (!in.ok()) return in.error();
     size = in.at();

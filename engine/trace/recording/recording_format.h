@@ -14,7 +14,6 @@
 namespace qs::trace {
 
 inline constexpr std::string_view RecordingMagic = "QSRECORD";
-inline constexpr std::uint32_t RecordingVersion = 1;
 /// The last bytes of a complete recording.
 inline constexpr std::string_view RecordingEndMarker = "QEND";
 /// No header is longer than this.

@@ -249,6 +249,9 @@ void Encoder::settings(const EnsembleSettings& settings) {
     for (const int servers : {settings.storeRules.readQuorum, settings.storeRules.writeQuorum})
         integer(static_cast<std::uint8_t>(servers));
     field(settings.storeRules.keepsSiblings);
+    if (settings.coverage.isComplete()) return;
+    for (const Evidence each : {settings.coverage.state, settings.coverage.disk, settings.coverage.timers})
+        field(each);
 }
 
 void Encoder::event(const Record& record) {
@@ -292,7 +295,7 @@ void Decoder::verifyChecksum(std::size_t begin) {
     if (!hasChecksum(checked, integer<std::uint32_t>())) fail("checksum mismatch", begin);
 }
 
-EnsembleSettings Decoder::settings() {
+EnsembleSettings Decoder::settings(bool hasCoverage) {
     EnsembleSettings settings;
     readMembership(*this, settings.membership);
     readLimits(*this, settings.timeLimits);
@@ -305,6 +308,11 @@ EnsembleSettings Decoder::settings() {
     if (!isKnown(settings.variant)) fail("unknown protocol variant");
     readRoles(*this, settings);
     readStoreRules(*this, settings);
+    if (!hasCoverage) return settings;
+    for (Evidence* each : {&settings.coverage.state, &settings.coverage.disk, &settings.coverage.timers}) {
+        *each = static_cast<Evidence>(integer<std::uint8_t>());
+        if (*each > Evidence::Missing) fail("unknown kind of evidence");
+    }
     return settings;
 }
 

@@ -58,6 +58,7 @@ public:
             integer(value.value);
         }
     }
+    /// Includes the coverage only if it is incomplete. The caller must write the matching format version.
     void settings(const EnsembleSettings& settings);
     /// Appends the record's node, event number and fields.
     void event(const Record& record);
@@ -94,7 +95,7 @@ public:
     bool boolean();
     /// Reads a time that is neither negative nor infinite.
     VirtualTime timestamp();
-    EnsembleSettings settings();
+    EnsembleSettings settings(bool hasCoverage);
     /// Reads the node and the event of `record`. Validates nodes, table indices and all enumerators except error codes.
     /// A ServerAdded event adds its node to `limits.members`.
     void event(Record& record, FieldLimits& limits);

@@ -51,12 +51,13 @@ Record readRecord(Decoder& c, FieldLimits& limits, const Record& before) {
 }  // namespace
 
 Result<StreamReader> StreamReader::open(std::string_view bytes) {
-    const std::string_view family = StreamMagic.substr(0, StreamMagic.size() - 1);
-    if (bytes.substr(0, family.size()) != family) return Error{"byte 0", "not a trace file: missing QSTRACE signature"};
-    if (bytes.substr(0, StreamMagic.size()) != StreamMagic)
-        return Error{fmt::format("byte {}", family.size()), "unsupported trace version; this build reads version 8"};
-    Decoder c(bytes, StreamMagic.size());
-    EnsembleSettings settings = c.settings();
+    if (!bytes.starts_with(StreamMagic)) return Error{"byte 0", "not a trace file: missing QSTRACE signature"};
+    const std::string_view version = bytes.substr(StreamMagic.size(), 1);
+    if (version != "8" && version != "9")
+        return Error{fmt::format("byte {}", StreamMagic.size()),
+                     "unsupported trace version; this build reads versions 8 and 9"};
+    Decoder c(bytes, StreamMagic.size() + 1);
+    EnsembleSettings settings = c.settings(version == "9");
     c.verifyChecksum(0);
     if (!c.ok()) return c.error();
     return StreamReader(bytes, std::move(settings), c.at());

@@ -29,7 +29,8 @@ void writeSection(std::string& bytes, std::string_view tag, Write write) {
 }  // namespace
 
 StreamWriter::StreamWriter(std::string& out, const EnsembleSettings& settings) : m_out(out) {
-    writeSection(m_out, StreamMagic, [&](Encoder& header) { header.settings(settings); });
+    const char version = settings.coverage.isComplete() ? '8' : '9';
+    writeSection(m_out, std::string(StreamMagic) + version, [&](Encoder& header) { header.settings(settings); });
 }
 
 void StreamWriter::write(const Batch& batch) {

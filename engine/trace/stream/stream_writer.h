@@ -11,7 +11,8 @@
 
 namespace qs::trace {
 
-inline constexpr std::string_view StreamMagic = "QSTRACE8";
+/// The first bytes of a stream. One digit with the format version follows them.
+inline constexpr std::string_view StreamMagic = "QSTRACE";
 
 class StreamWriter {
 public:

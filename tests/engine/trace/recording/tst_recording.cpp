@@ -185,9 +185,9 @@ private slots:
 
     void newerVersionIsRefused() {
         std::string bytes = recordingOf(traceOf(0), 100);
-        bytes[RecordingMagic.size()] = 2;
+        bytes[RecordingMagic.size()] = 3;
         QCOMPARE(openBytes(bytes).error().message(),
-                 "byte 8: the recording has format version 2, and this build reads version 1");
+                 "byte 8: the recording has format version 3, and this build reads versions 1 and 2");
     }
 
     void quotaDropsTheOldestSegments() {
@@ -244,15 +244,25 @@ private slots:
     }
 
     void goldenFilesStillOpen() {
-        const Trace trace = traceOf(2);
+        checkGoldenFiles({}, "version8.trace", "version1.qsrec");
+        checkGoldenFiles(ProxyCoverage, "version9.trace", "version2.qsrec");
+    }
+
+private:
+    static void checkGoldenFiles(const Coverage& coverage, const char* streamName, const char* recordingName) {
+        Trace trace = traceOf(2);
+        trace.settings.coverage = coverage;
         const std::string expected = golden("records.txt", dump(trace.batches));
         std::string written;
         StreamWriter writer(written, trace.settings);
         for (const Batch& batch : trace.batches)
             writer.write(batch);
-        const std::string stream = golden("version8.trace", written);
+        const std::string stream = golden(streamName, written);
+        QVERIFY(StreamReader::open(stream).value().settings().coverage == coverage);
         QVERIFY(dump({StreamReader::open(stream).value().next(SIZE_MAX).value()}) == expected);
-        QVERIFY(dump(openBytes(golden("version1.qsrec", recordingOf(trace, 60))).value()) == expected);
+        Recording recording = openBytes(golden(recordingName, recordingOf(trace, 60))).value();
+        QVERIFY(recording.header().settings.coverage == coverage);
+        QVERIFY(dump(std::move(recording)) == expected);
     }
 };
 

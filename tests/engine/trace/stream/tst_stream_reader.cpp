@@ -343,7 +343,7 @@ private slots:
         QTest::newRow("checksum") << text << text + 5 << QByteArray() << "byte 118: checksum mismatch";
         QTest::newRow("magic") << 0 << 0 << QByteArray("P") << "byte 0: not a trace file: missing QSTRACE signature";
         QTest::newRow("version") << 0 << 7 << QByteArray("1")
-                                 << "byte 7: unsupported trace version; this build reads version 8";
+                                 << "byte 7: unsupported trace version; this build reads versions 8 and 9";
         QTest::newRow("node 0") << 0 << 8 << QByteArray("\x03") << "byte 8: node 0 cannot be a member";
         QTest::newRow("no voters") << 0 << 8 << QByteArray(1, '\0') << "byte 16: the ensemble has no voters";
     }
