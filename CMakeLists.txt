@@ -14,7 +14,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 option(QS_WERROR "Treat warnings as errors" OFF)
 option(QS_BUILD_APP "Build the GUI (needs Qt 6)" ON)
-option(QS_LOCAL_CLUSTERS "Build quorumscope-replica and run local clusters (needs Linux)" ${LINUX})
+option(QS_LOCAL_CLUSTERS "Build the server programs and run local clusters (needs Linux)" ${LINUX})
 option(QS_BENCH "Build the engine's benchmarks (needs Google Benchmark)" OFF)
 option(QS_MUTANTS "Build quorumscope-sim-mutants, which contains deliberate bugs (engine/base/mutant.h)" OFF)
 option(QS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)

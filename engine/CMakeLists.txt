@@ -39,7 +39,7 @@ set(text_targets engine_zookeeper_config engine_trace_command engine_trace_text 
 qs_precompile(std_O1 HEADERS <fmt/format.h>)
 qs_precompile(trace_O1 HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
-set(linux_only server/files server/net server/process simulation/operator_fuzz)
+set(linux_only server/files server/net server/process server/apache simulation/operator_fuzz)
 
 set(precompiled std)
 qs_module(base LINKS fmt::fmt)
@@ -75,13 +75,15 @@ qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/comm
           protocols/multipaxos)
 qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab)
 qs_module(server/files USES base base/io zookeeper/config protocols/zab server/replica server/storage)
-qs_module(server/control USES base zookeeper/tree trace/record trace/stream)
+qs_module(server/control USES base base/io zookeeper/tree trace/record trace/stream)
 qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab protocols/multipaxos server/replica
           server/wire server/files server/control LINKS qs_asio)
 qs_module(server/replay USES base zookeeper/tree zookeeper/codec server/replica server/wire)
 qs_module(server/process USES base base/io zookeeper/codec zookeeper/config trace/record trace/stream protocols/common
           protocols/zab server/replica server/storage server/files server/control server/net server/replay LINKS
           qs_allocator nlohmann_json::nlohmann_json)
+qs_module(server/apache USES base base/io base/platform zookeeper/tree zookeeper/codec zookeeper/config server/replica
+          server/storage server/wire server/files server/control server/net server/process)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
 qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record client/session client/recipes
@@ -110,7 +112,9 @@ set(programs quorumscope-sim)
 if(QS_LOCAL_CLUSTERS)
   add_executable(quorumscope-replica server/process/main.cpp)
   target_link_libraries(quorumscope-replica PRIVATE engine_server_process CLI11::CLI11)
-  list(APPEND programs quorumscope-replica)
+  add_executable(quorumscope-proxy server/apache/main.cpp)
+  target_link_libraries(quorumscope-proxy PRIVATE engine_server_apache CLI11::CLI11)
+  list(APPEND programs quorumscope-replica quorumscope-proxy)
 endif()
 
 if(CMAKE_UNITY_BUILD)

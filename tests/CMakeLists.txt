@@ -97,7 +97,7 @@ qs_add_test(unsaved_edits_long "app;slow" test_app_views tst_unsaved_edits
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
 
 # Builds everything that the "app" tests need. Used by the sanitizer stages of `installer/bootstrap test --full`.
-add_custom_target(app_tests DEPENDS quorumscope quorumscope-replica ${app_programs})
+add_custom_target(app_tests DEPENDS quorumscope quorumscope-replica quorumscope-proxy ${app_programs})
 
 foreach(directory tidy sim scenarios interop gallery)
   add_subdirectory(${directory})

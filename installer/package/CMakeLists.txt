@@ -25,9 +25,10 @@ foreach(library fmt::fmt mimalloc)
     endif()
   endif()
 endforeach()
-set_target_properties(quorumscope quorumscope-sim quorumscope-replica
+set_target_properties(quorumscope quorumscope-sim quorumscope-replica quorumscope-proxy
                       PROPERTIES INSTALL_RPATH $ORIGIN/../${private_libraries})
-install(TARGETS quorumscope quorumscope-sim quorumscope-replica RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+install(TARGETS quorumscope quorumscope-sim quorumscope-replica quorumscope-proxy
+        RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 configure_file(quorumscope.desktop.in quorumscope.desktop @ONLY)
 configure_file(quorumscope.metainfo.xml.in org.quorumscope.quorumscope.metainfo.xml @ONLY)
@@ -53,7 +54,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTA
 # Man pages require help2man, so only the `manual` target builds them. `cmake --install` skips pages that were not
 # built.
 add_custom_target(manual)
-foreach(page quorumscope.1 quorumscope-sim.1 quorumscope-replica.8)
+foreach(page quorumscope.1 quorumscope-sim.1 quorumscope-replica.8 quorumscope-proxy.8)
   get_filename_component(program ${page} NAME_WE)
   string(REGEX MATCH "[0-9]$" section ${page})
   set(packed ${CMAKE_CURRENT_BINARY_DIR}/${page}.gz)
@@ -83,4 +84,5 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.5), qt6-translations-l10n, fonts-dejavu-core, \
 fonts-wqy-microhei | fonts-noto-cjk | fonts-wqy-zenhei | fonts-droid-fallback, libsasl2-modules")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-wayland")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "zookeeper")
 include(CPack)

@@ -32,7 +32,7 @@ class Installed(unittest.TestCase):
         require(lambda: not running(), "no process is left running; found: %s" % running(), 5)
 
     def test_installs_programs_manuals_and_scenarios(self):
-        for program in "quorumscope", "quorumscope-sim", "quorumscope-replica":
+        for program in "quorumscope", "quorumscope-sim", "quorumscope-replica", "quorumscope-proxy":
             self.assertRegex(inside(program, "--version"), r"\b\d+\.\d+\.\d+\n$")
             self.assertTrue(glob.glob("%s/usr/share/man/man[18]/%s.[18].gz" % (BARE, program)), program)
         self.assertIn(SCENARIO + "  ZAB overview\n", inside("quorumscope-sim", "list", "scenarios"))

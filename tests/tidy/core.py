@@ -12,6 +12,7 @@ import sources
 ALLOWED = {
     # These modules connect the deterministic core to the operating system.
     "engine/base/io/": ".", "engine/server/files/": ".", "engine/server/net/": ".", "engine/server/process/": ".",
+    "engine/server/apache/": ".",
     "engine/simulation/cli/": ".",
     # Hash tables memoize results and are never iterated.
     "engine/simulation/model_check/": "unordered_map",

@@ -51,6 +51,7 @@ std::optional<Error> TraceCollector::feed(NodeId server, const std::string& sect
         auto reader = trace::StreamReader::open(run.pieces);
         if (!reader) return reader.error();
         run.reader = std::move(reader).value();
+        run.isInferred = !run.reader->settings().coverage.isComplete();
         if (m_knownServers) run.reader->allowAnyNode();
         return readInto(run);
     }
@@ -304,7 +305,11 @@ trace::TxnRef TraceCollector::mergedTxn(Run& run, trace::TxnRef txn) {
 
 void TraceCollector::internNext(Run& run) {
     const trace::TxnEntry& entry = run.entries.front();
-    run.txns.push_back(m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn));
+    const Zxid zxid = entry.txn->zxid;
+    const auto start = zxid.counter() == 0 ? m_epochStarts.find(zxid.epoch()) : m_epochStarts.end();
+    run.txns.push_back(start != m_epochStarts.end()
+                           ? start->second
+                           : m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn));
     run.entries.pop_front();
 }
 
@@ -352,7 +357,11 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
     }
     if (isVoteOrPromise(record)) m_votes[node].apply(record);
     if (trace::as<trace::DiskDamaged>(record)) m_damaged.insert(node);
-    if (const auto* e = trace::as<trace::Persisted>(record)) m_disks[node].apply(*e);
+    if (const auto* e = trace::as<trace::Persisted>(record)) {
+        m_disks[node].apply(*e);
+        // The leader is the first to start an epoch.
+        if (run.isInferred && e->what == trace::PersistedKind::CurrentEpoch) m_epochStarts.emplace(e->epoch, e->txn);
+    }
     if (auto* e = std::get_if<trace::TimerSet>(&record.event)) e->due = e->due - m_origin;
     return writeEvent(node, record.event);
 }

@@ -96,6 +96,7 @@ private:
         std::vector<trace::Record> foundVotes;       ///< for Multi-Paxos, the votes and the promise on that disk
         int awaited = 0;  ///< number of takeRecords() calls that have waited for this process since its last output
         bool ended = false;
+        bool isInferred = false;  ///< the records come from a proxy (trace::Coverage)
     };
     using RunId = std::uint32_t;
     /// run ID for records from addEvent(); greater than that of any process.
@@ -191,6 +192,9 @@ private:
     std::map<NodeId, trace::DurableStateTracker> m_disks;
     std::map<NodeId, VoteTracker> m_votes;
     std::set<NodeId> m_damaged;
+    /// The initial history of each epoch. Apache ZooKeeper names it by the epoch's zxid with counter 0, which belongs
+    /// to no transaction.
+    std::map<Epoch, trace::TxnRef> m_epochStarts;
     std::map<Lane, Messages> m_messages;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
     /// Message arrival times by connection direction and message number. An entry is kept until its arrival record is

@@ -188,6 +188,7 @@ void TraceRecorder::startNewStream() {
     for (PendingVote& vote : m_pendingVotes)
         vote.cause = 0;
     m_journal = std::move(next);
+    ++m_stream;
     for (auto& [timer, setBy] : m_timers)
         setBy = 0;
     m_started = m_lastCall = 0;

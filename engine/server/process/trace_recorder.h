@@ -30,6 +30,16 @@ public:
     /// Sets the time of subsequent records to now and clears their cause.
     void updateClock();
 
+    /// Identifies a record, so that it can become the cause of later ones. The default value means no cause.
+    struct Cause {
+        std::uint32_t stream = 0;
+        std::uint64_t seq = 0;
+    };
+    /// Returns the record that was written last. Requires: it was written after the last takeSections().
+    Cause lastRecord() const { return {m_stream, m_journal.pendingRecords().back().seq}; }
+    /// Sets the cause of subsequent records. A record of an earlier stream counts as no cause.
+    void setCause(Cause cause) { m_journal.setCause(cause.stream == m_stream ? cause.seq : 0); }
+
     // The following functions record replica inputs. Each input becomes the cause of the records that follow it. The
     // exception is onPersistsDurable(), after which records inherit the cause of the operation that became durable.
     //
@@ -90,6 +100,7 @@ private:
     trace::EnsembleSettings m_setting;
     std::size_t m_maxStreamBytes;
     std::size_t m_streamBytes = 0;
+    std::uint32_t m_stream = 0;  ///< number of earlier streams
     /// Number of bytes at the start of the current trace stream that repeat data from the previous stream. These bytes
     /// do not count toward m_maxStreamBytes.
     std::size_t m_repeated = 0;

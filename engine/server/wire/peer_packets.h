@@ -48,6 +48,8 @@ public:
     void feed(std::string_view bytes) { m_reader.feed(bytes); }
     /// Returns the next message, or nullopt if more bytes are needed or an error has occurred.
     std::optional<zab::QuorumPacket> next();
+    /// See codec::PacketReader::isAtPacketBoundary().
+    bool isAtPacketBoundary() const { return m_errorMessage.empty() && m_reader.isAtPacketBoundary(); }
     /// Returns the learner's sid, which is unset until its FOLLOWERINFO or OBSERVERINFO has been read.
     NodeId learnerId() const { return m_learner; }
     /// Returns the first error message, or an empty string if there is none.

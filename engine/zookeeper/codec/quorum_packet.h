@@ -80,6 +80,8 @@ public:
     /// Returns the expected snapshot once it has arrived completely. Returns nullopt before that, on later calls, and
     /// after an error.
     std::optional<tree::Tree> nextSnapshot();
+    /// Whether the bytes so far end with a complete packet, and all packets have been returned.
+    bool isAtPacketBoundary() const { return !m_error && !m_snapshot && m_consumed == m_buffer.size(); }
     /// The first error, with its offset in the stream.
     const std::optional<Error>& error() const { return m_error; }
 

@@ -1,0 +1,220 @@
+#include "engine/server/apache/client_relay.h"
+
+#include <algorithm>
+
+#include "engine/base/phrases.h"
+#include "engine/server/replica/request_tracing.h"
+
+namespace qs::apache {
+
+using tree::ErrorCode;
+using tree::WatchKind;
+
+namespace {
+
+/// Returns the watch that the request sets if it succeeds, or nullopt if there is none.
+std::optional<WatchKind> watchSetBy(const codec::Request& request) {
+    if (const auto* r = std::get_if<codec::ExistsRequest>(&request); r && r->watch) return WatchKind::ExistsWatch;
+    if (const auto* r = std::get_if<codec::GetDataRequest>(&request); r && r->watch) return WatchKind::DataWatch;
+    if (const auto* r = std::get_if<codec::GetChildrenRequest>(&request); r && r->watch) return WatchKind::ChildWatch;
+    if (const auto* r = std::get_if<codec::AddWatchRequest>(&request))
+        return r->mode == 0 ? WatchKind::Persistent : WatchKind::PersistentRecursive;
+    return std::nullopt;
+}
+
+}  // namespace
+
+ClientRelay::ClientRelay(const ProxyContext& context, const ClientSettings& settings, const host::StreamPtr& client,
+                         std::uint32_t number)
+    : Relay(context, Remote, client, false),
+      m_settings(settings),
+      m_id(control::makeClientConnectionId(client->peerPort(), number)),
+      m_requests(context.config.maxBufferBytes) {}
+
+void ClientRelay::record(const trace::Event& event, std::optional<Text> text) {
+    m_context.recorder.onEventEmitted({event, nullptr, std::move(text)});
+}
+
+// --- Faults --------------------------------------------------------------------------------------------------------
+
+void ClientRelay::applyFault() {
+    const auto found = m_settings.faults.find(m_session);
+    const control::SetClientFault fault = found == m_settings.faults.end() ? control::SetClientFault() : found->second;
+    // A held connection is still read, so that it ends when the client gives up.
+    m_isCut = fault.isCut && m_stage != Stage::Held && (m_isCut || !isClosed());
+    stream(Remote).setLinkCut(m_isCut);
+    stream(Remote).setReadDelay(std::chrono::microseconds(fault.delay.us));
+    stream(Remote).setWriteDelay(std::chrono::microseconds(fault.delay.us));
+    if (m_stage != Stage::Held || fault.isCut || isClosed()) return;
+    m_stage = Stage::New;
+    readRequests();
+}
+
+void ClientRelay::drop(Text reason) {
+    m_closeReason = std::move(reason);
+    close(Server);
+}
+
+void ClientRelay::onClosed(Side by) {
+    if (!m_isTraced) return;
+    const Text usual = by == Remote ? makeText<Phrase::ClientClosed>() : makeText<Phrase::ServerClosed>();
+    record(trace::ClientDisconnected{m_id, m_hasSession ? m_session : SessionId{}, {}},
+           m_closeReason.empty() ? usual : m_closeReason);
+}
+
+// --- Framing -------------------------------------------------------------------------------------------------------
+
+void ClientRelay::onBytes(Side from, std::string_view bytes) {
+    if (m_stage == Stage::Opaque) return forward(from, bytes);
+    (from == Remote ? m_requests : m_responses).feed(bytes);
+    from == Remote ? readRequests() : readResponses();
+}
+
+void ClientRelay::forwardFrame(Side from, const std::string& payload) {
+    codec::JuteWriter length;
+    length.writeInt32(static_cast<std::int32_t>(payload.size()));
+    forward(from, length.bytes());
+    forward(from, payload);
+}
+
+void ClientRelay::becomeOpaque(const std::string& problem) {
+    m_stage = Stage::Opaque;
+    forward(Remote, std::exchange(m_requests, {}).bufferedBytes());
+    forward(Server, std::exchange(m_responses, {}).bufferedBytes());
+    if (!problem.empty()) reportUndecodable(makeText<Phrase::UndecodableClientData>(control::portOf(m_id), problem));
+}
+
+void ClientRelay::readRequests() {
+    if (m_stage == Stage::Held) return setRemoteHeld(true);  // The client does not wait for the connect response.
+    if (m_stage == Stage::New) {
+        if (codec::isFourLetterWord(std::string_view(m_requests.bufferedBytes()).substr(0, codec::LengthPrefixBytes))) {
+            becomeOpaque({});
+            return setRemoteHeld(true);  // A client such as nc closes its side before it has read the response.
+        }
+        // Decode a copy, because a held request must stay in the buffer.
+        const auto first = codec::FrameReader(m_requests).next();
+        if (const auto request = first ? std::optional(codec::decodeConnectRequest(*first)) : std::nullopt) {
+            if (!*request) return becomeOpaque(request->error().message());
+            onConnectRequest(**request);
+            if (m_stage == Stage::Held) return;
+            forwardFrame(Remote, *m_requests.next());
+        }
+    }
+    while (const auto payload = m_requests.next()) {
+        forwardFrame(Remote, *payload);
+        const auto frame = codec::decodeRequest(*payload);
+        if (!frame) return becomeOpaque(frame.error().message());
+        onRequest(*frame);
+    }
+    if (m_requests.isBroken()) becomeOpaque("invalid frame length");
+}
+
+void ClientRelay::readResponses() {
+    while (const auto payload = m_responses.next()) {
+        const std::optional<Error> error = onResponse(*payload);
+        if (isClosed()) return;
+        forwardFrame(Server, *payload);
+        if (error) return becomeOpaque(error->message());
+    }
+    if (m_responses.isBroken()) becomeOpaque("invalid frame length");
+}
+
+// --- Requests ------------------------------------------------------------------------------------------------------
+
+void ClientRelay::onConnectRequest(const codec::ConnectRequest& request) {
+    m_session = request.session;
+    m_lastZxidSeen = request.lastZxidSeen;
+    const auto fault = m_settings.faults.find(m_session);
+    m_stage = fault != m_settings.faults.end() && fault->second.isCut ? Stage::Held : Stage::Connecting;
+    if (m_stage == Stage::Held) return;
+    setRemoteHeld(false);
+    applyFault();
+    m_isTraced = true;
+    record(trace::ClientConnected{m_id, true});
+}
+
+void ClientRelay::onRequest(const codec::DecodedRequest& frame) {
+    const codec::Request& request = frame.request;
+    const bool isWrite = codec::isWriteOpcode(frame.opcode);
+    if (!node::shouldTrace(m_settings.traceLevel, request,
+                           isWrite || std::holds_alternative<codec::SyncRequest>(request)))
+        return;
+    m_context.recorder.setCause({});
+    record(trace::ClientCall{m_id, m_session, frame.xid, frame.opcode, {}}, node::tracedPathOf(request));
+    Call& call = m_calls.emplace_back(Call{frame.xid, frame.opcode, m_context.recorder.lastRecord(),
+                                           std::string(codec::pathOf(request)), watchSetBy(request)});
+    if (const auto* removal = std::get_if<codec::RemoveWatchesRequest>(&request);
+        removal && removal->type >= 1 && removal->type <= 3)
+        call.removedWatches = static_cast<tree::WatcherType>(removal->type);
+    if (isWrite) m_context.replica.onWriteRequested(m_session, frame.xid, call.cause);
+    // The server fires the watches whose changes the client has missed before it responds.
+    const auto* restored = std::get_if<codec::SetWatchesRequest>(&request);
+    if (!restored) return;
+    for (const auto& [kind, paths] : {std::pair{WatchKind::DataWatch, &restored->dataWatches},
+                                      {WatchKind::ExistsWatch, &restored->existWatches},
+                                      {WatchKind::ChildWatch, &restored->childWatches},
+                                      {WatchKind::Persistent, &restored->persistentWatches},
+                                      {WatchKind::PersistentRecursive, &restored->persistentRecursiveWatches}}) {
+        for (const std::string& path : *paths) {
+            record(trace::WatchRestored{m_id, m_session, kind, restored->relativeZxid, {}}, path);
+            record(trace::WatchSet{m_id, m_session, kind, {}}, path);
+        }
+    }
+}
+
+// --- Responses -----------------------------------------------------------------------------------------------------
+
+void ClientRelay::onConnectResponse(const codec::ConnectResponse& response) {
+    m_stage = Stage::Open;
+    if (response.timeoutMs == 0) {
+        m_closeReason = makeText<Phrase::SessionExpired>();
+        return;
+    }
+    m_hasSession = true;
+    const bool isResumed = std::exchange(m_session, response.session) == response.session;
+    m_context.replica.onSessionOpened(m_session);
+    record(trace::SessionOpened{m_id, m_session, response.timeoutMs, isResumed, m_lastZxidSeen});
+}
+
+std::optional<Error> ClientRelay::onResponse(const std::string& payload) {
+    if (m_stage != Stage::Open) {
+        const auto response = codec::decodeConnectResponse(payload);
+        if (!response) return response.error();
+        onConnectResponse(*response);
+        return std::nullopt;
+    }
+    const auto header = codec::decodeReplyHeader(payload);
+    if (!header) return header.error();
+    if (header->xid == codec::XidNotification) {
+        const auto event = codec::decodeWatcherEvent(payload);
+        if (!event) return event.error();
+        m_context.replica.onWatchEvent(*event);
+        record(trace::WatchFired{m_id, m_session, event->type, {}}, event->path);
+        return std::nullopt;
+    }
+    const auto found = std::ranges::find(m_calls, header->xid, &Call::xid);
+    if (found == m_calls.end()) return std::nullopt;
+    const Call call = std::move(*found);
+    m_calls.erase(found);
+    if (header->error != ErrorCode::Ok) return onReturn(call, *header, 0), std::nullopt;
+    const auto body = codec::decodeReplyBody(payload, call.opcode);
+    if (!body) return body.error();
+    onReturn(call, *header, codec::contentHash(call.opcode, *body));
+    return std::nullopt;
+}
+
+void ClientRelay::onReturn(const Call& call, const codec::ReplyHeader& header, std::uint64_t content) {
+    const bool isOk = header.error == ErrorCode::Ok;
+    const bool isWrite = codec::isWriteOpcode(call.opcode);
+    if (header.zxid != Zxid{UINT64_MAX}) m_context.replica.onResponse(header.zxid);
+    if (!isWrite) m_context.recorder.setCause(call.cause);
+    if (isWrite && isOk && m_dropsResponse) return drop(makeText<Phrase::ResponseDropped>());
+    if (call.addedWatch && (isOk || (header.error == ErrorCode::NoNode && call.addedWatch == WatchKind::ExistsWatch)))
+        record(trace::WatchSet{m_id, m_session, *call.addedWatch, {}}, call.path);
+    if (call.removedWatches && isOk) record(trace::WatchRemoved{m_id, m_session, *call.removedWatches, {}}, call.path);
+    record(trace::ClientReturn{m_id, m_session, call.xid, call.opcode, header.error, header.zxid, content});
+    if (call.opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession))
+        m_closeReason = makeText<Phrase::SessionEnded>();
+}
+
+}  // namespace qs::apache

@@ -1,0 +1,84 @@
+// A proxied client connection. It traces the requests, responses and watches, and applies the client faults.
+// Source: zookeeper-protocol.md 2.
+#pragma once
+
+#include <deque>
+#include <map>
+
+#include "engine/server/apache/relay.h"
+#include "engine/server/control/control_command.h"
+
+namespace qs::apache {
+
+/// The settings that all client connections of a proxy share.
+struct ClientSettings {
+    trace::TraceLevel traceLevel = trace::TraceLevel::Protocol;
+    std::map<SessionId, control::SetClientFault> faults;
+};
+
+class ClientRelay final : public Relay {
+public:
+    /// `settings` must outlive the relay. `number` counts the proxy's client connections.
+    ClientRelay(const ProxyContext& context, const ClientSettings& settings, const host::StreamPtr& client,
+                std::uint32_t number);
+
+    /// Returns the session that the client has or asks to resume, or a null ID.
+    SessionId session() const { return m_session; }
+    /// Applies the session's current fault.
+    void applyFault();
+    /// Whether the relay can be deleted. A cut link holds back the end of a connection too.
+    bool isFinished() const { return isClosed() && !m_isCut; }
+    /// See node::DropResponse.
+    void dropNextResponse() { m_dropsResponse = true; }
+    /// Closes the connection. `reason` appears in the trace.
+    void drop(Text reason);
+
+private:
+    /// A traced request that has no response yet.
+    struct Call {
+        std::int32_t xid = 0;
+        std::int32_t opcode = 0;
+        Cause cause;
+        std::string path;
+        std::optional<tree::WatchKind> addedWatch = {};
+        std::optional<tree::WatcherType> removedWatches = {};
+    };
+    enum class Stage : std::uint8_t {
+        New,         ///< The connect request is incomplete.
+        Held,        ///< A cut link holds the connect request.
+        Connecting,  ///< The server has not responded to the connect request yet.
+        Open,
+        Opaque,  ///< The connection carries a four-letter word, or bytes that cannot be decoded.
+    };
+
+    void onBytes(Side from, std::string_view bytes) override;
+    void onClosed(Side by) override;
+    void readRequests();
+    void readResponses();
+    void forwardFrame(Side from, const std::string& payload);
+    /// Forwards all further bytes without decoding them. `problem` is empty for a four-letter word.
+    void becomeOpaque(const std::string& problem);
+    void onConnectRequest(const codec::ConnectRequest& request);
+    void onRequest(const codec::DecodedRequest& frame);
+    void onConnectResponse(const codec::ConnectResponse& response);
+    /// Returns an error if the payload cannot be decoded.
+    std::optional<Error> onResponse(const std::string& payload);
+    void onReturn(const Call& call, const codec::ReplyHeader& header, std::uint64_t content);
+    void record(const trace::Event& event, std::optional<Text> text = {});
+
+    const ClientSettings& m_settings;
+    const ConnectionId m_id;
+    Stage m_stage = Stage::New;
+    codec::FrameReader m_requests;
+    codec::FrameReader m_responses{codec::MaxReplyFrameBytes};
+    std::deque<Call> m_calls;
+    SessionId m_session;
+    Zxid m_lastZxidSeen;
+    bool m_isTraced = false;  ///< The trace has a ClientConnected record for the connection.
+    bool m_hasSession = false;
+    bool m_isCut = false;
+    bool m_dropsResponse = false;
+    Text m_closeReason;
+};
+
+}  // namespace qs::apache

@@ -1,0 +1,123 @@
+// quorumscope-proxy runs one Apache ZooKeeper server of a local cluster. It starts the proxy as a child process, and
+// then replaces itself with the Java runtime. The supervisor therefore sees the server's own process ID and exit
+// status. Both processes form a process group, and neither outlives the other.
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <csignal>
+#include <cstring>
+#include <iostream>
+
+#include "engine/base/io/read_file.h"
+#include "engine/base/io/standard_streams.h"
+#include "engine/base/parse_integer.h"
+#include "engine/base/platform/platform.h"
+#include "engine/base/printable.h"
+#include "engine/server/apache/proxy.h"
+#include "engine/server/apache/server_files.h"
+#include "engine/server/files/log.h"
+#include "engine/server/files/start_state.h"
+#include "engine/server/process/environment.h"
+
+namespace {
+
+using namespace qs;
+
+constexpr int Failed = 1;
+constexpr int BadInput = 2;
+
+int failStartup(const Error& error) {
+    std::cerr << "quorumscope-proxy: " << toPrintable(error.message()) << "\n";
+    return BadInput;
+}
+
+/// Releases the directory before it returns, because the server is about to use it.
+Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config) {
+    constexpr std::chrono::seconds LockTimeout{2};
+    auto opened = host::openDataDirectory(config, LockTimeout);
+    if (!opened) return opened.error();
+    host::DataDirectory files = std::move(opened).value();
+    return host::recoverStateFromDisk(config, files, {});
+}
+
+/// Runs until the supervisor closes the control channel. If the proxy exits first, the supervisor kills the server.
+int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::RecoveryResult> found) {
+    std::signal(SIGPIPE, SIG_IGN);
+    host::raiseOpenFileLimit();
+    asio::io_context loop(1);
+    const auto link = host::ControlLink::open(loop, [&loop] { loop.stop(); });
+    const auto commands = link ? host::ControlLink::initialCommands() : link.error();
+    if (!commands) return failStartup(commands.error());
+    apache::Proxy proxy(loop, **link, config, self, storage::RecoveryResult(std::move(found).value()));
+    for (const control::ControlCommand& command : *commands)
+        proxy.execute(command);
+    (*link)->setCommandHandler(std::bind_front(&apache::Proxy::execute, &proxy));
+    proxy.start();
+    loop.run();
+    return 0;
+}
+
+/// Returns only on failure.
+int becomeServer(std::vector<std::string> command, int controlDescriptor) {
+    ::close(controlDescriptor);
+    ::dup2(STDERR_FILENO, STDOUT_FILENO);  // Java reports some startup errors on standard output.
+    std::vector<char*> arguments;
+    arguments.reserve(command.size() + 1);
+    for (std::string& each : command)
+        arguments.push_back(each.data());
+    arguments.push_back(nullptr);
+    ::execv(arguments.front(), arguments.data());
+    return failStartup({command.front(), std::strerror(errno)});
+}
+
+int launch(const std::string& home, const std::string& file) {
+    const char* descriptor = std::getenv(control::DescriptorEnvVar);
+    if (!descriptor) return failStartup({{}, "use 'quorumscope cluster create NAME --apache' to run this program"});
+    const auto installation = control::findApacheInstallation(home);
+    if (!installation) return failStartup(installation.error());
+    const auto readText = [](const std::string& path) { return io::readFile(path, io::MaxConfigBytes); };
+    const auto text = readText(file);
+    const auto config = text ? config::parseZooConfig(*text, file, readText) : text.error();
+    const auto self = config ? host::readServerId(*config) : config.error();
+    if (!self) return failStartup(self.error());
+    if (const auto error = apache::checkAddresses(*config)) return failStartup(*error);
+    auto found = readDisk(*config);
+    if (!found) return failStartup(found.error());
+    const auto command = apache::prepareServerCommand(*installation, *config, *text, *self);
+    if (!command) return failStartup(command.error());
+    ::setpgid(0, 0);
+    const pid_t server = ::getpid();
+    const pid_t proxy = ::fork();
+    if (proxy < 0) return failStartup({"cannot start the proxy", std::strerror(errno)});
+    if (proxy > 0) return becomeServer(*command, parseInteger<int>(descriptor).value_or(-1));
+    platform::exitWithParent(server);
+    return runProxy(*config, *self, std::move(found));
+}
+
+int run(int argc, char** argv) {
+    CLI::App app("Runs an Apache ZooKeeper server of a local cluster behind a proxy.", "quorumscope-proxy");
+    app.set_version_flag("--version", QS_VERSION);
+    std::string home;
+    std::string file;
+    app.add_option("HOME", home, "The directory of Apache ZooKeeper.")->required();
+    app.add_option("CONFIG", file, "Path to zoo.cfg. The server ID is read from dataDir/myid.")->required();
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::ParseError& error) {
+        const PrintableStreamFilter errors(std::cerr);
+        return io::finishStandardOutput(app.get_name(), app.exit(error) == 0 ? 0 : BadInput);
+    }
+    return launch(home, file);
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    io::prepareStandardStreams();
+    try {
+        return run(argc, argv);
+    } catch (const std::exception& error) {
+        host::logLine(host::LogLevel::Error, std::string("proxy: ") + error.what());
+        return Failed;
+    }
+}

@@ -1,0 +1,46 @@
+// The proxy of one Apache ZooKeeper server. It has the same interface to the supervisor as host::Server: it reports the
+// server's status and trace, and executes control commands.
+#pragma once
+
+#include "engine/server/apache/client_relay.h"
+#include "engine/server/apache/peer_proxy.h"
+#include "engine/server/process/control_link.h"
+
+namespace qs::apache {
+
+class Proxy {
+public:
+    /// `found` is what the server had on disk before it started.
+    Proxy(asio::io_context& loop, host::ControlLink& supervisor, const config::ZooConfig& config, NodeId self,
+          const storage::RecoveryResult& found);
+
+    /// Opens the ports. The event loop throws std::runtime_error if a port is unavailable.
+    void start() { poll(); }
+    void execute(const control::ControlCommand& command);
+
+private:
+    void poll();
+    void acceptClient(const host::StreamPtr& client);
+    template <class Action>
+    void forEachConnectionOf(SessionId session, Action action);
+    void flushSoon();
+    void flush();
+    void sendTrace();
+
+    host::ControlLink& m_supervisor;
+    host::TraceRecorder m_recorder;
+    InferredReplica m_replica;
+    OutputGate m_gate;
+    const ProxyContext m_context;
+    PeerProxy m_peers;
+    ProxyPort m_clientPort;
+    ClientSettings m_clientSettings;
+    std::vector<std::shared_ptr<ClientRelay>> m_clients;
+    std::uint32_t m_lastClient = 0;
+    asio::steady_timer m_pollTimer;
+    control::Status m_status;
+    bool m_isFlushPending = false;
+    bool m_isPaused = false;  ///< A trigger has matched, and the supervisor has not resumed the proxy yet.
+};
+
+}  // namespace qs::apache

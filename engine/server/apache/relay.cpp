@@ -1,0 +1,70 @@
+#include "engine/server/apache/relay.h"
+
+#include "engine/server/files/log.h"
+
+namespace qs::apache {
+
+Relay::Relay(const ProxyContext& context, Side acceptedSide, host::StreamPtr accepted, bool leadsToPeer)
+    : m_context(context), m_leadsToPeer(leadsToPeer) {
+    m_streams.at(acceptedSide) = std::move(accepted);
+}
+
+void Relay::dial(const std::string& host, std::uint16_t port, std::chrono::milliseconds retryFor) {
+    const auto onDone = [this](host::StreamPtr dialed) {
+        const Side side = m_streams[Server] ? Remote : Server;
+        m_context.recorder.updateClock();
+        if (!dialed) return close(side);
+        m_streams.at(side) = std::move(dialed);
+        start(Server);
+        start(Remote);
+        onConnected();
+    };
+    m_dialer = std::make_unique<host::Dialer>(m_context.loop, host, port, host::DialTimeout, onDone, retryFor);
+}
+
+void Relay::start(Side side) {
+    const auto whileOpen = [weak = weak_from_this()](const auto& action) {
+        const std::shared_ptr<Relay> self = weak.lock();
+        if (!self || self->m_isClosed) return;
+        self->m_context.recorder.updateClock();
+        action(*self);
+    };
+    stream(side).setDrainedCallback([weak = weak_from_this(), side] {
+        if (const std::shared_ptr<Relay> self = weak.lock()) self->updateReading(opposite(side));
+    });
+    stream(side).start([=](std::string_view bytes) { whileOpen([=](Relay& self) { self.onBytes(side, bytes); }); },
+                       [=](const std::string&) { whileOpen([=](Relay& self) { self.close(side); }); });
+}
+
+void Relay::forward(Side from, std::string_view bytes) {
+    if (bytes.empty() || m_isClosed) return;
+    m_context.gate.write(m_streams.at(opposite(from)), bytes, m_leadsToPeer && from == Server);
+    updateReading(from);
+}
+
+void Relay::setRemoteHeld(bool on) {
+    m_isRemoteHeld = on;
+    if (isConnected()) updateReading(Remote);
+}
+
+/// Stops reading while the other side is far behind, so that the sender's own flow control takes effect.
+void Relay::updateReading(Side side) {
+    constexpr std::size_t MaxUnsentBytes = std::size_t{1} << 20U;
+    stream(side).setReadPaused((side == Remote && m_isRemoteHeld) ||
+                               stream(opposite(side)).unsentBytes() > MaxUnsentBytes);
+}
+
+void Relay::close(Side by) {
+    if (std::exchange(m_isClosed, true)) return;
+    m_dialer.reset();
+    onClosed(by);
+    for (const host::StreamPtr& each : m_streams)
+        if (each) m_context.gate.close(each);
+}
+
+void Relay::reportUndecodable(Text message) {
+    host::logLine(host::LogLevel::Warn, "proxy: " + message.english);
+    m_context.recorder.onEventEmitted({trace::Notice{}, nullptr, std::move(message)});
+}
+
+}  // namespace qs::apache

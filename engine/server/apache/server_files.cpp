@@ -1,0 +1,118 @@
+#include "engine/server/apache/server_files.h"
+
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <sstream>
+
+#include "engine/base/io/output_file.h"
+#include "engine/server/apache/addresses.h"
+#include "engine/server/files/data_directory.h"
+#include "engine/server/storage/names.h"
+#include "engine/zookeeper/codec/txn_log.h"
+#include "engine/zookeeper/config/properties.h"
+
+namespace qs::apache {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Each logging backend writes the line format of quorumscope-replica to standard error. Debian's package uses
+/// slf4j-simple, the releases since 3.8 use Logback, and earlier releases use Log4j.
+constexpr std::pair<const char*, const char*> LoggingFiles[] = {
+    {"simplelogger.properties",
+     "org.slf4j.simpleLogger.showDateTime=true\n"
+     "org.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd HH:mm:ss,SSS\n"
+     "org.slf4j.simpleLogger.showThreadName=false\n"
+     "org.slf4j.simpleLogger.showShortLogName=true\n"},
+    {"logback.xml",
+     "<configuration><appender name='log' class='ch.qos.logback.core.ConsoleAppender'><target>System.err</target>\n"
+     "<encoder><pattern>%d %p %c{0} - %m%n</pattern></encoder></appender>\n"
+     "<root level='INFO'><appender-ref ref='log'/></root></configuration>\n"},
+    {"log4j.properties",
+     "log4j.rootLogger=INFO, log\n"
+     "log4j.appender.log=org.apache.log4j.ConsoleAppender\n"
+     "log4j.appender.log.layout=org.apache.log4j.PatternLayout\n"
+     "log4j.appender.log.layout.ConversionPattern=%d %p %c{1} - %m%n\n"},
+};
+
+std::string hostNameOf(NodeId server) {
+    return control::ApacheHostPrefix + toString(server);
+}
+
+/// Lists every possible server, because servers can be added at run time. The server's client port is on "localhost".
+std::string hostsFileOf(NodeId self) {
+    std::string out;
+    for (std::uint8_t id = 1; id <= NodeId::MaxTraceableId; ++id)
+        out += fmt::format("{} {}{}\n", privateAddress(self, NodeId{id}), hostNameOf(NodeId{id}),
+                           NodeId{id} == self ? " localhost" : "");
+    return out;
+}
+
+}  // namespace
+
+std::optional<Error> checkAddresses(const config::ZooConfig& config) {
+    const auto fail = [&](const std::string& rule) {
+        return Error{config.filePath, rule + " in an Apache cluster, so that all traffic passes through the proxies"};
+    };
+    if (!config.clientAddress || config.clientAddress->host != "localhost")
+        return fail("clientPortAddress must be localhost");
+    if (config.listenOnAllAddresses) return fail("quorumListenOnAllIPs must be false");
+    for (const auto& [id, line] : config.ensemble.servers)
+        if (line.quorumAddress.host != hostNameOf(id) || line.clientAddress)
+            return fail(fmt::format("server.{} must have the host name {} and no client address", id, hostNameOf(id)));
+    return std::nullopt;
+}
+
+Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInstallation& installation,
+                                                      const config::ZooConfig& config, std::string_view configText,
+                                                      NodeId self) {
+    const fs::path directory = fs::absolute(config.dataDir) / control::ProxyDirectoryName;
+    std::error_code ignored;  // Saving a file reports the error.
+    fs::create_directory(directory, ignored);
+    if (const auto error = io::saveFile(directory / "hosts", hostsFileOf(self))) return *error;
+    for (const auto& [name, content] : LoggingFiles)
+        if (const auto error = io::saveFile(directory / name, content)) return *error;
+    std::vector<std::string> out{installation.javaPath,
+                                 "-Xmx1000m",  // as in zkServer.sh
+                                 "-XX:+ExitOnOutOfMemoryError",
+                                 "-Djava.net.preferIPv4Stack=true",
+                                 "-Djdk.net.hosts.file=" + (directory / "hosts").string(),
+                                 "-Dzookeeper.admin.serverAddress=127.0.0.1"};
+    // The server turns an unknown key of zoo.cfg into the system property zookeeper.KEY, which is wrong for this one.
+    for (const config::Property& each : config::readProperties(configText))
+        if (each.key == "jute.maxbuffer") out.push_back(fmt::format("-D{}={}", each.key, each.value));
+    const char* flags = std::getenv("SERVER_JVMFLAGS");
+    std::istringstream words(flags ? flags : "");
+    for (std::string word; words >> word;)
+        out.push_back(word);
+    out.insert(out.end(), {"-cp", directory.string() + ':' + installation.classPath,
+                           "org.apache.zookeeper.server.quorum.QuorumPeerMain", config.filePath});
+    return out;
+}
+
+std::vector<tree::TxnPtr> readLoggedTxns(const config::ZooConfig& config, Zxid after) {
+    const fs::path directory = host::versionDirectory(config.dataLogDir.empty() ? config.dataDir : config.dataLogDir);
+    std::set<Zxid> starts;
+    std::error_code ignored;
+    for (const fs::directory_entry& each : fs::directory_iterator(directory, ignored))
+        if (const auto first = storage::zxidFromName(each.path().filename().string(), storage::LogPrefix))
+            starts.insert(*first);
+    auto start = starts.upper_bound(after);
+    if (start != starts.begin()) --start;
+    std::vector<tree::TxnPtr> out;
+    for (; start != starts.end(); ++start) {
+        std::ifstream file(directory / storage::makeFileName(storage::LogPrefix, *start), std::ios::binary);
+        const auto read = [&file](std::span<char> into) -> Result<std::size_t> {
+            return static_cast<std::size_t>(file.read(into.data(), std::ssize(into)).gcount());
+        };
+        codec::LogReader reader(read, true);
+        while (const auto record = reader.next())
+            if (record->txn->zxid > after) out.push_back(record->txn);
+        if (reader.error()) break;
+    }
+    return out;
+}
+
+}  // namespace qs::apache

@@ -1,0 +1,23 @@
+// The files that a proxy writes for its Apache ZooKeeper server, and the files of the server that it reads.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/server/control/apache_installation.h"
+#include "engine/zookeeper/config/zoo_config.h"
+#include "engine/zookeeper/tree/txn.h"
+
+namespace qs::apache {
+
+/// Returns an error if the server would have connections that bypass the proxy. See addresses.h.
+std::optional<Error> checkAddresses(const config::ZooConfig& config);
+/// Writes a hosts file and the logging configuration into a directory inside dataDir, and returns the command line of
+/// the server. `configText` is the content of zoo.cfg. $SERVER_JVMFLAGS can override the Java options.
+Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInstallation& installation,
+                                                      const config::ZooConfig& config, std::string_view configText,
+                                                      NodeId self);
+/// Returns the transactions after `after` in the log files of a running server. Stops at the first read error.
+std::vector<tree::TxnPtr> readLoggedTxns(const config::ZooConfig& config, Zxid after);
+
+}  // namespace qs::apache
