@@ -33,7 +33,8 @@ qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tre
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
           common backend/api backend/net)
-qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config common backend/net backend/local)
+qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config engine/server/control common
+          backend/net backend/local)
 qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants common
           backend/api backend/net backend/local backend/cluster)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net
@@ -80,7 +81,7 @@ qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* v
           views/history/timeline views/run/pane LINKS Qt6::Svg GIF::GIF)
 
 set(precompiled qt_gui)
-qs_module(cli USES engine/base engine/base/io engine/base/platform engine/trace/* engine/client/session
+qs_module(cli USES engine/base engine/base/io engine/base/platform engine/trace/* engine/client/session engine/server/control
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
           backend/local backend/cluster backend/daemon backend/recording backend model/*)
 target_link_libraries(app_cli PRIVATE CLI11::CLI11)
@@ -100,8 +101,8 @@ qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* v
 qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common
           ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts views/topology)
-qs_module(workspaces/clusters USES engine/base/platform engine/simulation/simulator common ui/* backend/net
-          backend/cluster backend/daemon backend/remote model/store workspaces/remote)
+qs_module(workspaces/clusters USES engine/base/platform engine/server/control engine/simulation/simulator common ui/*
+          backend/net backend/cluster backend/daemon backend/remote model/store workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree engine/trace/record engine/server/storage common ui/*
           model/store views/znodes/editor views/znodes/browser)
 

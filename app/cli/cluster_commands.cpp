@@ -219,7 +219,8 @@ ClusterPlan clusterPlanOf(const CommandLineOptions& options) {
             !options.skipsPortCheck,
             options.listenAddress,
             timeouts + options.settings,
-            options.existingConfigs};
+            options.existingConfigs,
+            options.apacheHome};
 }
 
 int runClusterCommand(CommandLineOptions options) {

@@ -12,6 +12,7 @@
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/cli/diagnostic.h"
 #include "engine/base/printable.h"
+#include "engine/server/control/apache_installation.h"
 
 namespace qs::app {
 
@@ -77,6 +78,7 @@ QJsonObject summaryJson(const ClusterStatus& status) {
     if (status.error) out.insert(u"error"_s, QString::fromStdString(status.error->message()));
     if (status.report.servers.isEmpty()) return out;
     out.insert(u"protocol"_s, latin1(toString(status.report.protocol)));
+    out.insert(u"implementation"_s, status.isApache ? u"apache"_s : u"quorumscope"_s);
     out.insert(u"serverCount"_s, status.report.servers.size());
     out.insert(u"address"_s, status.report.address());
     if (status.state == Cluster::State::Running && !status.error) out.insert(u"hasQuorum"_s, !status.lacksQuorum());
@@ -108,6 +110,11 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
         if (!values.isEmpty()) summary << QStringList{label, values.join(u' ')};
     };
     if (const auto set = cluster.servers()) {
+        if (set->isApache()) {
+            const auto found = control::findApacheInstallation(set->apacheHome.toStdString());
+            add(u"Servers:"_s, {found ? u"Apache ZooKeeper %1 in %2"_s.arg(latin1(found->version), set->apacheHome)
+                                      : QString::fromStdString(found.error().message())});
+        }
         add(u"Config:"_s, set->ownsData ? QStringList{cluster.directory() + u"/*/zoo.cfg"_s} : set->configPaths());
         add(u"Admin:"_s, set->urls(&ServerEntry::adminUrl));
         add(u"Metrics:"_s, set->urls(&ServerEntry::metricsUrl));

@@ -45,6 +45,8 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
         plan.voters = play->config.voterCount;
         plan.observers = play->config.observerCount;
         plan.protocol = play->config.protocol;
+        if (plan.protocol != Protocol::Zab && !plan.apacheHome.isEmpty())
+            return Error{play->file, "Apache ZooKeeper supports only ZAB"};
     }
     if (!directory.emplace().isValid()) return fileError(QDir::tempPath(), directory->errorString());
     const auto cluster = Cluster::create(QStringLiteral("run"), plan, directory->path());
@@ -87,8 +89,13 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
     if (branches.size() > 1 && !options.clusterName.isEmpty())
         return file + ": a named cluster cannot play several branches, because its data persists between them";
     if (options.clusterName.isEmpty() && !options.usesTemporaryCluster) return {};
+    trace::Coverage coverage = options.apacheHome.isEmpty() ? trace::Coverage() : trace::ProxyCoverage;
+    if (!options.clusterName.isEmpty()) {
+        const auto cluster = Cluster::open(options.clusterName);
+        if (const auto servers = cluster ? cluster->servers() : cluster.error()) coverage = servers->coverage();
+    }
     for (const scenario::Scenario& branch : branches)
-        if (const auto problem = LocalScenarioRunner::validate(branch)) return problem->message();
+        if (const auto problem = LocalScenarioRunner::validate(branch, coverage)) return problem->message();
     return {};
 }
 

@@ -214,7 +214,7 @@ void HeadlessRun::playSteps(const scenario::Scenario& steps) {
     if (m_capabilities.canPlayScenarios) return m_backend.call(&ScenarioControl::playSteps, steps);
     if (!m_localRunner)
         return m_statements->refuseSteps(u"the trace is too long for this statement; only commands are available"_s);
-    if (const auto problem = LocalScenarioRunner::validate(steps))
+    if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()))
         return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
     m_localRunner->play(steps, [] {});
 }

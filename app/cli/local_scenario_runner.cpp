@@ -155,7 +155,8 @@ LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings
       m_histories(settings.firstSequenceNumber),
       m_state(settings, m_tables, m_histories) {}
 
-std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
+std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& scenario,
+                                                   const trace::Coverage& coverage) {
     using namespace scenario;
     if (!traitsOf(scenario.config.protocol).hasLeader)
         return Error{scenario.file, "a local cluster supports only ZAB and Multi-Paxos"};
@@ -167,12 +168,14 @@ std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& sce
             names.emplace(leader->leaderBindingName, NodeId{1});
         if (const auto* doStep = std::get_if<RunCommand>(&action)) {
             const auto command = command::parse(doStep->text, names);
-            if (const Text reason = command ? localUnsupportedReason(*command) : Text(); !reason.empty())
+            if (const Text reason = command ? localUnsupportedReason(*command, coverage) : Text(); !reason.empty())
                 return Error{location, reason};
         }
         const auto* on = std::get_if<WaitForEvent>(&action);
         if (on && on->eventKind == WaitForEvent::EventKind::Snapshot && precedesCommand(scenario.steps, i))
             return Error{location, "this trigger requires the simulator, because a server cannot pause its snapshot"};
+        if (on && on->eventKind == WaitForEvent::EventKind::Snapshot && coverage.disk != trace::Evidence::Recorded)
+            return Error{location, "the snapshots of Apache ZooKeeper are not observable"};
         if (isOneOf<HandleEvents>(action))
             return Error{location, "this step requires the simulator, because a local cluster runs in real time"};
         if (isOneOf<AskQuestion, AssignTask, ShowExplanation>(action))

@@ -12,6 +12,7 @@
 #include "engine/base/platform/platform.h"
 #include "engine/base/renamed_arguments.h"
 #include "engine/client/session/connect_string.h"
+#include "engine/server/control/apache_installation.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 #include "engine/trace/command/tokens.h"
 
@@ -282,6 +283,16 @@ void ArgumentParser::addEnsembleOptions(CLI::App& app, bool includesSimulator) {
 }
 
 void ArgumentParser::addSettingOptions(CLI::App& app) {
+    const auto home = [this](const QString& text) {
+        // CLI11 passes one of these texts if the value is left out.
+        const bool isDefault = text.isEmpty() || text == u"true" || text == u"{}";
+        m_options.apacheHome = isDefault ? QString::fromStdString(control::defaultApacheHome()) : text;
+        return true;
+    };
+    addOption(app, "--apache", "[HOME]",
+              "Run Apache ZooKeeper from the directory HOME (default: $ZOOKEEPER_HOME, or Debian's package)", {home})
+        ->expected(0, 1)
+        ->group("Ensemble");
     addOption(app, "--set", "KEY=VALUE", "Add a setting to each server's zoo.cfg; may be repeated",
               appendedTo(m_options.settings))
         ->take_all()
@@ -382,6 +393,7 @@ void ArgumentParser::addLifecycleActions() {
     CLI::App& create = addAction(Create, "create", Group, "Create a cluster",
                                  "  quorumscope cluster create demo --start\n"
                                  "  quorumscope cluster create big --servers 5 --observers 2 --set tickTime=500\n"
+                                 "  quorumscope cluster create real --apache /opt/apache-zookeeper-3.8.0-bin\n"
                                  "  quorumscope cluster create kafka --from-configs ~/kafka/config\n\n"
                                  "Without --port, the cluster gets the first free ports from 2181 on that no other\n"
                                  "cluster has. \"--set -\" reads settings from standard input, which keeps secrets\n"
@@ -570,7 +582,7 @@ void ArgumentParser::checkSubcommand() {
                 u"--owner requires --start"_s);
     if (given("--from-configs")) {
         forbid({"--servers", "--observers", "--protocol", "--port", "--listen", "--set", "--production-times",
-                "--skip-port-check"},
+                "--skip-port-check", "--apache"},
                u"--from-configs, whose files define the ensemble"_s);
     }
 }
@@ -581,6 +593,11 @@ void ArgumentParser::checkEnsemble() {
     if (!traitsOf(out.protocol).hasLeader) {
         requireThat(!out.usesTemporaryCluster, u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
         forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
+    }
+    if (given("--apache")) {
+        requireThat(out.protocol == Protocol::Zab, u"--apache requires --protocol zab"_s);
+        requireThat(out.listenAddress == QHostAddress::LocalHost,
+                    u"--listen cannot be used with --apache, whose proxies accept only local connections"_s);
     }
     const int port = out.clientPort.value_or(1);
     const int nodes = out.voterCount + out.observerCount;
@@ -595,12 +612,12 @@ void ArgumentParser::checkRun() const {
     if (given("--cluster")) {
         requireThat(!m_options.clusterName.isEmpty(), u"--cluster expects a name"_s);
         forbid({"--backend", "--servers", "--observers", "--protocol", "--port", "--listen", "--seed", "--speed",
-                "--set", "--production-times"},
+                "--set", "--production-times", "--apache"},
                u"--cluster, because that cluster is already running"_s);
     } else if (m_options.usesTemporaryCluster) {
         forbid({"--seed", "--speed"}, u"--backend local, which runs in real time"_s);
     } else {
-        forbid({"--set", "--production-times"}, u"the simulator; add --backend local"_s);
+        forbid({"--set", "--production-times", "--apache"}, u"the simulator; add --backend local"_s);
     }
     if (m_options.scenarioPath == u"-") forbid({"--junit"}, u"standard input; use a scenario file"_s);
 }

@@ -78,6 +78,7 @@ struct CommandLineOptions {
     QStringList settings;     ///< KEY=VALUE lines for zoo.cfg, keys to show, or "-" for the lines of standard input
     QStringList removedKeys;  ///< keys to remove from zoo.cfg
     QString existingConfigs;
+    QString apacheHome;     ///< the installation of Apache ZooKeeper, or empty for our own servers
     QString command;        ///< the scenario command of `cluster exec`
     QString recordingPath;  ///< the output of `cluster record`
     qint64 ownerPid = 0;    ///< the cluster stops when this process exits

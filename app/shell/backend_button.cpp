@@ -53,6 +53,8 @@ void BackendButton::updateText() {
     setText(m_info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
                                                  .arg(m_run.index.liveState().slotLog() ? u"Multi-Paxos"_s : u"ZAB"_s)
                                            : tr("Local cluster: %1").arg(abbreviated(m_info.clusterName)));
+    if (!m_run.index.settings().coverage.isComplete())
+        setText(tr("Apache ZooKeeper: %1").arg(abbreviated(m_info.clusterName)));
     const PaxosRules& roles = m_run.index.settings().paxosRules;
     if (!roles.allNodes().empty())
         setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
@@ -76,9 +78,13 @@ bool BackendButton::event(QEvent* event) {
                                   "commands always produce the same run.")
                              : tr("The nodes are server processes on this computer and run in real time.");
     const QString now = ensembleStatusText(index);
+    const QString caveat =
+        index.settings().coverage.isComplete()
+            ? bugDescription()
+            : tr("Roles, logs and data are inferred from the servers' network traffic. Disk syncs and "
+                 "timers are not observable.");
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
-                       QStringList{now, m_info.backendSummary(), kind, bugDescription()}.join(u"\n\n"_s).trimmed(),
-                       this);
+                       QStringList{now, m_info.backendSummary(), kind, caveat}.join(u"\n\n"_s).trimmed(), this);
     return true;
 }
 

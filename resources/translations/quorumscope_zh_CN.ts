@@ -595,6 +595,14 @@
         <source>Local cluster: %1</source>
         <translation>本地集群：%1</translation>
     </message>
+    <message>
+        <source>Apache ZooKeeper: %1</source>
+        <translation>Apache ZooKeeper：%1</translation>
+    </message>
+    <message>
+        <source>Roles, logs and data are inferred from the servers&apos; network traffic. Disk syncs and timers are not observable.</source>
+        <translation>角色、日志和数据均根据服务器的网络流量推断。磁盘同步和定时器无法观测。</translation>
+    </message>
 </context>
 <context>
     <name>BackgroundTask</name>
@@ -3556,6 +3564,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>there are no free ports</source>
         <translation>没有空闲端口</translation>
     </message>
+    <message>
+        <source>Apache ZooKeeper needs a path of ASCII characters without colons and backslashes; set QUORUMSCOPE_HOME to such a directory</source>
+        <translation>Apache ZooKeeper 要求路径仅包含 ASCII 字符，且不含冒号和反斜杠；请将 QUORUMSCOPE_HOME 设为这样的目录</translation>
+    </message>
 </context>
 <context>
     <name>ClusterCommand</name>
@@ -3641,6 +3653,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>this server has missed a membership change; start it before you disable reconfiguration</source>
         <translation>此服务器错过了一次成员变更；请先启动它，再禁用重配置</translation>
+    </message>
+    <message>
+        <source>an Apache cluster does not support %1</source>
+        <translation>Apache 集群不支持 %1</translation>
     </message>
 </context>
 <context>
@@ -6741,6 +6757,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Detail</source>
         <translation>详情</translation>
     </message>
+    <message>
+        <source>(inferred) %1</source>
+        <translation>（推断）%1</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>
@@ -8050,6 +8070,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>%1. Evaluated: %2, applicable: %3, violated: %4</source>
         <translation>%1。检查 %2 次，前提成立 %3 次，违反 %4 次</translation>
     </message>
+    <message>
+        <source>not observable</source>
+        <translation>无法观测</translation>
+    </message>
+    <message>
+        <source>This cannot be checked, because network traffic does not show a server&apos;s disk, timers or memory.</source>
+        <translation>无法检查此不变式，因为网络流量不反映服务器的磁盘、定时器和内存。</translation>
+    </message>
 </context>
 <context>
     <name>InvariantsPanel</name>
@@ -8078,6 +8106,14 @@ Select one of the last two items in the Partition menu.</source>
         <translation>
             <numerusform>%n 项尚未检查</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 not observable</source>
+        <translation>%1 项无法观测</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 项未检查</translation>
     </message>
 </context>
 <context>
@@ -8674,6 +8710,10 @@ token (czxid) %4</source>
         <source>Show or hide each node&apos;s writes</source>
         <translation>显示或隐藏各节点的写入</translation>
     </message>
+    <message>
+        <source>Transaction log (inferred)</source>
+        <translation>事务日志（推断）</translation>
+    </message>
 </context>
 <context>
     <name>LogSnapshot</name>
@@ -9125,6 +9165,26 @@ token (czxid) %4</source>
         <source>Optional folder with your own files</source>
         <translation>可选：包含你自己的配置文件的文件夹</translation>
     </message>
+    <message>
+        <source>ZAB, with Apache ZooKeeper servers</source>
+        <translation>ZAB（Apache ZooKeeper 服务器）</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper folder</source>
+        <translation>Apache ZooKeeper 文件夹</translation>
+    </message>
+    <message>
+        <source>An unpacked binary release of Apache ZooKeeper, or the folder of Debian&apos;s package.</source>
+        <translation>已解压的 Apache ZooKeeper 二进制发行版，或 Debian 软件包所在的文件夹。</translation>
+    </message>
+    <message>
+        <source>Bro&amp;wse...</source>
+        <translation>浏览(&amp;W)...</translation>
+    </message>
+    <message>
+        <source>&amp;Apache ZooKeeper folder</source>
+        <translation>Apache ZooKeeper 文件夹(&amp;A)</translation>
+    </message>
 </context>
 <context>
     <name>NewEnsembleDialog</name>
@@ -9158,6 +9218,10 @@ token (czxid) %4</source>
     <message>
         <source>not found</source>
         <translation>不存在</translation>
+    </message>
+    <message>
+        <source>inferred</source>
+        <translation>推断</translation>
     </message>
 </context>
 <context>
@@ -12296,6 +12360,42 @@ token (czxid) %4</source>
     <message>
         <source>client %1 does not exist; the clients are: %2</source>
         <translation>客户端 %1 不存在；现有客户端：%2</translation>
+    </message>
+    <message>
+        <source>no Apache ZooKeeper was found in %1; install the zookeeper package, or unpack a binary release and give its directory</source>
+        <translation>在 %1 中找不到 Apache ZooKeeper；请安装 zookeeper 软件包，或解压二进制发行版并指定其目录</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper %1 in %2 is too old; version 3.6 or later is required</source>
+        <translation>Apache ZooKeeper %1（位于 %2）版本过旧；需要 3.6 或更高版本</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper needs Java, but there is no java program in %1; install a Java runtime or set JAVA_HOME</source>
+        <translation>Apache ZooKeeper 需要 Java，但 %1 中没有 java 程序；请安装 Java 运行时或设置 JAVA_HOME</translation>
+    </message>
+    <message>
+        <source>Java %1 in %2 is too old; set JAVA_HOME to version 9 or later</source>
+        <translation>Java %1（位于 %2）版本过旧；请将 JAVA_HOME 设为 9 或更高版本</translation>
+    </message>
+    <message>
+        <source>an Apache cluster needs at least 2 voters, because its state is inferred from the traffic between them</source>
+        <translation>Apache 集群至少需要 2 个投票节点，因为其状态是根据节点之间的流量推断的</translation>
+    </message>
+    <message>
+        <source>an Apache cluster supports only the disk fault wipe, because a proxy cannot reach a server&apos;s disk</source>
+        <translation>Apache 集群仅支持 wipe 这一种磁盘故障，因为代理无法干预服务器的磁盘</translation>
+    </message>
+    <message>
+        <source>cannot decode the data from server %1 (%2); the rest of this connection is forwarded unchanged and is not traced</source>
+        <translation>无法解码来自服务器 %1 的数据（%2）；此连接的后续数据将原样转发，不再记录</translation>
+    </message>
+    <message>
+        <source>cannot decode the data on the connection from client port %1 (%2); the rest of this connection is forwarded unchanged and is not traced</source>
+        <translation>无法解码客户端端口 %1 的连接上的数据（%2）；此连接的后续数据将原样转发，不再记录</translation>
+    </message>
+    <message>
+        <source>the server closed the connection</source>
+        <translation>服务器关闭了连接</translation>
     </message>
 </context>
 <context>
@@ -16931,6 +17031,10 @@ token (czxid) %4</source>
     <message>
         <source>old: %1, new: %2</source>
         <translation>旧：%1，新：%2</translation>
+    </message>
+    <message>
+        <source>This state is inferred from the server&apos;s network traffic.</source>
+        <translation>此状态根据服务器的网络流量推断。</translation>
     </message>
 </context>
 <context>

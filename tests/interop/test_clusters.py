@@ -68,7 +68,7 @@ class Subcommands(Case):
         self.assertEqual((demo.ok("address"), json.loads(demo.ok("address", "--json"))), (address, {"address": address}))
         self.assertEqual(json.loads(demo.ok("list", "--json")),
                          [{"name": "demo", "state": "running", "protocol": PROTOCOL, "serverCount": 3, "address": address,
-                           "hasQuorum": True}])
+                           "hasQuorum": True, "implementation": "quorumscope"}])
         self.assertRegex(demo.ok("list"), r"demo +running +%s +3" % PROTOCOL)
         self.assertRegex(demo.ok("status"), r"\d +serving +leading")
         window = Window(self, self.cluster.environment, "cluster", "open", "demo")

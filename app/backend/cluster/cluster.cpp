@@ -20,6 +20,7 @@
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
+#include "engine/server/control/apache_installation.h"
 
 namespace qs::app {
 
@@ -100,7 +101,8 @@ void removeMatching(const QString& directory, const QStringList& patterns, std::
 void removeServerFiles(const QString& directory, std::optional<Error>& failure) {
     const QString data = directory + u"/data"_s;
     if (QFileInfo(directory).isSymLink()) return;
-    if (!QFileInfo(data).isSymLink()) removeMatching(data, {u"myid"_s, u"version-2"_s}, failure);
+    if (!QFileInfo(data).isSymLink())
+        removeMatching(data, {u"myid"_s, u"version-2"_s, QLatin1String(control::ProxyDirectoryName)}, failure);
     QDir().rmdir(data);
     static const QRegularExpression writtenByServer(uR"(^zoo\.cfg(\.bak|\.dynamic\.(next|[0-9a-f]{9,16}))?$)"_s);
     const QStringList files = QDir(directory).entryList(QDir::Files | QDir::System).filter(writtenByServer);
@@ -209,11 +211,22 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
         for (const auto& [id, server] : set->servers)
             if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
                 return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
-        if (auto error = writeMarker(set->directory, set->configPaths())) return error;
+        if (auto error = writeMarker(set->directory, set->configPaths(), {})) return error;
         for (const auto& [id, server] : set->servers)
             if (!QDir().mkpath(QFileInfo(serverLogPath(id)).path()))
                 return fileError(m_directory, qt_error_string(errno));
         return std::nullopt;
+    }
+    const bool isApache = !plan.apacheHome.isEmpty();
+    const QString apacheHome = isApache ? QDir::cleanPath(QFileInfo(plan.apacheHome).absoluteFilePath()) : QString();
+    if (isApache) {
+        if (plan.voters < 2) return Error{{}, makeText<Phrase::ApacheNeedsTwoVoters>()};
+        // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
+        static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
+        if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
+            return fileError(m_directory, tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
+                                             "backslashes; set QUORUMSCOPE_HOME to such a directory"));
+        if (const auto found = control::findApacheInstallation(apacheHome.toStdString()); !found) return found.error();
     }
     const auto ports = choosePorts(plan);
     if (!ports) return ports.error();
@@ -221,11 +234,11 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);
-    if (auto error = writeMarker(m_directory, paths)) return error;
+    if (auto error = writeMarker(m_directory, paths, apacheHome)) return error;
     QStringList settings = plan.settings;
     if (plan.protocol == Protocol::Zab && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
-    if (auto error = writeServerFiles(m_directory,
-                                      {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString()}))
+    if (auto error = writeServerFiles(
+            m_directory, {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}))
         return error;
     const auto written = servers();
     return written ? std::nullopt : std::optional(Error{{}, written.error().text});
@@ -253,6 +266,8 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
     config::ServerLine& line = plan.members.servers[server] = first.line;
     line.id = server;
     line.isObserver = true;
+    if (set->isApache())
+        line.quorumAddress.host = line.electionAddress.host = control::ApacheHostPrefix + toString(server);
     line.quorumAddress.port = claimNextPort(last.ports.electionPort, claimed);
     line.electionAddress.port = claimNextPort(line.quorumAddress.port, claimed);
     if (line.clientAddress) line.clientAddress->port = plan.clientPort;
@@ -260,7 +275,7 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
         return plainError(tr("there are no free ports"));
     const auto text = configForNewServer(first.configPath, plan);
     auto error = text ? writeServer(directory, server, *text) : text.error();
-    if (!error) error = writeMarker(set->directory, set->configPaths() << configPath);
+    if (!error) error = writeMarker(set->directory, set->configPaths() << configPath, set->apacheHome);
     const auto grown = error ? *error : servers();
     if (grown) return grown->servers.at(server);
     (void)removeServer(server);
@@ -273,15 +288,19 @@ std::optional<Error> Cluster::removeServer(NodeId server) const {
     const QString configPath = serverConfigPath(marker->value(u"directory").toString(), server);
     QStringList paths = configPathsOf(*marker);
     std::optional<Error> failure;
-    if (paths.removeAll(configPath) > 0) failure = writeMarker(marker->value(u"workingDirectory").toString(), paths);
+    if (paths.removeAll(configPath) > 0)
+        failure =
+            writeMarker(marker->value(u"workingDirectory").toString(), paths, marker->value(u"apache").toString());
     if (!failure) removeServerFiles(QFileInfo(configPath).path(), failure);
     return failure;
 }
 
-std::optional<Error> Cluster::writeMarker(const QString& workingDirectory, const QStringList& configPaths) const {
-    const QJsonObject marker{{u"directory"_s, m_directory},
-                             {u"workingDirectory"_s, workingDirectory},
-                             {u"configs"_s, QJsonArray::fromStringList(configPaths)}};
+std::optional<Error> Cluster::writeMarker(const QString& workingDirectory, const QStringList& configPaths,
+                                          const QString& apacheHome) const {
+    QJsonObject marker{{u"directory"_s, m_directory},
+                       {u"workingDirectory"_s, workingDirectory},
+                       {u"configs"_s, QJsonArray::fromStringList(configPaths)}};
+    if (!apacheHome.isEmpty()) marker.insert(u"apache"_s, apacheHome);
     return io::saveFile(nativePath(m_directory + MarkerName), QJsonDocument(marker).toJson().toStdString());
 }
 
@@ -301,6 +320,7 @@ Result<ServerSet> Cluster::servers() const {
     auto read = readServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker));
     if (!read) return read.error();
     ServerSet out = std::move(read).value();
+    out.apacheHome = marker->value(u"apache").toString();
     out.ownsData = true;
     for (auto& [id, server] : out.servers) {
         server.logPath = serverLogPath(id);

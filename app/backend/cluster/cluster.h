@@ -1,5 +1,6 @@
 // A named local cluster, which is a directory of mode 0700 with these entries:
-//   cluster.json    the paths of the cluster, the servers' working directory and their configuration files
+//   cluster.json    the paths of the cluster, the servers' working directory and their configuration files,
+//                   and the installation of Apache ZooKeeper if the cluster runs it
 //   N/zoo.cfg       the configuration of server N, unless the cluster uses existing files
 //   N/zoo.cfg.*     the server lists and the original zoo.cfg, which server N writes (dynamic reconfiguration)
 //   N/data          the data of server N, unless the cluster uses existing files
@@ -35,6 +36,7 @@ struct ClusterPlan {
     QStringList settings = {};  ///< KEY=VALUE lines for every zoo.cfg
     /// A configuration file, or a directory with existing ones. If it is set, all other fields are ignored.
     QString existingConfigs = {};
+    QString apacheHome = {};  ///< See ServerSet::apacheHome.
 };
 
 class Cluster {
@@ -88,7 +90,8 @@ private:
     std::optional<Error> writeFiles(const ClusterPlan& plan) const;
     Result<ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
     std::optional<Error> removeServer(NodeId server) const;
-    std::optional<Error> writeMarker(const QString& workingDirectory, const QStringList& configPaths) const;
+    std::optional<Error> writeMarker(const QString& workingDirectory, const QStringList& configPaths,
+                                     const QString& apacheHome) const;
 
     QString m_directory;
 };

@@ -29,6 +29,11 @@ constexpr std::string_view FixedKeys[] = {"dataDir",  "dataLogDir",        "clie
                                           "peerType", "dynamicConfigFile", "consensus",  "standaloneEnabled"};
 constexpr QLatin1String AdminPortKey("admin.serverPort");
 constexpr QLatin1String MetricsPortKey("metricsProvider.httpPort");
+/// The starts of the keys that would let traffic bypass the proxies of an Apache cluster, or that the proxies cannot
+/// follow.
+constexpr std::string_view UnsupportedApacheKeys[] = {"observerMasterPort",   "secureClientPort",      "multiAddress.",
+                                                      "quorumListenOnAllIPs", "localSessions",         "readonlymode.",
+                                                      "metricsProvider.",     "client.portUnification"};
 
 QString bareKey(const std::string& key) {
     return QString::fromStdString(std::string(config::stripZooKeeperPrefix(key)));
@@ -59,10 +64,12 @@ QString withLine(const QString& text, const QString& key, QString line) {
 }
 
 /// Returns an error if the server would reject the text or warn about something that `before` did not contain.
-std::optional<Error> checkEdit(const QString& before, const QString& after, const config::ConfigFileReader& read) {
+std::optional<Error> checkEdit(const QString& before, const QString& after, bool isApache,
+                               const config::ConfigFileReader& read) {
     const auto old = config::parseZooConfig(before.toStdString(), {}, read);
     const auto edited = config::parseZooConfig(after.toStdString(), {}, read);
     if (!edited) return Error{{}, edited.error().text};
+    if (isApache) return std::nullopt;  // The warnings describe quorumscope-replica.
     for (const config::ConfigWarning& warning : edited->warnings)
         if (!old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0)
             return Error{{},
@@ -72,7 +79,7 @@ std::optional<Error> checkEdit(const QString& before, const QString& after, cons
     return std::nullopt;
 }
 
-Result<QString> applyChange(const QString& text, const ConfigChange& change, int serverIndex,
+Result<QString> applyChange(const QString& text, const ConfigChange& change, int serverIndex, bool isApache,
                             const config::ConfigFileReader& read) {
     static const QRegularExpression assignment(uR"(^([\w.-]+)=([^\n\r]*)\z)"_s);
     const auto fixedKeyError = [](const QString& key) {
@@ -99,10 +106,15 @@ Result<QString> applyChange(const QString& text, const ConfigChange& change, int
             return plainError(ClusterConfig::tr("expected KEY=VALUE, found '%1'").arg(setting));
         const QString key = bareKey(match.captured(1).toStdString());
         if (!isEditableKey(key)) return fixedKeyError(key);
+        const auto startsKey = [&key](std::string_view start) { return key.toStdString().starts_with(start); };
+        if (isApache && std::ranges::any_of(UnsupportedApacheKeys, startsKey))
+            return plainError(ClusterConfig::tr("an Apache cluster does not support %1").arg(key));
         const int port = key == AdminPortKey || key == MetricsPortKey ? match.captured(2).toUShort() : 0;
-        out = withLine(out, key, port == 0 ? setting : key + u'=' + QString::number(port + serverIndex));
+        // Apache ZooKeeper adds the prefix "zookeeper." itself.
+        const QString line = isApache ? key + u'=' + match.captured(2) : setting;
+        out = withLine(out, key, port == 0 ? line : key + u'=' + QString::number(port + serverIndex));
     }
-    if (auto error = checkEdit(text, out, read)) return *error;
+    if (auto error = checkEdit(text, out, isApache, read)) return *error;
     return out;
 }
 
@@ -128,8 +140,8 @@ Result<std::string> readServerConfig(const QString& path) {
 
 }  // namespace
 
-Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex) {
-    return applyChange(text, change, serverIndex, {});
+Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache) {
+    return applyChange(text, change, serverIndex, isApache, {});
 }
 
 Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
@@ -146,7 +158,7 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
         ConfigChange bytes = change;
         for (QString& setting : bytes.settings)
             setting = QString::fromLatin1(setting.toUtf8());
-        const auto after = applyChange(text, bytes, index++, read);
+        const auto after = applyChange(text, bytes, index++, set.isApache(), read);
         if (!after) return after.error();
         if (*after == text) continue;
         if (auto error = checkRestart(set, server, *after, read)) return *error;

@@ -16,8 +16,8 @@ struct ConfigChange {
 
 /// Returns the text of a zoo.cfg file after the change. `serverIndex` is added to the HTTP ports, so that each server
 /// gets its own. Fails if a setting is invalid or would be ignored, or if it concerns the members, client ports, data
-/// directories or protocol.
-Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex);
+/// directories or protocol. For Apache ZooKeeper, a key that quorumscope-replica does not know is valid.
+Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache = false);
 /// Applies the change to the files of all servers. No file is replaced unless all of them have been written. Returns
 /// whether any file has changed.
 Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change);

@@ -50,6 +50,7 @@ QList<LogEntry> ClusterLogReader::read(qint64 maxBytes) {
 
 void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>& out) {
     static const QRegularExpression format(uR"(^(\d{4}-\d\d-\d\d [\d:,]{12}) (INFO|WARN|ERROR) +(.*))"_s);
+    static const QRegularExpression stackTraceLine(uR"(^(\s|Caused by: |(\w+\.)+[\w$]+(: |$)))"_s);
     QFile file(server ? m_cluster.serverLogPath(server) : m_cluster.logPath());
     if (!QFileInfo(file).isFile() || !file.open(QIODevice::ReadOnly)) return;
     qint64& offset = m_offsets[server];
@@ -65,6 +66,11 @@ void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>&
     const qsizetype first = out.size();
     for (const QString& line : QString::fromUtf8(bytes.sliced(begin, end - begin)).split(u'\n', Qt::SkipEmptyParts)) {
         const auto match = format.match(line);
+        // The lines of a Java stack trace belong to the entry before them.
+        if (!match.hasMatch() && out.size() > first && line.contains(stackTraceLine)) {
+            out.append({out.last().time, server, out.last().level, line.trimmed()});
+            continue;
+        }
         const QString level = match.captured(2);
         out.append({match.captured(1), server,
                     level == u"INFO"   ? LogEntry::Level::Info

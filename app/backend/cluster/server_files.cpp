@@ -5,6 +5,7 @@
 #include "app/backend/cluster/cluster_config.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
+#include "engine/server/control/apache_installation.h"
 
 namespace qs::app {
 
@@ -41,7 +42,9 @@ QString serverLines(const ServerFilesConfig& plan) {
     QString out;
     for (const NodeId each : plan.membership.allMembers().nodes()) {
         const ServerPorts& at = plan.ports.at(each.value - 1U);
-        out += u"server.%1=127.0.0.1:%2:%3%4\n"_s.arg(each.value)
+        const std::string host = plan.isApache ? control::ApacheHostPrefix + toString(each) : "127.0.0.1";
+        out += u"server.%1=%2:%3:%4%5\n"_s.arg(each.value)
+                   .arg(QString::fromStdString(host))
                    .arg(at.quorumPort)
                    .arg(at.electionPort)
                    .arg(plan.membership.observers.contains(each) ? u":observer"_s : QString());
@@ -60,14 +63,14 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
     QString out = u"tickTime=%1\ninitLimit=%2\nsyncLimit=%3\n"_s.arg(plan.limits.tick.ms())
                       .arg(plan.limits.initLimit)
                       .arg(plan.limits.syncLimit);
-    out += u"clientPortAddress=%1\n"_s.arg(plan.clientAddress);
+    out += u"clientPortAddress=%1\n"_s.arg(plan.isApache ? u"localhost"_s : plan.clientAddress);
     out += QString::fromLatin1(CommonSettings);
     if (plan.protocol == Protocol::MultiPaxos) out += u"consensus=multipaxos\n"_s;
     out += u"dataDir=%1\nclientPort=%2\n"_s.arg(escapedProperty(dataDir),
                                                 QString::number(plan.ports.at(server.value - 1U).clientPort));
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
     if (members.allMembers().size() > 1) out += serverLines(plan) + quorumLines(members);
-    return editedConfig(out, {plan.settings}, server.value - 1);
+    return editedConfig(out, {plan.settings}, server.value - 1, plan.isApache);
 }
 
 std::optional<Error> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig) {

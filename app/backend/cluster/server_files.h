@@ -18,6 +18,9 @@ struct ServerFilesConfig {
     Protocol protocol = Protocol::Zab;
     QStringList settings = {};                            ///< KEY=VALUE lines, which override the defaults
     QString clientAddress = QStringLiteral("127.0.0.1");  ///< listen address for clients
+    /// The servers are Apache ZooKeeper behind proxies, which needs host names instead of addresses. See
+    /// engine/server/apache/addresses.h.
+    bool isApache = false;
 };
 
 QString serverConfigPath(const QString& directory, NodeId server);

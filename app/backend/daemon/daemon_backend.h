@@ -55,7 +55,7 @@ public:
     void setReadTracing(bool on) override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
     Text unsupportedReason(const qs::command::Command& command) const override {
-        return localUnsupportedReason(command);
+        return localUnsupportedReason(command, m_options.servers.coverage());
     }
     void reportStatus() override;
     std::optional<VirtualTime> clockOrigin() const override { return m_clockOrigin; }

@@ -95,15 +95,15 @@ QList<ClusterStatus> readAllClusters() {
 }
 
 ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
-    ClusterStatus out{cluster.name(), cluster.state(), {}, {}};
+    const auto set = cluster.servers();
+    ClusterStatus out{cluster.name(), cluster.state(), {}, {}, set && set->isApache()};
     if (out.state == Cluster::State::Running) {
         const auto daemon = DaemonConnection::open(cluster, timeoutMs);
         const auto report = daemon ? (*daemon)->report() : daemon.error();
-        if (report) return {out.name, out.state, *report, {}};
+        if (report) return {out.name, out.state, *report, {}, out.isApache};
         out.state = cluster.state();
         if (out.state == Cluster::State::Running) out.error = report.error();
     }
-    const auto set = cluster.servers();
     if (!set) return {out.name, out.state, {}, set.error()};
     out.report = {set->protocol, advertisedHost(set->listenAddress), {}};
     for (const auto& [id, server] : set->servers)

@@ -58,6 +58,7 @@ struct ClusterStatus {
     Cluster::State state = Cluster::State::Stopped;
     ServersReport report;        ///< From the daemon if it responds, and from the configuration files otherwise.
     std::optional<Error> error;  ///< Why the daemon or the configuration files could not be read.
+    bool isApache = false;       ///< The servers are Apache ZooKeeper.
 
     /// Returns true if the cluster is running, but no leader is serving clients.
     bool lacksQuorum() const;

@@ -26,13 +26,15 @@ constexpr int SessionTicks = 8;
 
 }  // namespace
 
-QString replicaProgramPath() {
-    return QCoreApplication::applicationDirPath() + u"/quorumscope-replica"_s;
+QString serverProgramPath(const ServerSet& servers) {
+    return QCoreApplication::applicationDirPath() +
+           (servers.isApache() ? u"/quorumscope-proxy"_s : u"/quorumscope-replica"_s);
 }
 
 trace::EnsembleSettings settingsOf(const LocalBackendOptions& options) {
     trace::EnsembleSettings out{options.servers.membership, options.servers.limits};
     out.protocol = options.servers.protocol;
+    out.coverage = options.servers.coverage();
     // The checkers allow one extra tick, because a process may be delayed on a busy machine.
     ++out.timeLimits.initLimit;
     ++out.timeLimits.syncLimit;

@@ -11,12 +11,12 @@
 
 namespace qs::app {
 
-/// Returns the path of quorumscope-replica, which is in the same directory as this executable.
-QString replicaProgramPath();
+/// Returns the path of quorumscope-replica or quorumscope-proxy, which are in the same directory as this executable.
+QString serverProgramPath(const ServerSet& servers);
 
 struct LocalBackendOptions {
     ServerSet servers;
-    QString programPath = replicaProgramPath();  ///< path of quorumscope-replica
+    QString programPath = serverProgramPath(servers);
 };
 
 /// Returns the membership and timeouts that checkers and views need to interpret the trace. initLimit and syncLimit are
@@ -36,7 +36,7 @@ public:
     void stop() override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
     Text unsupportedReason(const qs::command::Command& command) const override {
-        return localUnsupportedReason(command);
+        return localUnsupportedReason(command, m_options.servers.coverage());
     }
     void reportStatus() override;
     void setReadTracing(bool on) override;

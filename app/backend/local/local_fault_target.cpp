@@ -17,7 +17,8 @@ void sendFault(ServerSupervisor& servers, SessionId session, const command::Clie
 }  // namespace
 
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
-    if (const Text reason = localUnsupportedReason(command); !reason.empty()) return Error{{}, reason};
+    if (const Text reason = localUnsupportedReason(command, m_servers.serverSet().coverage()); !reason.empty())
+        return Error{{}, reason};
     const auto* disk = std::get_if<command::DiskFault>(&command);
     if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.serverSet().ownsData)
         return Error{{}, makeText<Phrase::CannotWipeExternalData>()};

@@ -51,12 +51,12 @@ private:
     bool m_ok = false;
 };
 
-ServerProcess::ServerProcess(const QString& program, const QString& directory, const QString& config,
+ServerProcess::ServerProcess(const QString& program, const QStringList& arguments, const QString& directory,
                              const QString& log)
     : m_process(this), m_log(log) {
     m_process.setWorkingDirectory(directory);
     m_process.setProgram(program);
-    m_process.setArguments({config});
+    m_process.setArguments(arguments);
     m_process.setStandardInputFile(QProcess::nullDevice());
     m_process.setStandardOutputFile(QProcess::nullDevice());
     m_process.setStandardErrorFile(log, QIODevice::Append);
@@ -119,21 +119,27 @@ std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlC
     return m_commandsSent;
 }
 
+/// An Apache server leads a process group that includes its proxy.
+void ServerProcess::sendSignal(int number) const {
+    const auto id = static_cast<pid_t>(pid());
+    if (id > 0 && ::kill(-id, number) != 0) ::kill(id, number);
+}
+
 void ServerProcess::kill() {
     if (!isAlive()) return;
     m_killing = true;
-    m_process.kill();
+    sendSignal(SIGKILL);
     m_process.waitForFinished(ExitTimeoutMs);
     m_killing = false;
 }
 
 void ServerProcess::freeze() {
-    ::kill(static_cast<pid_t>(pid()), SIGSTOP);
+    sendSignal(SIGSTOP);
     m_frozen = true;
 }
 
 void ServerProcess::thaw() {
-    ::kill(static_cast<pid_t>(pid()), SIGCONT);
+    sendSignal(SIGCONT);
     m_frozen = false;
 }
 
@@ -164,6 +170,8 @@ bool ServerProcess::readSome() {
     if (count < 0 && errno == EAGAIN) return false;
     if (count <= 0) {
         m_channelBroken = true;  // The child is exiting; onFinished() gets the exit status.
+        // If only the proxy of an Apache server has exited, the server is unreachable and must exit too.
+        if (isAlive()) sendSignal(SIGKILL);
         m_channel->notifier->setEnabled(false);
         return false;
     }

@@ -1,5 +1,5 @@
-// A quorumscope-replica child process. The child never outlives this process. The kernel kills the child when the
-// parent thread exits, and the child also exits when its control channel closes. Not thread-safe.
+// A quorumscope-replica or quorumscope-proxy child process. The child never outlives this process. The kernel kills the
+// child when the parent thread exits, and the child also exits when its control channel closes. Not thread-safe.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -18,7 +18,7 @@ class ServerProcess : public QObject {
     Q_OBJECT
 public:
     /// The child runs in `directory`. Its standard error is appended to the file `log`.
-    ServerProcess(const QString& program, const QString& directory, const QString& config, const QString& log);
+    ServerProcess(const QString& program, const QStringList& arguments, const QString& directory, const QString& log);
     ~ServerProcess() override;
 
     bool isAlive() const { return m_process.state() != QProcess::NotRunning; }
@@ -62,6 +62,7 @@ signals:
 private:
     class Channel;
 
+    void sendSignal(int number) const;
     void read();
     bool readSome();
     void onFinished(int exitCode, QProcess::ExitStatus exitStatus);

@@ -15,6 +15,7 @@
 #include "engine/base/protocol.h"
 #include "engine/base/result.h"
 #include "engine/base/time_limits.h"
+#include "engine/trace/record/coverage.h"
 #include "engine/zookeeper/config/server_list.h"
 
 namespace qs::app {
@@ -67,7 +68,11 @@ struct ServerSet {
     bool isReconfigEnabled = false;
     config::ServerList newestList = {};  ///< the source of `membership`; empty unless `isReconfigEnabled` is true
     ServerProvisioner provisioner = {};  ///< set if `ownsData` is true
+    /// The installation of Apache ZooKeeper that runs the servers, or an empty string for quorumscope-replica.
+    QString apacheHome = {};
 
+    bool isApache() const { return !apacheHome.isEmpty(); }
+    trace::Coverage coverage() const { return isApache() ? trace::ProxyCoverage : trace::Coverage(); }
     /// Returns why servers cannot be added or removed, or an empty text if they can.
     Text fixedMembershipReason() const;
     /// Returns the entries of `members`, which must be in `servers`.

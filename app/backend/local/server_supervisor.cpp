@@ -48,7 +48,9 @@ void ServerSupervisor::createServers(const QString& program) {
 
 void ServerSupervisor::createServer(NodeId server) {
     const ServerEntry& entry = m_set.servers.at(server);
-    auto* child = new ServerProcess(m_program, m_set.directory, entry.configPath, entry.logPath);
+    const QStringList arguments = (m_set.isApache() ? QStringList{m_set.apacheHome} : QStringList())
+                                  << entry.configPath;
+    auto* child = new ServerProcess(m_program, arguments, m_set.directory, entry.logPath);
     m_servers[server].process.reset(child);
     connect(child, &ServerProcess::traceReceived, this,
             [this, server](const std::string& sections) { m_trace.feed(server, sections); });
@@ -182,12 +184,12 @@ ServersReport ServerSupervisor::report() const {
     return out;
 }
 
-std::string ServerSupervisor::readConfig(NodeId server) const {
+std::map<std::string, std::string> ServerSupervisor::readConfig(NodeId server) const {
     const auto text = io::readFile(m_set.servers.at(server).configPath.toStdString(), io::MaxConfigBytes);
-    std::string out;
+    std::map<std::string, std::string> out;
     for (const config::Property& each : config::readProperties(text ? *text : std::string()))
-        if (!config::ServerList::isServerListKey(each.key) && each.key != "dynamicConfigFile")
-            out += each.key + '=' + each.value + '\n';
+        if (!config::ServerList::isServerListKey(each.key) && each.key != "dynamicConfigFile" && each.key != "peerType")
+            out[each.key] = each.value;
     return out;
 }
 

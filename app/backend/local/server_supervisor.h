@@ -86,15 +86,15 @@ private:
         ProcessMonitor monitor;
         PortReservation ports;        ///< Reserves the server's ports while it is down.
         bool announcedAlive = false;  ///< Whether the last endpointsChanged signal reported the server as running.
-        std::string config;           ///< The result of readConfig() when the server started.
-        QElapsedTimer pausedFor;      ///< valid while a trigger has paused the server
+        std::map<std::string, std::string> config;  ///< The result of readConfig() when the server started.
+        QElapsedTimer pausedFor;                    ///< valid while a trigger has paused the server
         QElapsedTimer uptime;
     };
 
     void createServer(NodeId server);
     void recordAdded(NodeId server, bool isObserver);
     /// Returns the settings in the server's configuration file, without the server list, which the server rewrites.
-    std::string readConfig(NodeId server) const;
+    std::map<std::string, std::string> readConfig(NodeId server) const;
     /// Returns an error message if the configuration files no longer allow a server to join the others.
     Text checkConfig() const;
     void onStatus(NodeId server);

@@ -17,7 +17,7 @@ bool isOneOf(const command::Command& command) {
 
 }  // namespace
 
-Text localUnsupportedReason(const command::Command& given) {
+Text localUnsupportedReason(const command::Command& given, const trace::Coverage& coverage) {
     using namespace command;
     if (const auto foreign = findUnsupportedKeyword(Protocol::Zab, given)) return foreign->error;
     if (const auto* delay = std::get_if<Delay>(&given))
@@ -28,6 +28,8 @@ Text localUnsupportedReason(const command::Command& given) {
         return reset->afterBytes == 0 ? Text() : makeText<Phrase::LocalClientResetIsImmediate>();
     if (const auto* disk = std::get_if<DiskFault>(&given)) {
         using What = DiskFault::Kind;
+        if (coverage.disk != trace::Evidence::Recorded && disk->kind != What::Wipe)
+            return makeText<Phrase::ApacheUnsupportedDiskFault>();
         constexpr std::array Supported{What::Full, What::NoFileDescriptors, What::Failing, What::Slow, What::Ok,
                                        What::Wipe};
         return std::ranges::count(Supported, disk->kind) != 0 ? Text() : makeText<Phrase::LocalUnsupportedDiskFault>();

@@ -2,10 +2,11 @@
 #pragma once
 
 #include "engine/trace/command/command.h"
+#include "engine/trace/record/coverage.h"
 
 namespace qs::app {
 
 /// Returns why a local cluster cannot execute this command, or an empty text if the command is supported.
-Text localUnsupportedReason(const command::Command& command);
+Text localUnsupportedReason(const command::Command& command, const trace::Coverage& coverage);
 
 }  // namespace qs::app

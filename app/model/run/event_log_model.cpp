@@ -141,7 +141,8 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (index.column() == Node) return r.node ? nodeDisplayName(r.node, m_records.tables()) : QString();
     if (index.column() == Type) return typeText(r);
     if (index.column() == TxnId) return zxidText(r);
-    const QString text = RecordText::describe(r, m_records.tables(), m_clients);
+    QString text = RecordText::describe(r, m_records.tables(), m_clients);
+    if (m_coverage.evidenceFor(r.event) == trace::Evidence::Inferred) text = tr("(inferred) %1").arg(text);
     const auto more = m_collapsedCounts.find(r.seq);
     return more == m_collapsedCounts.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
 }

@@ -15,6 +15,7 @@ namespace qs::app {
 struct Run {
     explicit Run(const trace::EnsembleSettings& settings) : index(settings), eventLog(index.records()), clients(index) {
         eventLog.setClients(clients);
+        eventLog.setCoverage(settings.coverage);
         QObject::connect(&index, &TraceIndex::restarted, &eventLog, &EventLogModel::rebuild);
     }
 

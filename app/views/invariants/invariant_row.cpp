@@ -18,6 +18,7 @@ namespace {
 QColor stateColor(InvariantState state, const Theme& theme) {
     switch (state) {
         case InvariantState::NotExercised:
+        case InvariantState::NotObservable:
             return theme.statusIdle;
         case InvariantState::Holds:
             return theme.statusOk;
@@ -31,6 +32,8 @@ QString stateText(InvariantState state) {
     switch (state) {
         case InvariantState::NotExercised:
             return InvariantRow::tr("not tested yet");
+        case InvariantState::NotObservable:
+            return InvariantRow::tr("not observable");
         case InvariantState::Holds:
             return InvariantRow::tr("holds");
         case InvariantState::Violated:
@@ -40,6 +43,9 @@ QString stateText(InvariantState state) {
 }
 
 QString checkCountText(const trace::CheckerStatus& status) {
+    if (!status.isObservable)
+        return InvariantRow::tr(
+            "This cannot be checked, because network traffic does not show a server's disk, timers or memory.");
     if (status.exercisedCount == 0) return InvariantRow::tr("Nothing to check yet.");
     return InvariantRow::tr("Checks so far: %1.").arg(status.exercisedCount);
 }
@@ -53,6 +59,7 @@ QString translateInvariant(std::string_view literal) {
 
 InvariantState invariantState(const trace::CheckerStatus& status) {
     if (status.violationCount > 0) return InvariantState::Violated;
+    if (!status.isObservable) return InvariantState::NotObservable;
     return status.exercisedCount > 0 ? InvariantState::Holds : InvariantState::NotExercised;
 }
 
@@ -80,7 +87,7 @@ void InvariantIcon::paintEvent(QPaintEvent*) {
     const QRectF disc = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
     const QColor color = stateColor(m_state, m_theme);
     painter.setPen(QPen(color, 1.5));
-    painter.setBrush(m_state == InvariantState::NotExercised ? QBrush(Qt::NoBrush) : QBrush(color));
+    painter.setBrush(isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush));
     painter.drawEllipse(disc);
     const QPointF c = disc.center();
     painter.setPen(QPen(m_theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
@@ -137,8 +144,7 @@ void InvariantRow::refresh() {
     m_name->setWrappedText(translateInvariant(m_status.name));
     m_stateLabel->setText(stateText(state()));
     QPalette colored = palette();
-    colored.setColor(QPalette::WindowText,
-                     state() == InvariantState::NotExercised ? m_theme.mutedText : stateColor(state(), m_theme));
+    colored.setColor(QPalette::WindowText, isChecked(state()) ? stateColor(state(), m_theme) : m_theme.mutedText);
     m_stateLabel->setPalette(colored);
     const QString description = tr("%1 %2").arg(translateInvariant(m_status.description), checkCountText(m_status));
     const QString sentence = m_violation ? translated(m_violation->text) : description;

@@ -16,8 +16,11 @@ namespace qs::app {
 class InvariantIcon;
 class WrappedLabel;
 
-enum class InvariantState { NotExercised, Holds, Violated };
+enum class InvariantState { NotExercised, NotObservable, Holds, Violated };
 InvariantState invariantState(const trace::CheckerStatus& status);
+inline bool isChecked(InvariantState state) {
+    return state == InvariantState::Holds || state == InvariantState::Violated;
+}
 
 class InvariantRow : public QWidget {
     Q_OBJECT

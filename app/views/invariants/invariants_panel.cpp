@@ -1,6 +1,7 @@
 #include "app/views/invariants/invariants_panel.h"
 
 #include <QToolButton>
+#include <algorithm>
 
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
@@ -60,7 +61,7 @@ void InvariantsPanel::showEvent(QShowEvent* event) {
 }
 
 void InvariantsPanel::positionRow(InvariantRow& row) {
-    const bool untested = row.state() == InvariantState::NotExercised;
+    const bool untested = !isChecked(row.state());
     const int fold = m_column->indexOf(m_untested);
     const int at = m_column->indexOf(&row);
     // Move an untested row below the button that expands the untested section. insertWidget() first removes the row,
@@ -118,27 +119,29 @@ void InvariantsPanel::addViolations(const std::vector<trace::Violation>& violati
 }
 
 void InvariantsPanel::updateSummary() {
-    int holds = 0;
-    int waiting = 0;
-    int violated = 0;
-    for (const auto& [id, row] : m_rows) {
-        const InvariantState state = row->state();
-        ++(state == InvariantState::Holds ? holds : state == InvariantState::Violated ? violated : waiting);
-    }
+    const auto countOf = [this](InvariantState state) {
+        return static_cast<int>(
+            std::ranges::count_if(m_rows, [state](const auto& row) { return row.second->state() == state; }));
+    };
+    const int violated = countOf(InvariantState::Violated);
+    const int waiting = countOf(InvariantState::NotExercised);
+    const int unobservable = countOf(InvariantState::NotObservable);
     QStringList parts;
     if (violated > 0)
         parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.statusError.name(),
                                                               tr("%1 violated").arg(violated));
-    parts << tr("%1 satisfied").arg(holds);
+    parts << tr("%1 satisfied").arg(countOf(InvariantState::Holds));
     if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
+    if (unobservable > 0) parts << tr("%1 not observable").arg(unobservable);
     const QString counts = parts.join(u" · "_s);
     m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);
     QPalette colored = palette();
     colored.setColor(QPalette::WindowText, m_theme.mutedText);
     m_summary->setPalette(colored);
     m_summary->show();
-    m_untested->setText(tr("%n not tested yet", nullptr, waiting));
-    m_untested->setVisible(waiting > 0);
+    m_untested->setText(unobservable > 0 ? tr("%1 not checked").arg(waiting + unobservable)
+                                         : tr("%n not tested yet", nullptr, waiting));
+    m_untested->setVisible(waiting + unobservable > 0);
 }
 
 }  // namespace qs::app

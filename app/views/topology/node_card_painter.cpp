@@ -23,7 +23,8 @@ public:
         paintFrame();
         paintHeader();
         if (m_node.faultDescriptions.isEmpty()) {
-            paintField(m_node.data.fields[0], row(0));
+            const QRectF rest = paintField(m_node.data.fields[0], row(0));
+            if (m_node.data.isInferred) paintInferredMark(rest);
             paintField(m_node.data.fields[1], row(1));
         } else {
             paintFaults(row(0));
@@ -109,12 +110,22 @@ private:
         write(line, m_node.detailText, font, m_theme.mutedText);
     }
 
-    void paintField(const NodeCardData::Field& field, QRectF line) {
+    /// Returns the unused part of `line`.
+    QRectF paintField(const NodeCardData::Field& field, QRectF line) {
         QRectF label = line;
         write(label, field.label, uiFont(FontSize::Small), m_theme.mutedText);
         line.setLeft(line.left() + FieldLabelWidth * m_scale);
         const QColor color = !m_node.alive ? m_theme.mutedText : field.isCommitPoint ? m_theme.statusOk : m_theme.text;
         write(line, field.value, uiFont(FontSize::Small, true), color, Qt::ElideMiddle);
+        return line;
+    }
+
+    void paintInferredMark(QRectF line) {
+        QFont font = uiFont(FontSize::Small);
+        font.setItalic(true);
+        const QString mark = tr("inferred");
+        line.setLeft(std::max(line.left() + 4 * m_scale, line.right() - widthOf(mark, font) - 1));
+        write(line, mark, font, m_theme.mutedText);
     }
 
     void paintFaults(QRectF line) {

@@ -304,8 +304,10 @@ void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewSt
     const auto dataOf = index.shownState().isLeaderless() ? storeCardData
                         : index.shownState().slotLog()    ? slotCardData
                                                           : zabCardData;
-    for (NodeItem& node : scene.nodes)
+    for (NodeItem& node : scene.nodes) {
         node.data = dataOf(index.node(node.id), path, index);
+        node.data.isInferred = index.settings().coverage.state == trace::Evidence::Inferred;
+    }
 }
 
 }  // namespace qs::app

@@ -31,6 +31,7 @@ struct NodeCardData {
     QString path;                 ///< The displayed znode. Empty if there is none, or if the node's data is not loaded.
     QString value;                ///< The node's value of that znode. Empty if the znode does not exist there.
     bool isValueNew = false;      ///< Whether the value has just changed.
+    bool isInferred = false;      ///< Whether the data is inferred from network traffic.
     bool operator==(const NodeCardData&) const = default;
 };
 

@@ -264,6 +264,8 @@ QStringList TopologyText::describeState(const NodeState& n, const TraceIndex& in
         const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
         lines << tr("Data tree digest: %1").arg(folded, 8, 16, QLatin1Char('0'));
     }
+    if (index.settings().coverage.state == trace::Evidence::Inferred)
+        lines << tr("This state is inferred from the server's network traffic.");
     return lines;
 }
 

@@ -65,8 +65,9 @@ QString clusterStateText(const ClusterStatus& status) {
     return status.state == Cluster::State::Stopped ? ClusterList::tr("Stopped") : ClusterList::tr("Crashed");
 }
 
-QString protocolTitle(Protocol protocol) {
-    return traitsOf(protocol).hasSlots ? u"Multi-Paxos"_s : u"ZAB"_s;
+QString protocolTitle(const ClusterStatus& status) {
+    if (status.isApache) return u"Apache ZooKeeper"_s;
+    return traitsOf(status.report.protocol).hasSlots ? u"Multi-Paxos"_s : u"ZAB"_s;
 }
 
 ClusterList::ClusterList(QWidget* parent) : QListWidget(parent) {
@@ -88,8 +89,7 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& cl
         if (!servers.isEmpty()) {
             const int first = servers.first().clientPort;
             const int last = servers.last().clientPort;
-            details = {tr("%1, %n server(s)", nullptr, static_cast<int>(servers.size()))
-                           .arg(protocolTitle(cluster.report.protocol)),
+            details = {tr("%1, %n server(s)", nullptr, static_cast<int>(servers.size())).arg(protocolTitle(cluster)),
                        servers.size() == 1                  ? tr("Port %1").arg(first)
                        : last - first + 1 == servers.size() ? tr("Ports %1 to %2").arg(first).arg(last)
                                                             : tr("First port %1").arg(first)};

@@ -9,7 +9,7 @@ namespace qs::app {
 
 /// Returns "Running", "Stopped" or "Crashed" in the UI language.
 QString clusterStateText(const ClusterStatus& status);
-QString protocolTitle(Protocol protocol);
+QString protocolTitle(const ClusterStatus& status);
 
 class ClusterList : public QListWidget {
     Q_OBJECT

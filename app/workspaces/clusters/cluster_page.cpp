@@ -199,7 +199,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     const bool isRunning = details.status.state == Cluster::State::Running;
     const bool isBusy = details.commandPid.has_value();
     m_title->setText(details.status.name);
-    QStringList summary{clusterStateText(details.status), protocolTitle(report.protocol)};
+    QStringList summary{clusterStateText(details.status), protocolTitle(details.status)};
     if (isRunning && !details.status.error)
         summary << tr("%1 of %2 serving")
                        .arg(std::ranges::count_if(report.servers, &ServerStatus::isHealthy))

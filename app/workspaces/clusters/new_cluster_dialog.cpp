@@ -14,6 +14,7 @@
 #include "app/ui/widgets/code_snippet_box.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/clusters/cluster_process.h"
+#include "engine/server/control/apache_installation.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::app {
@@ -21,6 +22,14 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// The entries of the protocol list.
+enum ServerKind { OwnZab, OwnMultiPaxos, Apache };
+
+QString folderIn(const QLineEdit& field) {
+    const QString folder = field.text().trimmed();
+    return folder.startsWith(u"~/") ? QDir::homePath() + folder.mid(1) : folder;
+}
 
 QSpinBox* createSpinBox(const QString& name, const sim::Bounds<int>& range, int value) {
     auto* box = named(new QSpinBox, name);
@@ -44,6 +53,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
       m_closing(std::move(closing)),
       m_name(named(new QLineEdit(unusedClusterName()), u"clusterName"_s)),
       m_protocol(named(new QComboBox, u"clusterProtocol"_s)),
+      m_apacheHome(named(new QLineEdit(QString::fromStdString(control::defaultApacheHome())), u"clusterApacheHome"_s)),
       m_voters(createSpinBox(u"clusterVoters"_s, sim::bounds::VoterCountRange, ClusterPlan{}.voters)),
       m_observers(createSpinBox(u"clusterObservers"_s, sim::bounds::ObserverCountRange, 0)),
       m_port(createSpinBox(u"clusterPort"_s, {1, MaxPort},
@@ -58,7 +68,9 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     constexpr int MaxTypedLength = 80;  // above the limit, so that a longer name gets an error message
     setWindowTitle(tr("New local cluster"));
     setMinimumWidth(scaled(560));
-    m_protocol->addItems({u"ZAB"_s, u"Multi-Paxos"_s});
+    m_protocol->addItems({u"ZAB"_s, u"Multi-Paxos"_s, tr("ZAB, with Apache ZooKeeper servers")});
+    m_apacheHome->setAccessibleName(tr("Apache ZooKeeper folder"));
+    m_apacheHome->setToolTip(tr("An unpacked binary release of Apache ZooKeeper, or the folder of Debian's package."));
     m_port->setToolTip(tr("The client port of server 1. The other servers use consecutive ports."));
     m_settings->setPlaceholderText(u"maxSessionTimeout=60000"_s);
     m_settings->setFont(monospaceFont(font()));
@@ -75,7 +87,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     colors.setColor(QPalette::WindowText, themeOf(colors).statusError);
     m_error->setPalette(colors);
     createForm();
-    for (QLineEdit* field : {m_name, m_existing})
+    for (QLineEdit* field : {m_name, m_apacheHome, m_existing})
         connect(field, &QLineEdit::textChanged, this, &NewClusterDialog::refresh);
     for (QSpinBox* box : {m_voters, m_observers, m_port})
         connect(box, &QSpinBox::valueChanged, this, &NewClusterDialog::refresh);
@@ -87,13 +99,12 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
 }
 
 void NewClusterDialog::createForm() {
-    auto* browse = new QPushButton(tr("&Browse..."));
-    browse->setAutoDefault(false);
-    connect(browse, &QPushButton::clicked, this, &NewClusterDialog::browse);
-    auto* existing = hbox({{m_existing, 1}, browse});
-    auto* form = new QFormLayout;
+    QLayout* existing = withBrowseButton(m_existing, tr("&Browse..."), tr("Configuration folder"));
+    m_apacheRow = withBrowseButton(m_apacheHome, tr("Bro&wse..."), m_apacheHome->accessibleName());
+    QFormLayout* form = m_form = new QFormLayout;
     form->addRow(tr("&Name"), m_name);
     form->addRow(tr("P&rotocol"), m_protocol);
+    form->addRow(tr("&Apache ZooKeeper folder"), m_apacheRow);
     form->addRow(tr("&Voters"), m_voters);
     form->addRow(tr("&Observers"), m_observers);
     form->addRow(tr("First client &port"), m_port);
@@ -102,6 +113,7 @@ void NewClusterDialog::createForm() {
     form->addRow(tr("&Existing zoo.cfg files"), existing);
     form->addRow({}, m_background);
     qobject_cast<QLabel*>(form->labelForField(existing))->setBuddy(m_existing);
+    qobject_cast<QLabel*>(form->labelForField(m_apacheRow))->setBuddy(m_apacheHome);
     m_existing->setAccessibleName(m_existing->placeholderText());
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_name, m_protocol, m_voters, m_observers, m_port, m_settings})
@@ -112,15 +124,24 @@ void NewClusterDialog::createForm() {
     vbox(this, {form, m_command, m_error, buttons});
 }
 
-void NewClusterDialog::browse() {
-    // QFileDialog::getExistingDirectory() is unsafe here. It creates its dialog on the stack, and the parent may be
-    // deleted while that dialog is open.
-    auto* dialog = new QFileDialog(this, tr("Configuration folder"), m_existing->text());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::Directory);
-    dialog->setOption(QFileDialog::ShowDirsOnly);
-    connect(dialog, &QFileDialog::fileSelected, m_existing, &QLineEdit::setText);
-    dialog->open();
+QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title) {
+    auto* browse = new QPushButton(buttonText);
+    browse->setAutoDefault(false);
+    connect(browse, &QPushButton::clicked, this, [this, field, title] {
+        // QFileDialog::getExistingDirectory() is unsafe here. It creates its dialog on the stack, and the parent may be
+        // deleted while that dialog is open.
+        auto* dialog = new QFileDialog(this, title, field->text());
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setFileMode(QFileDialog::Directory);
+        dialog->setOption(QFileDialog::ShowDirsOnly);
+        connect(dialog, &QFileDialog::fileSelected, field, &QLineEdit::setText);
+        dialog->open();
+    });
+    return hbox({{field, 1}, browse});
+}
+
+bool NewClusterDialog::usesApache() const {
+    return m_protocol->currentIndex() == Apache && folderIn(*m_existing).isEmpty();
 }
 
 QString NewClusterDialog::clusterName() const {
@@ -129,9 +150,9 @@ QString NewClusterDialog::clusterName() const {
 
 QStringList NewClusterDialog::arguments() const {
     QStringList out{u"create"_s, clusterName()};
-    if (const QString folder = m_existing->text().trimmed(); !folder.isEmpty())
-        return out << u"--from-configs"_s << (folder.startsWith(u"~/") ? QDir::homePath() + folder.mid(1) : folder);
-    if (m_protocol->currentIndex() != 0) out << u"--protocol"_s << u"multipaxos"_s;
+    if (const QString folder = folderIn(*m_existing); !folder.isEmpty()) return out << u"--from-configs"_s << folder;
+    if (m_protocol->currentIndex() == OwnMultiPaxos) out << u"--protocol"_s << u"multipaxos"_s;
+    if (usesApache()) out << u"--apache"_s << folderIn(*m_apacheHome);
     out << u"--servers"_s << QString::number(m_voters->value());
     if (m_observers->value() != 0) out << u"--observers"_s << QString::number(m_observers->value());
     out << u"--port"_s << QString::number(m_port->value());
@@ -155,6 +176,7 @@ QString NewClusterDialog::validationError() const {
 }
 
 void NewClusterDialog::refresh() {
+    m_form->setRowVisible(m_apacheRow, usesApache());
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_protocol, m_voters, m_observers, m_port, m_settings, m_production})
         field->setEnabled(m_existing->text().trimmed().isEmpty());

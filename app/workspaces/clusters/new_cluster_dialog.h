@@ -6,6 +6,7 @@
 
 class QCheckBox;
 class QComboBox;
+class QFormLayout;
 class QLineEdit;
 class QPlainTextEdit;
 class QPushButton;
@@ -30,13 +31,16 @@ public:
 
 private:
     void createForm();
-    void browse();
+    /// Returns a row with `field` and a button that fills it with a folder.
+    QLayout* withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title);
+    bool usesApache() const;
     QString validationError() const;
     void refresh();
 
     const std::set<quint16> m_closing;
     QLineEdit* m_name;
     QComboBox* m_protocol;
+    QLineEdit* m_apacheHome;
     QSpinBox* m_voters;
     QSpinBox* m_observers;
     QSpinBox* m_port;
@@ -47,6 +51,8 @@ private:
     CodeSnippetBox* m_command;
     WrappedLabel* m_error;
     QPushButton* m_create = nullptr;
+    QFormLayout* m_form = nullptr;
+    QLayout* m_apacheRow = nullptr;
     bool m_isCreating = false;
 };
 

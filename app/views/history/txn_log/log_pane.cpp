@@ -22,6 +22,7 @@ LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
       m_hasSlots(index.liveState().slotLog() != nullptr),
       m_grid(m_isStore ? static_cast<QWidget*>(new VersionGrid(index, this)) : new LogGrid(index, state, this)) {
     if (m_isStore) m_title->setText(VersionGrid::tr("Stored writes"));
+    if (index.settings().coverage.disk == trace::Evidence::Inferred) m_title->setText(tr("Transaction log (inferred)"));
     m_title->setAutoRaise(true);
     m_title->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_title->setFocusPolicy(Qt::TabFocus);

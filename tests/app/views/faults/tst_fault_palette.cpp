@@ -32,7 +32,7 @@ struct Fixture : SimulatorFixture {
 
     explicit Fixture(int voters = 3, int observers = 0) : SimulatorFixture(voters, observers) { palette.show(); }
     QString disabledReason(const command::Command& command) const override {
-        return local ? QString::fromStdString(localUnsupportedReason(command).english) : QString();
+        return local ? QString::fromStdString(localUnsupportedReason(command, {}).english) : QString();
     }
     void selectTool(FaultTool tool) {
         QTest::mouseClick(palette.findChildren<QToolButton*>(u"faultTool"_s).at(static_cast<int>(tool)),
