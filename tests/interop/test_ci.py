@@ -11,7 +11,7 @@ import tempfile
 import unittest
 
 from curator import java, javac
-from harness import PROGRAM, free_block, main, run
+from harness import PROGRAM, Cluster, free_block, main, run
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 REGISTER_ONCE = ("client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(PATH, ADDRESS)")
@@ -36,12 +36,12 @@ class Examples(unittest.TestCase):
         for name in ("test_service.py", "ServiceTest.java", "test_worker.py"):
             self.files[name] = self.files[name].replace('"run", ', '"run", "--port", "%s", ' % port)
 
-    def run_in_folder(self, command):
+    def run_in_folder(self, command, environment=os.environ):
         for name, text in self.files.items():
             with open(os.path.join(self.folder, name), "w", encoding="utf-8") as file:
                 file.write(text)
         path = os.path.dirname(PROGRAM) + ":" + os.environ["PATH"]
-        done = subprocess.run(command, cwd=self.folder, env=dict(os.environ, PATH=path), capture_output=True, text=True,
+        done = subprocess.run(command, cwd=self.folder, env=dict(environment, PATH=path), capture_output=True, text=True,
                               timeout=200, check=False)
         return done.returncode, done.stdout + done.stderr
 
@@ -61,6 +61,17 @@ class Examples(unittest.TestCase):
         self.assertIn("/services/billing does not exist on node leader after 20s", output)
         with open(os.path.join(self.folder, "again.xml"), encoding="utf-8") as report:
             self.assertIn('failures="1" skipped="1"', report.read())
+
+    def test_kazoo_example_runs_on_named_clusters(self):
+        example = examples()["test_service.py"]
+        for name, options in ("demo", []), ("real", ["--apache"]):
+            cluster = Cluster(self.folder, name)
+            cluster.ok("create", "--port", free_block(3), "--start", "--owner", os.getpid(), *options)
+            self.addCleanup(cluster, "stop")
+            self.files["test_service.py"] = example
+            self.change("test_service.py", '"--backend", "local"', '"--cluster", "%s"' % name)
+            status, output = self.run_in_folder(PYTEST + ["test_service.py"], cluster.environment)
+            self.assertEqual(status, 0, output)
 
     def test_lock_example_detects_missing_fencing(self):
         pytest = PYTEST + ["test_worker.py"]

@@ -1,0 +1,128 @@
+"""Injects the faults that the proxies implement into a cluster of Apache ZooKeeper servers, and runs the cluster commands
+that test_apache.py leaves out. `cluster status` fails after an invariant violation, so every test checks for those."""
+
+import pathlib
+import socket
+import subprocess
+import threading
+import time
+
+from kazoo.exceptions import ConnectionLoss
+
+import wire
+from apache_cluster import ApacheCase
+from harness import DEADLINE, PROGRAM, main, require
+from kazoo_clients import found, write
+
+
+class Faults(ApacheCase):
+    def tearDown(self):
+        self.cluster.ok("status")
+
+    def start(self, text):
+        """Starts a scenario, and returns its process once its first trigger is armed."""
+        scenario = pathlib.Path(self.home, "test.scenario")
+        scenario.write_text(text)
+        run = self.enterContext(subprocess.Popen([PROGRAM, "run", scenario, "--cluster", "real"], text=True,
+                                                 env=self.cluster.environment, stdout=subprocess.PIPE))
+        self.addCleanup(run.kill)
+        self.assertIn("serving", run.stdout.readline())
+        return run
+
+    def succeeds(self, run):
+        output = run.communicate(timeout=DEADLINE)[0]
+        self.assertEqual(run.returncode, 0, output)
+        return output
+
+    def test_client_faults_and_watches(self):
+        self.create()
+        zk = self.client()
+        states = []
+        zk.add_listener(states.append)
+        self.play("wait client python3", "client other at all")
+        zk.create("/mine", ephemeral=True)
+        fired = threading.Event()
+        zk.exists("/watched", lambda event: fired.set())
+        self.play("client other: create /watched x", "expect fired path=/watched 1")
+        self.assertTrue(fired.wait(DEADLINE))
+
+        self.execute("delay client python3 300ms")
+        start = time.monotonic()
+        zk.exists("/")
+        self.assertGreaterEqual(time.monotonic() - start, 0.6)
+        self.execute("delay client python3 ok")
+        self.execute("drop response client python3")
+        self.assertRaises(ConnectionLoss, zk.create, "/unanswered")
+        require(lambda: found(zk, "/unanswered"), "the write is visible")
+        self.execute("drop client python3")
+        require(lambda: states == ["SUSPENDED", "CONNECTED"] * 2, "the client has reconnected twice")
+        self.execute("expire client python3")
+        require(lambda: states[-2:] == ["LOST", "CONNECTED"], "the client has a new session")
+        self.play("expect absent path=/mine on all")
+
+        zk.create("/mine", ephemeral=True)
+        self.play("expect present path=/mine on all", "cut client python3", "expect absent path=/mine on all within 60s")
+        self.assertEqual(states[-1], "SUSPENDED")
+        self.execute("heal client python3")
+        require(lambda: states.count("LOST") == 2, "the client has learned of the expiry")
+
+    def test_triggers_are_exact(self):
+        self.create()
+        for event, survives in ("proposed", False), ("committed", True):
+            leader = self.leader()
+            zk = self.client(leader)
+            run = self.start("on leader %s path=/%s within 60s\n  kill leader\n"
+                             "expect leader not %d within 60s\n" % (event, event, leader))
+            self.assertRaises(ConnectionLoss, zk.create, "/" + event)
+            self.assertIn("Z-11 Quorum durability: not observable", self.succeeds(run))
+            self.cluster.ok("start")
+            self.assertEqual(bool(self.client(leader).exists("/" + event)), survives)
+            self.play("expect %s path=/%s on all" % ("present" if survives else "absent", event))
+
+    def test_link_faults_freeze_and_wipe(self):
+        self.create("--observers", 1)
+        leader = self.leader()
+        follower = next(id for id in (1, 2, 3) if id != leader)
+        zk = self.client(follower)
+        self.execute("delay %d->%d 300ms" % (leader, follower))
+        start = time.monotonic()
+        zk.create("/slow")
+        self.assertGreaterEqual(time.monotonic() - start, 0.3)
+        self.play("heal all", "cut %d->%d" % (leader, follower), "expect role %d looking" % follower,
+                  "expect role %d leading" % leader, "heal all", "expect converged within 60s",
+                  "freeze leader", "expect leader not %d within 60s" % leader, "thaw %d" % leader,
+                  "expect role %d following within 60s" % leader, "expect converged within 60s",
+                  "kill 4", "disk 4 wipe", "restart 4", "expect sync 4 snap within 60s",
+                  "expect present path=/slow on all within 60s", "expect converged")
+        self.assertIn("only the disk fault wipe", self.cluster("exec", "disk 1 full").stderr)
+
+    def test_undecodable_bytes_are_forwarded(self):
+        self.create()
+        session = wire.Session(self.port)
+        session.frame(b"abc")
+        self.assertRaises(ConnectionError, session.read)
+        require(lambda: "proxy: cannot decode the data on the connection" in self.log(1), "the proxy reports the bytes")
+        self.assertIn("EOFException", self.log(1))
+        with socket.create_connection(("127.0.0.1", self.port), DEADLINE) as link:
+            link.sendall(b"ruok")
+            link.shutdown(socket.SHUT_WR)
+            self.assertEqual(link.recv(4), b"imok")
+
+    def test_resize_and_restart(self):
+        self.create()
+        zk = self.client()
+        write(zk, "/kept", b"1")
+        self.cluster.ok("add-server")
+        self.assertEqual(self.reported(4)[0], "follower")
+        self.cluster.ok("remove-server", self.leader())
+        self.assertIn("--rolling", self.cluster.ok("config", "maxBatchSize=10"))
+        self.cluster.ok("restart", "--rolling")
+        write(zk, "/later", b"2")
+        self.play("expect voters 3", "expect present path=/later on all")
+        self.cluster.ok("restart")
+        self.play("expect present path=/kept data=1 on all", "client a at all", "client a: create /again 3",
+                  "expect present path=/again on all", "expect converged")
+
+
+if __name__ == "__main__":
+    main()
