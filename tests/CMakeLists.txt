@@ -16,6 +16,11 @@ if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
   target_compile_options(qs_qtry_options INTERFACE -Wno-conversion)
 endif()
 
+add_library(qs_tsan_clone OBJECT EXCLUDE_FROM_ALL support/tsan_clone.cpp)
+if(QS_SANITIZE STREQUAL "thread")
+  link_libraries($<TARGET_OBJECTS:qs_tsan_clone>)
+endif()
+
 # qs_test_program(NAME SOURCE... LIBRARIES LIBRARY...) adds a program that uses Qt Test.
 function(qs_test_program name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBRARIES")
