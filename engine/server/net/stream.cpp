@@ -28,6 +28,8 @@ constexpr std::chrono::seconds LingerTimeout{
     5};  ///< time allowed after closeGracefully() for the peer to accept more data
 /// Delay after a failed accept, for example for lack of file descriptors.
 constexpr std::chrono::milliseconds AcceptRetryDelay{50};
+/// A stream stops reading while this much received data waits for its delay, as a full TCP window would.
+constexpr std::size_t MaxDelayedBytes = std::size_t{16} << 20U;
 constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
 
 /// Formats an address as ZooKeeper does, including in `ip` identities. IPv4-mapped addresses are written as IPv4, and
@@ -73,6 +75,7 @@ void Stream::start(OnBytes onBytes, OnEnd onEnd) {
 
 void Stream::startReading() {
     if (m_reading || m_held || m_cut || m_closed || (m_finishing && !m_shut)) return;
+    if (m_delay && m_delay->size > MaxDelayedBytes && !m_finishing) return;
     m_reading = m_poller.add(m_socket.native_handle(), shared_from_this());
     if (m_reading) return;
     asio::post(m_socket.get_executor(),  // deferred, because the caller may not have stored this connection yet
@@ -117,6 +120,8 @@ void Stream::setReadDelay(std::chrono::microseconds by) {
 }
 
 void Stream::queueDelayed(std::string bytes, std::string reason) {
+    m_delay->size += bytes.size();
+    if (m_delay->size > MaxDelayedBytes) stopReading();
     m_delay->late.push_back({std::chrono::steady_clock::now() + m_delay->by, std::move(bytes), std::move(reason)});
     if (m_delay->late.size() == 1) deliverDelayed();
 }
@@ -135,6 +140,9 @@ void Stream::deliverDelayed() {
         const DelayedData next = std::move(late.front());
         late.pop_front();
         if (next.bytes.empty()) return end(next.reason);
+        const bool wasFull = m_delay->size > MaxDelayedBytes;
+        m_delay->size -= next.bytes.size();
+        if (wasFull) startReading();
         deliver(next.bytes);
     }
 }

@@ -107,7 +107,7 @@ private:
         asio::steady_timer timer;
         std::chrono::microseconds by{};
         std::deque<DelayedData> late = {};
-        std::size_t size = 0;  ///< total bytes of delayed data; tracked only for m_writeDelay
+        std::size_t size = 0;  ///< total bytes of delayed data
         bool isActive() const { return by.count() > 0 || !late.empty(); }
     };
     /// Sets the duration of `delay`, creating the object if necessary. Returns true if the duration became shorter, in
