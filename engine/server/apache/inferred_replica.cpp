@@ -211,6 +211,8 @@ void InferredReplica::onReceivedByLeader(NodeId from, const zab::QuorumPacket& p
         if (ack->zxid.counter() == 0) m_newLeaderAcks.insert(from);
         InferredLog::Entry* entry = m_log.findUnapplied(ack->zxid);
         if (!entry) return;
+        acknowledgeOwnProposals(ack->zxid);
+        m_recorder.setCause(received);
         // An ACK beyond the quorum plays no part in the commit, although the COMMIT may not have been sent yet.
         if (!m_ensembles.activeEnsemble->membership.isQuorum(entry->acks)) entry->cause = received;
         entry->acks.insert(from);
@@ -291,12 +293,23 @@ void InferredReplica::propose(const tree::TxnPtr& txn) {
     m_recorder.onEventEmitted({trace::Proposed{{}, txn->zxid}, txn});
     const Cause proposal = request.value_or(m_recorder.lastRecord());
     append(txn);
-    m_log.markDurable(txn->zxid);
-    m_log.unapplied().back() = {txn, proposal, proposal, NodeSet::of(m_self)};
-    m_recorder.onEventEmitted({trace::ProposalAcked{m_self, txn->zxid}});
+    m_log.unapplied().back() = {txn, proposal, proposal};
+}
+
+void InferredReplica::acknowledgeOwnProposals(Zxid upTo) {
+    if (!isLeader()) return;
+    std::deque<InferredLog::Entry>& waiting = m_log.unapplied();
+    auto next = std::ranges::upper_bound(waiting, m_lastOwnAck, {}, [](const auto& each) { return each.txn->zxid; });
+    for (; next != waiting.end() && next->txn->zxid <= upTo; ++next) {
+        m_lastOwnAck = next->txn->zxid;
+        m_log.markDurable(m_lastOwnAck);
+        next->acks.insert(m_self);
+        m_recorder.onEventEmitted({trace::ProposalAcked{m_self, m_lastOwnAck}});
+    }
 }
 
 void InferredReplica::commitUpTo(Zxid zxid) {
+    acknowledgeOwnProposals(zxid);
     while (!m_log.unapplied().empty() && m_log.unapplied().front().txn->zxid <= zxid) {
         const InferredLog::Entry next = m_log.unapplied().front();
         m_recorder.setCause(next.cause);

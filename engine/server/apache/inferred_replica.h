@@ -4,7 +4,8 @@
 //   Observation                          Inference
 //   The quorum port is open              The server is LEADING.
 //   It connects to a quorum port         The server is FOLLOWING or OBSERVING, until that connection closes.
-//   It sends a PROPOSAL                  The leader has logged and acknowledged the transaction.
+//   It sends a PROPOSAL                  The leader has logged the transaction.
+//   It receives an ACK, or 20 ms pass    The leader has synced and acknowledged its own proposal.
 //   It receives a PROPOSAL               The learner has logged the transaction.
 //   It sends an ACK                      The transaction is durable.
 //   It sends or receives a COMMIT        The transaction is committed and applied.
@@ -43,6 +44,9 @@ public:
     void onLearnerLost(std::uint32_t connection) { m_learners.erase(connection); }
     void onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
     void onPacketReceived(NodeId from, std::uint32_t connection, const zab::QuorumPacket& packet);
+    /// Assumes that the leader has synced all its proposals, which no message shows. Call this periodically, after the
+    /// proposals have been forwarded.
+    void assumeProposalsSynced() { acknowledgeOwnProposals(Zxid{UINT64_MAX}); }
 
     // --- Client traffic. The leader's response can overtake its COMMIT, so it also proves a commit. The last three
     // functions set the recorder's cause to the commit that has led to the response or event.
@@ -73,6 +77,7 @@ private:
     void onReceivedByLearner(const zab::QuorumPacket& packet, Cause received);
     void establishEpoch();
     void propose(const tree::TxnPtr& txn);
+    void acknowledgeOwnProposals(Zxid upTo);
     void commitUpTo(Zxid zxid);
     /// Commits the oldest proposals that a quorum has acknowledged, up to `zxid`.
     void commitAcknowledged(Zxid zxid);
@@ -101,6 +106,7 @@ private:
     Cause m_lastInput;                    ///< The last vote received, or the last packet from the leader.
     bool m_isUpToDate = false;            ///< The learner has received UPTODATE.
     NodeSet m_newLeaderAcks;
+    Zxid m_lastOwnAck;  ///< The last proposal that the leader has acknowledged itself.
     std::map<std::uint32_t, Learner> m_learners;
     /// The writes that the server has received, and has neither forwarded nor proposed yet.
     std::map<std::pair<SessionId, std::int32_t>, Cause> m_requests;

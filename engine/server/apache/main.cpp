@@ -31,15 +31,6 @@ int failStartup(const Error& error) {
     return BadInput;
 }
 
-/// Releases the directory before it returns, because the server is about to use it.
-Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config) {
-    constexpr std::chrono::seconds LockTimeout{2};
-    auto opened = host::openDataDirectory(config, LockTimeout);
-    if (!opened) return opened.error();
-    host::DataDirectory files = std::move(opened).value();
-    return host::recoverStateFromDisk(config, files, {});
-}
-
 /// Runs until the supervisor closes the control channel. If the proxy exits first, the supervisor kills the server.
 int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::RecoveryResult> found) {
     std::signal(SIGPIPE, SIG_IGN);
@@ -81,7 +72,7 @@ int launch(const std::string& home, const std::string& file) {
     const auto self = config ? host::readServerId(*config) : config.error();
     if (!self) return failStartup(self.error());
     if (const auto error = apache::checkAddresses(*config)) return failStartup(*error);
-    auto found = readDisk(*config);
+    auto found = apache::readDisk(*config);
     if (!found) return failStartup(found.error());
     const auto command = apache::prepareServerCommand(*installation, *config, *text, *self);
     if (!command) return failStartup(command.error());

@@ -5,6 +5,13 @@
 
 namespace qs::apache {
 
+namespace {
+
+/// Set in the byte that names the dialing server. The first byte of common protocols does not have this bit.
+constexpr unsigned IdMark = 0x80;
+
+}  // namespace
+
 PeerRelay::PeerRelay(const ProxyContext& context, const Setup& setup)
     : Relay(context, setup.dialedPeer ? Server : Remote, setup.accepted, true),
       m_onOpened(setup.onOpened),
@@ -34,14 +41,14 @@ void PeerRelay::closeIfBlockedFor(std::chrono::milliseconds timeout) {
 
 void PeerRelay::onConnected() {
     if (!isOutgoing()) return;
-    forward(Server, std::string(1, static_cast<char>(m_context.self.value)));
+    forward(Server, std::string(1, static_cast<char>(m_context.self.value ^ IdMark)));
     applyFaults();
     onOpened(control::LinkName::of(m_context.self, stream(Remote).localPort()));
 }
 
 void PeerRelay::onBytes(Side from, std::string_view bytes) {
     if (m_peer || from == Server) return onPayload(from, bytes);
-    const NodeId sender{static_cast<std::uint8_t>(bytes.front())};
+    const NodeId sender{static_cast<std::uint8_t>(static_cast<std::uint8_t>(bytes.front()) ^ IdMark)};
     if (!sender.canBeTraced() || sender == m_context.self) return close(Remote);  // The sender is not a proxy.
     m_peer = sender;
     bytes.remove_prefix(1);

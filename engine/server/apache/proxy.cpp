@@ -36,6 +36,7 @@ void Proxy::poll() {
     constexpr std::chrono::milliseconds Interval{20};
     m_recorder.updateClock();
     m_peers.poll();
+    m_replica.assumeProposalsSynced();
     m_clientPort.setOpen(m_clientPort.isOpen() ||
                          hasListener(m_context.loop, privateAddress(m_context.self, m_context.self),
                                      m_context.config.clientAddress->port));

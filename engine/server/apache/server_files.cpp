@@ -8,9 +8,13 @@
 #include "engine/base/io/output_file.h"
 #include "engine/server/apache/addresses.h"
 #include "engine/server/files/data_directory.h"
+#include "engine/server/files/log.h"
+#include "engine/server/files/start_state.h"
+#include "engine/server/storage/directory_history.h"
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/txn_log.h"
 #include "engine/zookeeper/config/properties.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::apache {
 
@@ -47,6 +51,22 @@ std::string hostsFileOf(NodeId self) {
     for (std::uint8_t id = 1; id <= NodeId::MaxTraceableId; ++id)
         out += fmt::format("{} {}{}\n", privateAddress(self, NodeId{id}), hostNameOf(NodeId{id}),
                            NodeId{id} == self ? " localhost" : "");
+    return out;
+}
+
+/// Returns the history that follows the last snapshot which is not part of any log.
+zab::History readableHistory(const storage::DirectoryReader& files) {
+    const auto found = storage::readHistory(files);
+    if (!found || found->txns.empty()) return {};
+    std::size_t start = found->txns.size() - 1;
+    while (start > 0 && !tree::isPlaceholder(*found->txns[start]))
+        --start;
+    const tree::TxnPtr& last = found->txns[start];
+    const zab::Snapshot base{found->treeAfter(start).value_or(storage::HistoricalTree()).tree,
+                             last->zxid == Zxid{} ? nullptr : last};
+    zab::History out(std::make_shared<const zab::Snapshot>(base), {});
+    while (++start < found->txns.size())
+        out.append(found->txns[start]);
     return out;
 }
 
@@ -89,6 +109,22 @@ Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInsta
         out.push_back(word);
     out.insert(out.end(), {"-cp", directory.string() + ':' + installation.classPath,
                            "org.apache.zookeeper.server.quorum.QuorumPeerMain", config.filePath});
+    return out;
+}
+
+Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config) {
+    constexpr std::chrono::seconds LockTimeout{2};
+    auto opened = host::openDataDirectory(config, LockTimeout);
+    if (!opened) return opened.error();
+    host::DataDirectory files = std::move(opened).value();
+    auto recovered = host::recoverStateFromDisk(config, files, {});
+    if (recovered) return recovered;
+    // Our recovery is stricter. For example, Apache ZooKeeper logs transactions twice after an interrupted sync.
+    host::logLine(host::LogLevel::Warn,
+                  "proxy: tracing only the readable part of the history: " + recovered.error().message());
+    storage::RecoveryResult out = storage::recover(storage::FileContentMap{}).value();
+    out.state.history = readableHistory(files);
+    out.state.acceptedEpoch = out.state.currentEpoch = out.state.history.lastZxid().epoch();
     return out;
 }
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "engine/server/control/apache_installation.h"
+#include "engine/server/storage/recover.h"
 #include "engine/zookeeper/config/zoo_config.h"
-#include "engine/zookeeper/tree/txn.h"
 
 namespace qs::apache {
 
@@ -17,6 +17,9 @@ std::optional<Error> checkAddresses(const config::ZooConfig& config);
 Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInstallation& installation,
                                                       const config::ZooConfig& config, std::string_view configText,
                                                       NodeId self);
+/// Reads the files of a server that is about to start. Fails only if the directory cannot be opened or is in use,
+/// because the server decides for itself whether it accepts their content.
+Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config);
 /// Returns the transactions after `after` in the log files of a running server. Stops at the first read error.
 std::vector<tree::TxnPtr> readLoggedTxns(const config::ZooConfig& config, Zxid after);
 
