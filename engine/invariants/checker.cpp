@@ -123,7 +123,7 @@ void addStoreCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
 void addServiceCheckers(const CommittedTreePtr& tree, trace::Evidence state, Checkers& out) {
     out.push_back(makeLinearizableWritesChecker(tree));
     out.push_back(makeSingleSystemImageChecker());
-    out.push_back(makeConsistentPrefixReadsChecker(tree));
+    out.push_back(makeConsistentPrefixReadsChecker(tree, state == trace::Evidence::Recorded));
     out.push_back(needing(state, makeAtomicMultiChecker(tree)));
     out.push_back(makeReliabilityChecker(tree));
     out.push_back(needing(state, makeZnodeVersionsChecker(tree)));
@@ -236,7 +236,9 @@ std::vector<trace::CheckerStatus> CheckerSuite::statuses() const {
     out.reserve(m_checkers.size());
     for (const auto& check : m_checkers) {
         out.push_back(check->status());
-        if (m_partial) out.back().evaluationCount = out.back().exercisedCount = 0;
+        if (!m_partial) continue;
+        out.back().evaluationCount = out.back().exercisedCount = 0;
+        out.back().isObservable = out.back().violationCount > 0;
     }
     return out;
 }

@@ -97,8 +97,8 @@ public:
     /// fault outside the fault model (verification.md, section 3) preceded a violation, the violation's message
     /// mentions that fault. No records are checked once isTracePartial() is true.
     void observe(trace::Batch& batch, const trace::Tables& tables);
-    /// Returns the status of every checker. If isTracePartial() is true, CheckerStatus::evaluated and
-    /// CheckerStatus::premiseTrue are 0, but earlier violations are retained.
+    /// Returns the status of every checker. If isTracePartial() is true, the evaluation counts are 0, and a
+    /// checker is observable only if it has found a violation before.
     std::vector<trace::CheckerStatus> statuses() const;
     /// Returns true if the trace is missing the beginning of the ensemble's history. This happens if a node starts from
     /// a snapshot that predates the trace.

@@ -16,24 +16,27 @@ namespace {
 /// S-18 checker covers NoAuth errors.
 class ConsistentPrefixReads : public TreeChecker {
 public:
-    explicit ConsistentPrefixReads(CommittedTreePtr tree)
+    ConsistentPrefixReads(CommittedTreePtr tree, bool checksLeaderSyncs)
         : TreeChecker(
               "S-03", "Consistent prefix reads",
               "A read returns the state after all transactions up to the zxid in its response. A sync covers every "
               "transaction that the leader had committed when the sync was issued.",
               std::move(tree),
               ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
-                                                                      trace::ClientDisconnected, trace::Committed>()) {}
+                                                                      trace::ClientDisconnected, trace::Committed>()),
+          m_checksLeaderSyncs(checksLeaderSyncs) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         m_readOnly.update(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (reads(call->opcode)) m_connections[call->connection].read[call->xid] = tables.text(call->path);
-            if (call->opcode == opcode::Sync) m_connections[call->connection].syncs[call->xid] = m_committed;
+            if (call->opcode == opcode::Sync && (m_checksLeaderSyncs || r.node != m_committer))
+                m_connections[call->connection].syncs[call->xid] = m_committed;
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (!m_readOnly.contains(r.node)) verify(r, *response);
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
+            if (committed->zxid > m_committed) m_committer = r.node;
             m_committed = std::max(m_committed, committed->zxid);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_connections.erase(gone->connection);
@@ -107,14 +110,16 @@ private:
     }
 
     std::map<ConnectionId, Connection> m_connections;
-    Zxid m_committed;  ///< highest zxid committed by any leader
+    const bool m_checksLeaderSyncs;
+    Zxid m_committed;    ///< highest zxid committed by any leader
+    NodeId m_committer;  ///< the leader that committed m_committed
     ReadOnlyServers m_readOnly;
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree) {
-    return makeChecker<ConsistentPrefixReads>(std::move(tree));
+std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree, bool checksLeaderSyncs) {
+    return makeChecker<ConsistentPrefixReads>(std::move(tree), checksLeaderSyncs);
 }
 
 }  // namespace qs::check

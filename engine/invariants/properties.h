@@ -38,7 +38,10 @@ std::unique_ptr<Checker> makeLinearizableWritesChecker(CommittedTreePtr tree = m
 /// S-02: the zxids in a session's responses never decrease, even across connections.
 std::unique_ptr<Checker> makeSingleSystemImageChecker();
 /// S-03: a read returns the state at the zxid in its reply.
-std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree = makeCommittedTree());
+/// `checksLeaderSyncs` is false for Apache ZooKeeper, whose leader responds to a sync from its own clients without
+/// waiting until it has applied the transactions that it has committed.
+std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree = makeCommittedTree(),
+                                                          bool checksLeaderSyncs = true);
 /// S-04: every replica applies all operations of a multi, or none.
 std::unique_ptr<Checker> makeAtomicMultiChecker(CommittedTreePtr tree = makeCommittedTree());
 /// S-05: an acknowledged write stays committed, and a rejected write never takes effect.
