@@ -64,6 +64,8 @@ void BackendButton::updateText() {
                     ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
                     : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
     if (m_info.capabilities.isReadOnly) setText(tr("Recording: %n node(s)", nullptr, nodes));
+    if (m_run.index.settings().coverage.state == trace::Evidence::Inferred)
+        setText(tr("%1 (state inferred)").arg(text()));
     if (!bugDescription().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));
     setAccessibleName(text());
 }

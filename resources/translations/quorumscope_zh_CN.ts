@@ -603,6 +603,10 @@
         <source>Roles, logs and data are inferred from the servers&apos; network traffic. Disk syncs and timers are not observable.</source>
         <translation>角色、日志和数据均根据服务器的网络流量推断。磁盘同步和定时器无法观测。</translation>
     </message>
+    <message>
+        <source>%1 (state inferred)</source>
+        <translation>%1（状态为推断）</translation>
+    </message>
 </context>
 <context>
     <name>BackgroundTask</name>
@@ -2120,10 +2124,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>节点 %1 将日志截断到 %2，丢弃了之后的写入。</translation>
     </message>
     <message>
-        <source>Node %1 replaced its data and its log with the leader&apos;s snapshot.</source>
-        <translation>节点 %1 用 Leader 的快照替换了自己的数据和日志。</translation>
-    </message>
-    <message>
         <source>Node %1 found a leader</source>
         <translation>节点 %1 找到了 Leader</translation>
     </message>
@@ -2234,6 +2234,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Node %1 was removed</source>
         <translation>节点 %1 已移除</translation>
+    </message>
+    <message>
+        <source>Node %1 replaced its data with the leader&apos;s snapshot.</source>
+        <translation>节点 %1 用 Leader 的快照替换了自己的数据。</translation>
     </message>
 </context>
 <context>
@@ -8075,8 +8079,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>无法观测</translation>
     </message>
     <message>
-        <source>This cannot be checked, because network traffic does not show a server&apos;s disk, timers or memory.</source>
-        <translation>无法检查此不变式，因为网络流量不反映服务器的磁盘、定时器和内存。</translation>
+        <source>This cannot be checked, because the trace lacks the evidence that it needs.</source>
+        <translation>无法检查此不变式，因为跟踪记录缺少所需的依据。</translation>
     </message>
 </context>
 <context>
@@ -8112,8 +8116,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>%1 项无法观测</translation>
     </message>
     <message>
-        <source>%1 not checked</source>
-        <translation>%1 项未检查</translation>
+        <source>%1 not tested or not observable</source>
+        <translation>%1 项尚未检查或无法观测</translation>
     </message>
 </context>
 <context>
@@ -14437,6 +14441,10 @@ token (czxid) %4</source>
     <message>
         <source>Node %1</source>
         <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>(inferred) %1</source>
+        <translation>（推断）%1</translation>
     </message>
 </context>
 <context>

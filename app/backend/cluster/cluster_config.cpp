@@ -31,9 +31,9 @@ constexpr QLatin1String AdminPortKey("admin.serverPort");
 constexpr QLatin1String MetricsPortKey("metricsProvider.httpPort");
 /// The starts of the keys that would let traffic bypass the proxies of an Apache cluster, or that the proxies cannot
 /// follow.
-constexpr std::string_view UnsupportedApacheKeys[] = {"observerMasterPort",   "secureClientPort",      "multiAddress.",
-                                                      "quorumListenOnAllIPs", "localSessions",         "readonlymode.",
-                                                      "metricsProvider.",     "client.portUnification"};
+constexpr std::string_view UnsupportedApacheKeys[] = {
+    "observerMasterPort", "secureClientPort", "multiAddress.",          "quorumListenOnAllIPs", "localSessions",
+    "readonlymode.",      "metricsProvider.", "client.portUnification", "portUnification"};
 
 QString bareKey(const std::string& key) {
     return QString::fromStdString(std::string(config::stripZooKeeperPrefix(key)));

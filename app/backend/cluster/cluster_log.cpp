@@ -50,10 +50,10 @@ QList<LogEntry> ClusterLogReader::read(qint64 maxBytes) {
 
 void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>& out) {
     static const QRegularExpression format(uR"(^(\d{4}-\d\d-\d\d [\d:,]{12}) (INFO|WARN|ERROR) +(.*))"_s);
-    static const QRegularExpression stackTraceLine(uR"(^(\s|Caused by: |(\w+\.)+[\w$]+(: |$)))"_s);
+    static const QRegularExpression stackTraceLine(uR"(^(\s|Caused by: |[\w.$]+(Exception|Error)\b))"_s);
     QFile file(server ? m_cluster.serverLogPath(server) : m_cluster.logPath());
     if (!QFileInfo(file).isFile() || !file.open(QIODevice::ReadOnly)) return;
-    qint64& offset = m_offsets[server];
+    auto& [offset, last] = m_files[server];
     const qint64 size = file.size();
     if (offset > size) offset = 0;  // The log was rotated.
     const bool skips = size - offset > maxBytes;
@@ -66,9 +66,9 @@ void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>&
     const qsizetype first = out.size();
     for (const QString& line : QString::fromUtf8(bytes.sliced(begin, end - begin)).split(u'\n', Qt::SkipEmptyParts)) {
         const auto match = format.match(line);
-        // The lines of a Java stack trace belong to the entry before them.
-        if (!match.hasMatch() && out.size() > first && line.contains(stackTraceLine)) {
-            out.append({out.last().time, server, out.last().level, line.trimmed()});
+        // The lines of a Java stack trace belong to the entry before them, which an earlier call may have read.
+        if (!match.hasMatch() && !last.time.isEmpty() && line.contains(stackTraceLine)) {
+            out.append({last.time, server, last.level, line.trimmed()});
             continue;
         }
         const QString level = match.captured(2);
@@ -77,6 +77,7 @@ void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>&
                     : level == u"WARN" ? LogEntry::Level::Warn
                                        : LogEntry::Level::Error,
                     match.hasMatch() ? match.captured(3) : line});
+        last = out.last();
     }
     // A line without a timestamp was written no later than the next line.
     QString next = logTime(QFileInfo(file).lastModified());

@@ -36,7 +36,11 @@ private:
     void readFile(NodeId server, qint64 maxBytes, QList<LogEntry>& out);
 
     Cluster m_cluster;
-    std::map<NodeId, qint64> m_offsets;
+    struct Position {
+        qint64 offset = 0;
+        LogEntry lastEntry;
+    };
+    std::map<NodeId, Position> m_files;
 };
 
 }  // namespace qs::app

@@ -117,6 +117,7 @@ void ServerSupervisor::shutDown() {
     setTrigger({});
     m_logTimer.stop();
     m_usageTimer.stop();
+    m_exitKind = trace::ExitKind::Shutdown;
     for (const auto& [server, s] : m_servers)
         s.process->terminate();
     const QDeadlineTimer deadline(GracePeriodMs);

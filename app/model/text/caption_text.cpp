@@ -245,8 +245,7 @@ private:
                 return tr("Node %1 truncated its log to %2, which discarded the later writes.")
                     .arg(toQString(e.learner), toQString(e.zxid));
             if (e.mode == trace::SyncMode::Snap)
-                return tr("Node %1 replaced its data and its log with the leader's snapshot.")
-                    .arg(toQString(e.learner));
+                return tr("Node %1 replaced its data with the leader's snapshot.").arg(toQString(e.learner));
             break;
         }
         return tr("A read from a follower can be stale.");

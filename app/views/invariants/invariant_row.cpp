@@ -44,8 +44,7 @@ QString stateText(InvariantState state) {
 
 QString checkCountText(const trace::CheckerStatus& status) {
     if (!status.isObservable)
-        return InvariantRow::tr(
-            "This cannot be checked, because network traffic does not show a server's disk, timers or memory.");
+        return InvariantRow::tr("This cannot be checked, because the trace lacks the evidence that it needs.");
     if (status.exercisedCount == 0) return InvariantRow::tr("Nothing to check yet.");
     return InvariantRow::tr("Checks so far: %1.").arg(status.exercisedCount);
 }

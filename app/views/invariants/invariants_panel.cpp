@@ -139,7 +139,7 @@ void InvariantsPanel::updateSummary() {
     colored.setColor(QPalette::WindowText, m_theme.mutedText);
     m_summary->setPalette(colored);
     m_summary->show();
-    m_untested->setText(unobservable > 0 ? tr("%1 not checked").arg(waiting + unobservable)
+    m_untested->setText(unobservable > 0 ? tr("%1 not tested or not observable").arg(waiting + unobservable)
                                          : tr("%n not tested yet", nullptr, waiting));
     m_untested->setVisible(waiting + unobservable > 0);
 }

@@ -257,6 +257,7 @@ void ClusterPage::updateBanner() {
 /// Polls the servers from the time the Metrics tab is first opened, because each poll is a connection in the trace.
 void ClusterPage::updateMetrics() {
     const QStringList urls = m_details.servers.urls(&ServerEntry::metricsUrl);
+    m_prometheus->setVisible(!m_details.status.isApache || !urls.isEmpty());
     m_prometheus->setText(
         urls.isEmpty() ? tr("To enable Prometheus metrics, set metricsProvider.httpPort=7000 under Configuration.")
                        : tr("Prometheus: %1").arg(urls.join(u"  ")));

@@ -31,8 +31,10 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Note:
             break;
     }
-    return {
-        record.node, {}, {}, abbreviated(RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength)};
+    QString note = RecordText::describe(record, m_index.tables(), &m_clients);
+    if (m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred)
+        note = tr("(inferred) %1").arg(note);
+    return {record.node, {}, {}, abbreviated(note, MaxNoteLength)};
 }
 
 QString SequenceText::lifelineName(NodeId node) const {
