@@ -68,7 +68,7 @@ class Faults(ApacheCase):
 
     def test_triggers_are_exact(self):
         self.create()
-        for event, survives in ("proposed", False), ("committed", True):
+        for event, survives in ("proposed", False), ("acked", True), ("committed", True):
             leader = self.leader()
             zk = self.client(leader)
             run = self.start("on leader %s path=/%s within 60s\n  kill leader\n"
@@ -107,6 +107,38 @@ class Faults(ApacheCase):
             link.sendall(b"ruok")
             link.shutdown(socket.SHUT_WR)
             self.assertEqual(link.recv(4), b"imok")
+
+    def test_sync_on_the_leader_is_no_violation(self):
+        self.create()
+        leader = self.leader()
+        reader, writer = self.client(leader), self.client(leader % 3 + 1)
+        writer.create("/n")
+        for _ in range(50):
+            writes = [writer.set_async("/n", b"x") for _ in range(20)]
+            while not writes[-1].ready():
+                reader.sync("/n")
+
+    def test_server_starts_with_repeated_transactions(self):
+        """Apache ZooKeeper writes such logs after an interrupted synchronization."""
+        self.create()
+        zk = self.client(3)
+        zk.create("/a", b"1")
+        self.play("expect converged", "stop 1")
+        logs = pathlib.Path(self.cluster.directory, "1/data/version-2")
+        (logs / "log.100000002").write_bytes((logs / "log.100000001").read_bytes())
+        zk.create("/b", b"2")
+        self.cluster.ok("start")
+        self.assertIn("proxy: tracing only the readable part", self.log(1))
+        self.play("expect present path=/a on all", "expect present path=/b on all", "expect converged", "verify Z-03")
+
+    def test_delayed_data_is_bounded(self):
+        self.create()
+        session = wire.Session(self.port)
+        self.play("wait client python3", "delay client python3 60s")
+        session.link.settimeout(2)
+        with self.assertRaises(TimeoutError):
+            for _ in range(200):
+                session.frame(bytes(1_000_000))
 
     def test_resize_and_restart(self):
         self.create()
