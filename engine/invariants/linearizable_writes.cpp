@@ -30,10 +30,11 @@ public:
         m_tree->advance(r, tables);
         m_readOnly.update(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (opcode::isWrite(call->opcode)) m_calls[{call->connection, call->xid}] = {m_completed, m_proposed};
+            if (opcode::isWrite(call->opcode))
+                m_calls.insert({{call->connection, call->xid}, {m_completed, m_proposed}});
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            const auto it = m_calls.find({response->connection, response->xid});
-            if (it == m_calls.end() || !opcode::isWrite(response->opcode)) return;
+            const auto [it, end] = m_calls.equal_range({response->connection, response->xid});
+            if (it == end || !opcode::isWrite(response->opcode)) return;
             if (!m_readOnly.contains(r.node)) verify(r, *response, it->second, tables);
             m_calls.erase(it);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -95,9 +96,10 @@ private:
         return response.content == expected.value();
     }
 
-    std::map<std::pair<ConnectionId, std::int32_t>, Call> m_calls;  ///< outstanding calls
-    Zxid m_completed;                                               ///< highest zxid of any completed write
-    Zxid m_proposed;                                                ///< highest zxid proposed by any leader
+    /// The outstanding calls. If a client reuses an xid, the responses belong to the calls in order.
+    std::multimap<std::pair<ConnectionId, std::int32_t>, Call> m_calls;
+    Zxid m_completed;  ///< highest zxid of any completed write
+    Zxid m_proposed;   ///< highest zxid proposed by any leader
     ReadOnlyServers m_readOnly;
 };
 
