@@ -32,8 +32,8 @@ class Scenarios(unittest.TestCase):
             print(scenario.stem, "ours:", ours, "Apache:", apache, flush=True)
             with self.subTest(scenario.stem):
                 self.assertIn(apache, [ours, (1, differences.get(scenario.stem, ""))], text)
-            passed += apache[0] == 0
-        self.assertGreaterEqual(passed, 10)
+            passed += apache[0] == 0 and scenario.stem not in differences
+        self.assertGreaterEqual(passed, 9)
 
 
 if __name__ == "__main__":
