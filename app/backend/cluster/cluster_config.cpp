@@ -29,8 +29,8 @@ constexpr std::string_view FixedKeys[] = {"dataDir",  "dataLogDir",        "clie
                                           "peerType", "dynamicConfigFile", "consensus",  "standaloneEnabled"};
 constexpr QLatin1String AdminPortKey("admin.serverPort");
 constexpr QLatin1String MetricsPortKey("metricsProvider.httpPort");
-/// The starts of the keys that would let traffic bypass the proxies of an Apache cluster, or that the proxies cannot
-/// follow.
+/// Prefixes of the keys that would let traffic bypass the proxies of an Apache cluster, or prevent them from decoding
+/// it.
 constexpr std::string_view UnsupportedApacheKeys[] = {
     "observerMasterPort", "secureClientPort", "multiAddress.",          "quorumListenOnAllIPs", "localSessions",
     "readonlymode.",      "metricsProvider.", "client.portUnification", "portUnification"};

@@ -14,8 +14,8 @@ class InferredLog {
 public:
     struct Entry {
         tree::TxnPtr txn;
-        Cause cause = {};     ///< The record that has led to the commit: the decisive ACK, or a COMMIT.
-        Cause proposal = {};  ///< On the leader, the record that has led to the proposal.
+        Cause cause = {};     ///< The record that caused the commit: the decisive ACK, or a COMMIT.
+        Cause proposal = {};  ///< On the leader, the record that caused the proposal.
         NodeSet acks = {};    ///< On the leader, the servers that have acknowledged the proposal.
     };
 

@@ -49,7 +49,7 @@ public:
     void assumeProposalsSynced() { acknowledgeOwnProposals(Zxid{UINT64_MAX}); }
 
     // --- Client traffic. The leader's response can overtake its COMMIT, so it also proves a commit. The last three
-    // functions set the recorder's cause to the commit that has led to the response or event.
+    // functions set the recorder's cause to the commit that caused the response or event.
     void onWriteRequested(SessionId session, std::int32_t cxid, Cause cause);
     void onSessionOpened(SessionId session);
     void onResponse(Zxid zxid);

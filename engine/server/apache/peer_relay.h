@@ -14,7 +14,7 @@ public:
     struct Setup {
         const host::LinkFaults& faults;
         host::StreamPtr accepted;
-        NodeId dialedPeer = {};        ///< Set if this proxy's server has opened the connection.
+        NodeId dialedPeer = {};        ///< Set if this proxy's server opened the connection.
         std::uint16_t dialedPort = 0;  ///< The port of `dialedPeer`.
         /// Called when the connection starts to carry messages.
         std::function<void(const PeerRelay&)> onOpened = {};
@@ -32,7 +32,7 @@ public:
 
 protected:
     virtual void onOpened(control::LinkName link) = 0;
-    /// Decodes and forwards bytes of the ZooKeeper protocol.
+    /// Decodes and forwards ZooKeeper protocol data.
     virtual void onPayload(Side from, std::string_view bytes) = 0;
     void reportUndecodableFrom(Side from, const std::string& problem);
 

@@ -32,7 +32,7 @@ public:
 
     /// Connects the other side, and retries for the duration `retryFor`. Closes the relay if that fails.
     void dial(const std::string& host, std::uint16_t port, std::chrono::milliseconds retryFor = {});
-    /// Closes both streams after the bytes that have been forwarded. `by` is the side that has closed the connection.
+    /// Closes both streams after the bytes that have been forwarded. `by` is the side that closed the connection.
     void close(Side by);
     bool isClosed() const { return m_isClosed; }
 

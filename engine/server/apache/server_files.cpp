@@ -54,7 +54,7 @@ std::string hostsFileOf(NodeId self) {
     return out;
 }
 
-/// Returns the history that follows the last snapshot which is not part of any log.
+/// Returns the history after the last snapshot that the logs do not cover.
 zab::History readableHistory(const storage::DirectoryReader& files) {
     const auto found = storage::readHistory(files);
     if (!found || found->txns.empty()) return {};
