@@ -145,7 +145,12 @@ void Interner::evictTxns() {
         ++count;
     for (std::ptrdiff_t i = 1; i <= count; ++i) {
         const TxnEntry& entry = m_txns[static_cast<std::size_t>(i)];
-        m_txnIndex.erase(TxnKey{entry.txn->zxid, tree::contentHash(*entry.txn)});
+        TxnKey key{entry.txn->zxid, 0};  // Finding the key is faster than hashing the transaction again.
+        m_txnIndex.forEachFrom(TxnKey{key}, [&](const TxnKey& each, std::uint32_t index) {
+            key = each;
+            return index != before + i;
+        });
+        m_txnIndex.erase(key);
         m_evicted.add(entry.txn->zxid, entry.previous, !tree::isPlaceholder(*entry.txn));
     }
     m_txns.erase(m_txns.begin() + 1, m_txns.begin() + 1 + count);

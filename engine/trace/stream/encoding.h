@@ -89,7 +89,8 @@ public:
     template <class T>
     T integer() {
         m_valueAt = m_at;
-        return static_cast<T>(readLittleEndian(take(sizeof(T))));
+        const char* bytes = take(sizeof(T)).data();  // The size is a constant below, so that the copy is one load.
+        return ok() ? static_cast<T>(readLittleEndian({bytes, sizeof(T)})) : T{};
     }
     std::string_view bytes();
     bool boolean();
