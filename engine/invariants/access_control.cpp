@@ -6,6 +6,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/identities.h"
 #include "engine/invariants/opcodes.h"
+#include "engine/invariants/outstanding_calls.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
 #include "engine/invariants/tree_checker.h"
@@ -41,10 +42,9 @@ public:
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             onCall(*call, tables.text(call->path));
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            const auto read = m_reads.find({response->connection, response->xid});
-            if (read == m_reads.end()) return;
-            if (!m_readOnly.contains(r.node)) checkRead(r, *response, read->second);
-            m_reads.erase(read);
+            if (!reads(response->opcode)) return;
+            const auto path = takeOldest(m_reads, {response->connection, response->xid});
+            if (path && !m_readOnly.contains(r.node)) checkRead(r, *response, *path);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_reads.erase(m_reads.lower_bound({gone->connection, INT32_MIN}),
                           m_reads.upper_bound({gone->connection, INT32_MAX}));
@@ -64,11 +64,14 @@ private:
         AclPermission perm;
     };
 
+    static bool reads(std::int32_t code) {
+        return code == opcode::Exists || code == opcode::GetData || code == opcode::GetAcl ||
+               code == opcode::GetChildren || code == opcode::GetChildren2;
+    }
+
     void onCall(const trace::ClientCall& call, const std::string& path) {
         const std::int32_t code = call.opcode;
-        const bool reads = code == opcode::Exists || code == opcode::GetData || code == opcode::GetAcl ||
-                           code == opcode::GetChildren || code == opcode::GetChildren2;
-        if (reads) m_reads[{call.connection, call.xid}] = path;
+        if (reads(code)) m_reads.insert({{call.connection, call.xid}, path});
         if (!opcode::isWrite(code) || code == opcode::CloseSession) return;
         const auto [it, isNew] = m_writes.try_emplace({call.session, call.xid});
         it->second = {isNew ? code : 0, path, m_identities.identitiesOf(call.connection)};
@@ -178,7 +181,7 @@ private:
 
     ConnectionIdentities m_identities;
     std::map<std::pair<SessionId, std::int32_t>, Call> m_writes;
-    std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_reads;
+    std::multimap<std::pair<ConnectionId, std::int32_t>, std::string> m_reads;
     ReadOnlyServers m_readOnly;
 };
 

@@ -2,6 +2,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/invariants/opcodes.h"
+#include "engine/invariants/outstanding_calls.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
 #include "engine/invariants/tree_checker.h"
@@ -30,11 +31,11 @@ public:
         m_tree->advance(r, tables);
         m_readOnly.update(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (reads(call->opcode)) m_connections[call->connection].read[call->xid] = tables.text(call->path);
+            if (reads(call->opcode)) m_connections[call->connection].read.emplace(call->xid, tables.text(call->path));
             if (call->opcode == opcode::Sync && (m_checksLeaderSyncs || r.node != m_committer))
-                m_connections[call->connection].syncs[call->xid] = m_committed;
+                m_connections[call->connection].syncs.emplace(call->xid, m_committed);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (!m_readOnly.contains(r.node)) verify(r, *response);
+            verify(r, *response);
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
             if (committed->zxid > m_committed) m_committer = r.node;
             m_committed = std::max(m_committed, committed->zxid);
@@ -45,8 +46,8 @@ public:
 
 private:
     struct Connection {
-        std::map<std::int32_t, std::string> read;  ///< paths of outstanding reads, by xid
-        std::map<std::int32_t, Zxid> syncs;        ///< m_committed at the time of each outstanding sync, by xid
+        std::multimap<std::int32_t, std::string> read;  ///< paths of outstanding reads, by xid
+        std::multimap<std::int32_t, Zxid> syncs;        ///< m_committed at the time of each outstanding sync, by xid
         Zxid last;
     };
 
@@ -56,20 +57,18 @@ private:
     }
 
     void verify(const trace::Record& r, const trace::ClientReturn& response) {
-        const bool noZxid = response.zxid == Zxid{} || response.zxid == Zxid{UINT64_MAX};
-        if (noZxid) return;
         Connection& c = m_connections[response.connection];
-        const auto read = c.read.find(response.xid);
-        if (read != c.read.end() && reads(response.opcode)) {
-            const std::string path = std::move(read->second);
-            c.read.erase(read);
+        const auto path = reads(response.opcode) ? takeOldest(c.read, response.xid) : std::nullopt;
+        const auto committed = response.opcode == opcode::Sync ? takeOldest(c.syncs, response.xid) : std::nullopt;
+        const bool noZxid = response.zxid == Zxid{} || response.zxid == Zxid{UINT64_MAX};
+        if (noZxid || m_readOnly.contains(r.node)) return;
+        if (path) {
             // A server may reject an invalid path before it reads any znode.
-            const bool refused = tree::validatePath(path) && response.error != tree::ErrorCode::Ok;
+            const bool refused = tree::validatePath(*path) && response.error != tree::ErrorCode::Ok;
             const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;
-            if (readsZnode && !isSystemPath(path)) checkRead(r, response, path, c.last);
+            if (readsZnode && !isSystemPath(*path)) checkRead(r, response, *path, c.last);
         }
-        if (const auto sync = c.syncs.extract(response.xid); sync && response.error == tree::ErrorCode::Ok)
-            checkSync(r, response.zxid, sync.mapped());
+        if (committed && response.error == tree::ErrorCode::Ok) checkSync(r, response.zxid, *committed);
         c.last = std::max(c.last, response.zxid);
     }
 

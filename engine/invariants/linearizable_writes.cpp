@@ -3,6 +3,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/invariants/opcodes.h"
+#include "engine/invariants/outstanding_calls.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
 #include "engine/invariants/tree_checker.h"
@@ -33,10 +34,9 @@ public:
             if (opcode::isWrite(call->opcode))
                 m_calls.insert({{call->connection, call->xid}, {m_completed, m_proposed}});
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            const auto [it, end] = m_calls.equal_range({response->connection, response->xid});
-            if (it == end || !opcode::isWrite(response->opcode)) return;
-            if (!m_readOnly.contains(r.node)) verify(r, *response, it->second, tables);
-            m_calls.erase(it);
+            if (!opcode::isWrite(response->opcode)) return;
+            const auto before = takeOldest(m_calls, {response->connection, response->xid});
+            if (before && !m_readOnly.contains(r.node)) verify(r, *response, *before, tables);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed = std::max(m_proposed, proposed->zxid);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
@@ -96,7 +96,7 @@ private:
         return response.content == expected.value();
     }
 
-    /// The outstanding calls. If a client reuses an xid, the responses belong to the calls in order.
+    /// The outstanding calls.
     std::multimap<std::pair<ConnectionId, std::int32_t>, Call> m_calls;
     Zxid m_completed;  ///< highest zxid of any completed write
     Zxid m_proposed;   ///< highest zxid proposed by any leader

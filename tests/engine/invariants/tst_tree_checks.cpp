@@ -164,6 +164,23 @@ private slots:
         QVERIFY(s.premise(makeZnodeVersionsChecker()) > 0);
     }
 
+    void matchesReusedXidsInOrder() {
+        Server s;
+        s.create(1, "/open").create(2, "/closed", only("a:x"));
+        s.call(3, opcode::GetData, "/open").call(3, opcode::GetData, "/closed").call(3, opcode::Exists, "/missing");
+        s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/open"));
+        s.respond(3, opcode::GetData, ErrorCode::NoAuth, s.now());
+        s.respond(3, opcode::Exists, ErrorCode::NoNode, s.now());
+        s.call(4, opcode::Create, "/a").commit(4, s.createTxn("/a")).proposed();
+        s.call(4, opcode::Create, "/b").commit(4, s.createTxn("/b")).proposed();
+        s.respond(4, opcode::Create, ErrorCode::Ok, s.at(3), Server::textOf("/a"));
+        s.respond(4, opcode::Create, ErrorCode::Ok, s.at(4), Server::textOf("/b"));
+        QCOMPARE(s.violations(makeLinearizableWritesChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{0});
+        QCOMPARE(s.premise(makeConsistentPrefixReadsChecker()), std::uint64_t{1});
+    }
+
     // --- S-01: linearizable writes ---------------------------------------------------------------------------------
 
     void flagsResponseBeforeCommit() {
