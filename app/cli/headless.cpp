@@ -16,6 +16,21 @@ namespace qs::app {
 
 namespace {
 
+/// Returns the zoo.cfg lines for the settings in which a scenario's ensemble differs from the default one.
+QStringList settingLinesOf(const sim::SimulatorConfig& config) {
+    const sim::SimulatorConfig defaults;
+    QStringList out;
+    const auto add = [&out](const char* key, auto value, auto usual) {
+        if (value != usual) out << QString::fromStdString(fmt::format("{}={}", key, value));
+    };
+    add("tickTime", config.tickTime.ms(), defaults.tickTime.ms());
+    add("initLimit", config.initLimit, defaults.initLimit);
+    add("syncLimit", config.syncLimit, defaults.syncLimit);
+    add("snapCount", config.snapCount, defaults.snapCount);
+    add("readonlymode.enabled", config.isReadOnlyModeEnabled, defaults.isReadOnlyModeEnabled);
+    return out;
+}
+
 /// Creates the backend's options. `directory` receives the directory of a temporary cluster.
 Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
                                      std::optional<QTemporaryDir>& directory) {
@@ -31,6 +46,9 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
                                      "replicas={} observers={}\"",
                                      cluster->name().toStdString(), toString(servers->protocol), members.voters.size(),
                                      members.observers.size())};
+        if (play && members.groups.empty() && !(play->config.weights.empty() && play->config.groups.empty()))
+            return Error{play->file, fmt::format("cluster '{}' has no weights or groups; use --backend local instead",
+                                                 cluster->name().toStdString())};
         return AnyBackendOptions(DaemonBackendOptions{*cluster, *servers});
     }
     if (!options.usesTemporaryCluster) {
@@ -45,6 +63,9 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
         plan.voters = play->config.voterCount;
         plan.observers = play->config.observerCount;
         plan.protocol = play->config.protocol;
+        plan.weights = play->config.weights;
+        plan.groups = play->config.groups;
+        plan.settings = settingLinesOf(play->config) + plan.settings;  // The command line takes precedence.
         if (plan.protocol != Protocol::Zab && !plan.apacheHome.isEmpty())
             return Error{play->file, "Apache ZooKeeper supports only ZAB"};
     }

@@ -139,6 +139,16 @@ verify
                                    "--backend", "local")
         self.assertEqual((status, len(log)), (2, 1))
         self.assertIn(":2: a local cluster does not support this command", log[0])
+        for setting in "variant=early-ack", "startCounter=5", "firstSequence=5":
+            status, _, log = self.run_scenario("ensemble zab %s\nexpect leader\n" % setting, "--backend", "local")
+            self.assertEqual((status, len(log)), (2, 1))
+            self.assertIn("the setting %s= of the ensemble line requires the simulator" % setting.split("=")[0], log[0])
+
+    def test_local_cluster_applies_ensemble_settings(self):
+        """With its weight, node 1 is a quorum together with any other node, and the others are not."""
+        status, output, log = self.run_scenario("ensemble zab weights=1:2\nexpect leader\nkill 1\nwait 1s\nexpect no leader within 20s\n"
+                                                "restart 1\nkill 3\nexpect leader within 30s\nverify\n", "--backend", "local")
+        self.assertEqual(status, 0, (output, log))
 
     def test_failed_expectation_exits_with_1_when_stdout_is_full(self):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file, open("/dev/full", "wb") as full:

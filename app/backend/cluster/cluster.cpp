@@ -230,7 +230,9 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
     }
     const auto ports = choosePorts(plan);
     if (!ports) return ports.error();
-    const Membership members = Membership::ofSize(plan.voters, plan.observers);
+    Membership members = Membership::ofSize(plan.voters, plan.observers);
+    members.weights = plan.weights;
+    members.groups = plan.groups;
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);

@@ -37,6 +37,8 @@ struct ClusterPlan {
     /// A configuration file, or a directory with existing ones. If it is set, all other fields are ignored.
     QString existingConfigs = {};
     QString apacheHome = {};  ///< See ServerSet::apacheHome.
+    decltype(Membership::weights) weights = {};
+    decltype(Membership::groups) groups = {};
 };
 
 class Cluster {
