@@ -28,16 +28,22 @@ constexpr std::pair<const char*, Load> Loads[] = {
 /// The operations per second of each run, by load.
 using Samples = std::array<std::vector<double>, std::size(Loads)>;
 
+double perSecond(const std::vector<std::uint16_t>& ports, Load load, double seconds) {
+    load.seconds = seconds;
+    const LoadFigures figures = runLoad(ports, load, [] { return 0.0; });
+    if (!figures.problem.empty()) throw std::runtime_error(figures.problem);
+    return figures.perSecond();
+}
+
 void measure(const std::vector<std::uint16_t>& ports, double seconds, Samples& samples) {
+    // On two cores, the JIT compilers of three servers use a third of the CPU for about the first minute.
+    constexpr double WarmUpSecondsPerLoad = 25;
     for (const std::uint16_t port : ports)
         QS_CHECK(firstWrite({port}, "/", std::chrono::seconds(60)));
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        Load load = Loads[i].second;
-        load.seconds = load.warmSeconds = seconds;
-        const LoadFigures figures = runLoad(ports, load, [] { return 0.0; });
-        if (!figures.problem.empty()) throw std::runtime_error(figures.problem);
-        samples.at(i).push_back(figures.perSecond());
-    }
+    for (const auto& [name, load] : Loads)
+        perSecond(ports, load, WarmUpSecondsPerLoad);
+    for (std::size_t i = 0; i < samples.size(); ++i)
+        samples.at(i).push_back(perSecond(ports, Loads[i].second, seconds));
 }
 
 void measureDirect(double seconds, Samples& samples) {
