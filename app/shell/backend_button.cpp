@@ -63,7 +63,9 @@ void BackendButton::updateText() {
         setText(m_run.index.settings().storeRules.isAlwaysAvailable()
                     ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
                     : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
-    if (m_info.capabilities.isReadOnly) setText(tr("Recording: %n node(s)", nullptr, nodes));
+    if (m_info.capabilities.isReadOnly)
+        setText(m_run.index.settings().coverage.isComplete() ? tr("Recording: %n node(s)", nullptr, nodes)
+                                                             : tr("Recording: Apache ZooKeeper"));
     if (m_run.index.settings().coverage.state == trace::Evidence::Inferred)
         setText(tr("%1 (state inferred)").arg(text()));
     if (!bugDescription().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));

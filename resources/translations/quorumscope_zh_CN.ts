@@ -607,6 +607,10 @@
         <source>%1 (state inferred)</source>
         <translation>%1（状态为推断）</translation>
     </message>
+    <message>
+        <source>Recording: Apache ZooKeeper</source>
+        <translation>录制文件：Apache ZooKeeper</translation>
+    </message>
 </context>
 <context>
     <name>BackgroundTask</name>
@@ -1660,10 +1664,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>节点 %1 改投节点 %2</translation>
     </message>
     <message>
-        <source>The most up-to-date node wins. Ties go to the higher node ID.</source>
-        <translation>数据最新的节点胜出；数据相同时，节点 ID 较大者胜出。</translation>
-    </message>
-    <message>
         <source>Node %1 believes it was elected</source>
         <translation>节点 %1 认为自己已当选</translation>
     </message>
@@ -2049,10 +2049,6 @@ The current branch is kept, with everything that the clients have done.</source>
         </translation>
     </message>
     <message>
-        <source>A session survives a reconnect, along with its watches and ephemeral znodes.</source>
-        <translation>重连后会话依然有效，Watch 和临时节点也会保留。</translation>
-    </message>
-    <message>
         <source>Node %1 is not responding.</source>
         <translation>节点 %1 无响应。</translation>
     </message>
@@ -2238,6 +2234,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Node %1 replaced its data with the leader&apos;s snapshot.</source>
         <translation>节点 %1 用 Leader 的快照替换了自己的数据。</translation>
+    </message>
+    <message>
+        <source>The most up-to-date node wins. Ties go to the higher node ID.</source>
+        <translation>数据最新的节点胜出；数据相同时，节点 ID 较大者胜出。</translation>
+    </message>
+    <message>
+        <source>A session and its ephemeral znodes survive a reconnect. Most clients restore watches.</source>
+        <translation>重连后会话及其临时节点依然有效。大多数客户端会恢复 Watch。</translation>
     </message>
 </context>
 <context>
@@ -6057,6 +6061,10 @@ is running</source>
         <source>No sessions yet. Connect your program to the address above. Each session appears here with its ephemeral znodes and watches.</source>
         <translation>暂无会话。将程序连接到上面的地址后，这里会列出每个会话及其临时节点和 Watch。</translation>
     </message>
+    <message>
+        <source>Sessions (ephemeral znodes and watches inferred)</source>
+        <translation>会话（临时节点和 Watch 由推断得出）</translation>
+    </message>
 </context>
 <context>
     <name>DeleteDialog</name>
@@ -6762,8 +6770,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>详情</translation>
     </message>
     <message>
-        <source>(inferred) %1</source>
-        <translation>（推断）%1</translation>
+        <source>%1 (inferred)</source>
+        <translation>%1（推断）</translation>
     </message>
 </context>
 <context>
@@ -8039,10 +8047,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>尚未检验</translation>
     </message>
     <message>
-        <source>holds</source>
-        <translation>成立</translation>
-    </message>
-    <message>
         <source>violated</source>
         <translation>已违反</translation>
     </message>
@@ -8082,6 +8086,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>This cannot be checked, because the trace lacks the evidence that it needs.</source>
         <translation>无法检查此不变式，因为跟踪记录缺少所需的依据。</translation>
     </message>
+    <message>
+        <source>satisfied</source>
+        <translation>成立</translation>
+    </message>
 </context>
 <context>
     <name>InvariantsPanel</name>
@@ -8118,6 +8126,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>%1 not tested or not observable</source>
         <translation>%1 项尚未检查或无法观测</translation>
+    </message>
+    <message>
+        <source>state inferred</source>
+        <translation>状态由推断得出</translation>
     </message>
 </context>
 <context>
@@ -14443,8 +14455,8 @@ token (czxid) %4</source>
         <translation>节点 %1</translation>
     </message>
     <message>
-        <source>(inferred) %1</source>
-        <translation>（推断）%1</translation>
+        <source>%1 (inferred)</source>
+        <translation>%1（推断）</translation>
     </message>
 </context>
 <context>
@@ -18944,6 +18956,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Watch fired: %1 on %2.</source>
         <translation>Watch 已触发：%2 上发生 %1 事件。</translation>
+    </message>
+    <message>
+        <source>Inferred as of zxid %1.</source>
+        <translation>推断结果，截至 zxid %1。</translation>
     </message>
 </context>
 <context>

@@ -62,7 +62,7 @@ class Inference(ApacheCase):
 
         recording = os.path.join(self.home, "run.qsrec")
         self.cluster.ok("record", recording)
-        Window(self, self.cluster.environment, recording).shows("backendButton", "Recording: 3 nodes")
+        Window(self, self.cluster.environment, recording).shows("backendButton", "Recording: Apache ZooKeeper")
         self.assertEqual(sorted(self.processes().values()), ["java"] * 3 + ["quorumscope-proxy"] * 3)
 
         proxy = next(pid for pid, name in self.processes().items() if name != "java")

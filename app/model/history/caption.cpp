@@ -528,6 +528,8 @@ private:
     std::optional<Caption> vote(const trace::VoteChanged& e) const {
         const VoteState& vote = m_before.node(m_r.node).zab.vote;
         if (!e.voteFor || !vote.leader || vote.leader == e.voteFor) return none();
+        // A replica joins an established leader without comparing their logs.
+        if (m_before.leader() == e.voteFor) return none();
         std::optional<Caption> out = make(CaptionKind::VotesChanged);
         out->otherNode = e.voteFor;
         return out;

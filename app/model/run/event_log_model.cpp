@@ -1,5 +1,6 @@
 #include "app/model/run/event_log_model.h"
 
+#include <QFont>
 #include <algorithm>
 
 #include "app/model/state/interval_index.h"
@@ -136,13 +137,19 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     const trace::Record& r = m_records.at(m_rows[static_cast<std::size_t>(index.row())]);
     if (role == SeqRole) return QVariant::fromValue<quint64>(r.seq);
     if (role == Qt::TextAlignmentRole && index.column() == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
+    const bool isInferred = m_coverage.evidenceFor(r.event) == trace::Evidence::Inferred;
+    if (role == Qt::FontRole && isInferred) {
+        QFont italic;
+        italic.setItalic(true);
+        return italic;
+    }
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     if (index.column() == Time) return QString::fromStdString(toString(r.at));
     if (index.column() == Node) return r.node ? nodeDisplayName(r.node, m_records.tables()) : QString();
     if (index.column() == Type) return typeText(r);
     if (index.column() == TxnId) return zxidText(r);
     QString text = RecordText::describe(r, m_records.tables(), m_clients);
-    if (m_coverage.evidenceFor(r.event) == trace::Evidence::Inferred) text = tr("(inferred) %1").arg(text);
+    if (isInferred) text = tr("%1 (inferred)").arg(text);
     const auto more = m_collapsedCounts.find(r.seq);
     return more == m_collapsedCounts.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
 }

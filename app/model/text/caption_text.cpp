@@ -452,11 +452,11 @@ private:
         return {title, status(), sessionSurvivalNote()};
     }
 
-    /// Returns a note that watches and ephemeral znodes survive a reconnect. The note is empty for an AP store, which
-    /// has neither.
+    /// Returns a note on what survives a reconnect. The note is empty for an AP store, which has neither watches nor
+    /// ephemeral znodes.
     QString sessionSurvivalNote() const {
         if (m_index.shownState().isLeaderless()) return {};
-        return tr("A session survives a reconnect, along with its watches and ephemeral znodes.");
+        return tr("A session and its ephemeral znodes survive a reconnect. Most clients restore watches.");
     }
 
     CaptionText clientAdded() const {

@@ -35,7 +35,7 @@ QString stateText(InvariantState state) {
         case InvariantState::NotObservable:
             return InvariantRow::tr("not observable");
         case InvariantState::Holds:
-            return InvariantRow::tr("holds");
+            return InvariantRow::tr("satisfied");
         case InvariantState::Violated:
             return InvariantRow::tr("violated");
     }
@@ -62,7 +62,8 @@ InvariantState invariantState(const trace::CheckerStatus& status) {
     return status.exercisedCount > 0 ? InvariantState::Holds : InvariantState::NotExercised;
 }
 
-/// A status disc: a check mark if the invariant holds, a cross if it is violated, and empty if it is untested.
+/// A status disc: a check mark if the invariant holds, a cross if it is violated, a dash if it is not observable, and
+/// empty if it is untested.
 class InvariantIcon : public QWidget {
 public:
     explicit InvariantIcon(QWidget* parent) : QWidget(parent) { setFixedSize(18, 18); }
@@ -89,6 +90,7 @@ void InvariantIcon::paintEvent(QPaintEvent*) {
     painter.setBrush(isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush));
     painter.drawEllipse(disc);
     const QPointF c = disc.center();
+    if (m_state == InvariantState::NotObservable) painter.drawLine(c - QPointF(3.5, 0), c + QPointF(3.5, 0));
     painter.setPen(QPen(m_theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     if (m_state == InvariantState::Holds) {
         painter.drawPolyline(QPolygonF{c + QPointF(-3.5, 0.2), c + QPointF(-1, 2.8), c + QPointF(3.6, -2.8)});

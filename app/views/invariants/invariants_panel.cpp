@@ -98,10 +98,17 @@ void InvariantsPanel::setViewingHistory(bool viewingHistory) {
 }
 
 void InvariantsPanel::setCheckerStatuses(const std::vector<trace::CheckerStatus>& checks) {
+    QList<InvariantRow*> unobservable;
     for (const trace::CheckerStatus& status : checks) {
         InvariantRow* row = rowOf(std::string(status.id));
+        const InvariantState before = row->state();
         row->setStatus(status);
         positionRow(*row);
+        if (row->state() != before && row->state() == InvariantState::NotObservable) unobservable << row;
+    }
+    for (InvariantRow* row : std::as_const(unobservable)) {  // These rows come last, before the spacer.
+        m_column->removeWidget(row);
+        m_column->insertWidget(m_column->count() - 1, row);
     }
     updateSummary();
 }
@@ -133,6 +140,7 @@ void InvariantsPanel::updateSummary() {
     parts << tr("%1 satisfied").arg(countOf(InvariantState::Holds));
     if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
     if (unobservable > 0) parts << tr("%1 not observable").arg(unobservable);
+    if (m_index && m_index->settings().coverage.state == trace::Evidence::Inferred) parts << tr("state inferred");
     const QString counts = parts.join(u" · "_s);
     m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);
     QPalette colored = palette();

@@ -94,6 +94,8 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
 }
 
 QWidget* DebugPage::createSessionPane() {
+    if (m_context.run.index.settings().coverage.state == trace::Evidence::Inferred)
+        m_title->setText(tr("Sessions (ephemeral znodes and watches inferred)"));
     m_title->setContentsMargins(16, 0, 16, 0);
     applyStyle();
     m_sessions->setWideMode(

@@ -167,7 +167,7 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
     m_p.setFont(m_font);
     m_p.setPen(m_theme.mutedText);
     m_p.drawText(QRectF(0, rect.top(), m_geometry.left - scaled(8), rect.height()), OneLineText | Qt::AlignRight,
-                 QString::number(static_cast<double>(record.at.us) / 1e6, 'f', 3));
+                 QString::number(static_cast<double>(record.at.ms()) / 1e3, 'f', 3));
     const SequenceRowContent content = m_text.contentOf(row);
     if (!content.name.isEmpty()) return paintArrow(content, rect);
 
@@ -187,11 +187,22 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
         box.setRight(x - gap);
         box.setLeft(std::max(box.left(), box.right() - width));
     }
-    paintBox(content.detail, box, trace::as<trace::NodeKilled>(record) ? m_theme.statusError : m_theme.text, 4);
+    const QColor color = trace::as<trace::NodeKilled>(record) ? m_theme.statusError : m_theme.text;
+    if (lifeline != m_geometry.lifelines.end()) {  // A note can cover other lifelines, so a dot marks its own.
+        const QPointF anchor(x, box.center().y());
+        m_p.setPen(QPen(color, 1.2));
+        m_p.drawLine(anchor, QPointF(std::clamp(x, box.left(), box.right()), anchor.y()));
+        m_p.setPen(QPen(m_theme.surface, 1));
+        m_p.setBrush(color);
+        m_p.drawEllipse(anchor, LifelineHalfWidth, LifelineHalfWidth);
+    }
+    const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
+    paintBox(content.detail, box, color, 4, isInferred ? Qt::DashLine : Qt::SolidLine);
 }
 
-void SequencePainter::paintBox(const QString& text, QRectF box, const QColor& color, qreal radius) {
-    m_p.setPen(QPen(color == m_theme.text || color == m_theme.mutedText ? m_theme.controlBorder : color, 1));
+void SequencePainter::paintBox(const QString& text, QRectF box, const QColor& color, qreal radius,
+                               Qt::PenStyle border) {
+    m_p.setPen(QPen(color == m_theme.text || color == m_theme.mutedText ? m_theme.controlBorder : color, 1, border));
     m_p.setBrush(m_theme.surface);
     m_p.drawRoundedRect(box, radius, radius);
     m_p.setFont(m_font);

@@ -47,7 +47,8 @@ private:
     void paintLifelines(const SequenceRow& row, const QRectF& rect);
     void paintRow(const SequenceRow& row, const QRectF& rect);
     void paintArrow(const SequenceRowContent& content, const QRectF& rect);
-    void paintBox(const QString& text, QRectF box, const QColor& color, qreal radius);
+    void paintBox(const QString& text, QRectF box, const QColor& color, qreal radius,
+                  Qt::PenStyle border = Qt::SolidLine);
     void paintHeader();
     qreal widthOf(const QString& text, bool isBold) const;
 

@@ -31,10 +31,9 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Note:
             break;
     }
-    QString note = RecordText::describe(record, m_index.tables(), &m_clients);
-    if (m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred)
-        note = tr("(inferred) %1").arg(note);
-    return {record.node, {}, {}, abbreviated(note, MaxNoteLength)};
+    const QString note = abbreviated(RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength);
+    const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
+    return {record.node, {}, {}, isInferred ? tr("%1 (inferred)").arg(note) : note};
 }
 
 QString SequenceText::lifelineName(NodeId node) const {

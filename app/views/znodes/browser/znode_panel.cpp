@@ -419,7 +419,9 @@ void ZnodePanel::showPosition() {
         position = tr("Node %1 has crashed. Showing its last state.").arg(toQString(m_shown));
     } else {
         const Zxid at = m_index.node(wanted).lastAppliedZxid;
-        position = at == Zxid{} ? tr("No writes yet.") : tr("As of zxid %1.").arg(toText(at));
+        const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;
+        const QString format = isInferred ? tr("Inferred as of zxid %1.") : tr("As of zxid %1.");
+        position = at == Zxid{} ? tr("No writes yet.") : format.arg(toText(at));
     }
     if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
     // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.

@@ -44,7 +44,7 @@ private slots:
     void applicableWithoutViolationHolds() {
         Fixture b;
         b.panel.setCheckerStatuses({status(500, 20, 0)});
-        QCOMPARE(b.stateText(), u"holds"_s);
+        QCOMPARE(b.stateText(), u"satisfied"_s);
         QVERIFY(b.message().contains(u"20"_s));
     }
 
@@ -89,7 +89,7 @@ private slots:
         index.append(batch);
         Fixture b;
         b.panel.setTraceIndex(index);
-        QCOMPARE(b.stateText(), u"holds"_s);
+        QCOMPARE(b.stateText(), u"satisfied"_s);
         batch.violations = {{"Z-03", 41, "2 delivered 1:5 twice"}};
         index.append(batch);
         QCOMPARE(b.stateText(), u"violated"_s);
@@ -136,7 +136,7 @@ private slots:
     void accessibleNameIncludesState() {
         Fixture b;
         b.panel.setCheckerStatuses({status(1, 1, 0)});
-        QCOMPARE(b.panel.findChild<InvariantRow*>()->accessibleName(), u"Agreement: holds"_s);
+        QCOMPARE(b.panel.findChild<InvariantRow*>()->accessibleName(), u"Agreement: satisfied"_s);
     }
 };
 
