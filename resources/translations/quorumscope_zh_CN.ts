@@ -8128,8 +8128,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>%1 项尚未检查或无法观测</translation>
     </message>
     <message>
-        <source>state inferred</source>
-        <translation>状态由推断得出</translation>
+        <source>The checks use inferred state.</source>
+        <translation>检查依据的是推断的状态。</translation>
     </message>
 </context>
 <context>
@@ -18958,8 +18958,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>Watch 已触发：%2 上发生 %1 事件。</translation>
     </message>
     <message>
-        <source>Inferred as of zxid %1.</source>
-        <translation>推断结果，截至 zxid %1。</translation>
+        <source>Inferred, zxid %1.</source>
+        <translation>推断至 zxid %1。</translation>
     </message>
 </context>
 <context>

@@ -140,8 +140,9 @@ void InvariantsPanel::updateSummary() {
     parts << tr("%1 satisfied").arg(countOf(InvariantState::Holds));
     if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
     if (unobservable > 0) parts << tr("%1 not observable").arg(unobservable);
-    if (m_index && m_index->settings().coverage.state == trace::Evidence::Inferred) parts << tr("state inferred");
-    const QString counts = parts.join(u" · "_s);
+    QString counts = parts.join(u" · "_s);
+    if (m_index && m_index->settings().coverage.state == trace::Evidence::Inferred)
+        counts += u"<br>"_s + tr("The checks use inferred state.");
     m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);
     QPalette colored = palette();
     colored.setColor(QPalette::WindowText, m_theme.mutedText);
