@@ -8107,7 +8107,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 not tested yet</source>
-        <translation>%1 项尚未检查</translation>
+        <translation>%1 项尚未检验</translation>
     </message>
     <message>
         <source>Entire run: %1</source>
@@ -8116,7 +8116,7 @@ Select one of the last two items in the Partition menu.</source>
     <message numerus="yes">
         <source>%n not tested yet</source>
         <translation>
-            <numerusform>%n 项尚未检查</numerusform>
+            <numerusform>%n 项尚未检验</numerusform>
         </translation>
     </message>
     <message>
@@ -8125,7 +8125,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 not tested or not observable</source>
-        <translation>%1 项尚未检查或无法观测</translation>
+        <translation>%1 项尚未检验或无法观测</translation>
     </message>
     <message>
         <source>The checks use inferred state.</source>
