@@ -7,6 +7,7 @@
 #include "engine/invariants/durable_versions.h"
 #include "engine/invariants/healthy_core.h"
 #include "engine/invariants/opcodes.h"
+#include "engine/invariants/outstanding_calls.h"
 #include "engine/invariants/properties.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
@@ -49,13 +50,13 @@ private:
 
     void verify(const trace::Record& r, const trace::ClientReturn& response) {
         recordEvaluation(true);
-        if (m_written.erase({r.node, response.session, response.xid}) > 0) return;
+        if (m_written.extract({r.node, response.session, response.xid})) return;
         reportViolation(
             r, makeText<Phrase::AckedUnpersistedWrite>(r.node, trace::opcodeName(response.opcode), response.session));
     }
 
     DurableVersions m_versions;
-    std::set<Request> m_written;  ///< writes that are durable on their server but not yet acknowledged
+    std::multiset<Request> m_written;  ///< writes that are durable on their server but not yet acknowledged
 };
 
 /// Checks that a read returns the newest version on the server's disk. Znodes with children are skipped, because a
@@ -72,12 +73,12 @@ public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_versions.observe(r, tables);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (call->opcode == opcode::GetData) m_pending[call->connection][call->xid] = call->path;
+            if (call->opcode == opcode::GetData) m_pending[call->connection].emplace(call->xid, call->path);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             const auto pending = m_pending.find(response->connection);
             if (pending == m_pending.end() || response->opcode != opcode::GetData) return;
-            if (const auto path = pending->second.extract(response->xid))
-                verify(r, *response, tables.text(path.mapped()), tables);
+            if (const auto path = takeOldest(pending->second, response->xid))
+                verify(r, *response, tables.text(*path), tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_pending.erase(gone->connection);
         }
@@ -121,7 +122,7 @@ private:
     }
 
     DurableVersions m_versions;
-    std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_pending;  ///< paths of outstanding reads
+    std::map<ConnectionId, std::multimap<std::int32_t, trace::TextRef>> m_pending;  ///< paths of outstanding reads
 };
 
 class Availability : public Checker {
@@ -188,8 +189,9 @@ public:
         if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             const tree::Txn& txn = *tables.txn(kept->txn);
             if (m_rules.writeQuorum > 1 && txn.zxid.epoch().value == r.node.value)
-                m_written[{r.node, txn.session, txn.cxid}] = {std::string(tree::pathOf(txn.body)),
-                                                              DurableVersions::versionOf(kept->txn, tables)};
+                m_written.insert(
+                    {{r.node, txn.session, txn.cxid},
+                     {std::string(tree::pathOf(txn.body)), DurableVersions::versionOf(kept->txn, tables)}});
         } else if (trace::as<trace::DiskLost>(r)) {
             m_lost.insert(r.node);
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
@@ -228,7 +230,7 @@ private:
     }
 
     void onRead(const trace::ClientCall& call, const trace::Tables& tables) {
-        PendingRead& pending = m_pending[call.connection][call.xid];
+        PendingRead& pending = m_pending[call.connection].emplace(call.xid, PendingRead{})->second;
         pending.path = tables.text(call.path);
         for (const NodeId server : m_servers)
             if (const DurableVersions::Version* version = m_versions.newestVersion(server, pending.path))
@@ -238,10 +240,10 @@ private:
     /// Checks that an acknowledged write is durable on a write quorum. A server that has lost its disk still counts
     /// toward the quorum, because the protocol cannot prevent that loss.
     void checkWrite(const trace::Record& r, const trace::ClientReturn& response) {
-        const auto written = m_written.extract({r.node, response.session, response.xid});
-        recordEvaluation(!written.empty() && response.error == tree::ErrorCode::Ok);
-        if (written.empty() || response.error != tree::ErrorCode::Ok) return;
-        const auto& [path, version] = written.mapped();
+        const auto written = takeOldest(m_written, {r.node, response.session, response.xid});
+        recordEvaluation(written && response.error == tree::ErrorCode::Ok);
+        if (!written || response.error != tree::ErrorCode::Ok) return;
+        const auto& [path, version] = *written;
         const auto covers = [&v = version](const DurableVersions::Version* own) { return own && !own->isBefore(v); };
         const auto holders = std::ranges::count_if(m_servers, [&, &p = path](NodeId server) {
             return m_lost.contains(server) || covers(m_versions.newestVersion(server, p)) ||
@@ -255,9 +257,9 @@ private:
     void checkRead(const trace::Record& r, const trace::ClientReturn& response) {
         const auto connection = m_pending.find(response.connection);
         if (connection == m_pending.end()) return;
-        const auto pending = connection->second.extract(response.xid);
-        if (pending.empty()) return;
-        const auto& [path, newest] = pending.mapped();
+        const auto pending = takeOldest(connection->second, response.xid);
+        if (!pending) return;
+        const auto& [path, newest] = *pending;
         const DurableVersions::Version* shown = m_versions.newestVersion(r.node, path);
         if (!shown) shown = m_versions.purgedTombstone(r.node, path);
         recordEvaluation(!newest.empty());
@@ -276,8 +278,8 @@ private:
     DurableVersions m_versions;
     NodeSet m_lost;  ///< servers whose disks were lost
     /// Unacknowledged writes, keyed by coordinating server, session and xid.
-    std::map<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;
-    std::map<ConnectionId, std::map<std::int32_t, PendingRead>> m_pending;  ///< outstanding reads, by xid
+    std::multimap<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;
+    std::map<ConnectionId, std::multimap<std::int32_t, PendingRead>> m_pending;  ///< outstanding reads, by xid
 };
 
 class NoLostUpdates : public Checker {
@@ -304,11 +306,13 @@ public:
             if (std::ranges::none_of(m_versions.versions(r.node, path), isReplacement))
                 reportViolation(r, makeText<Phrase::DroppedUnreadVersion>(r.node, kept->replaced, path));
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (call->opcode == opcode::GetData) m_pending[{call->connection, call->xid}] = tables.text(call->path);
+            if (call->opcode == opcode::GetData)
+                m_pending.insert({{call->connection, call->xid}, tables.text(call->path)});
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            const auto pending = m_pending.extract({response->connection, response->xid});
-            if (pending && response->error == tree::ErrorCode::Ok)
-                m_read[{r.node, response->session, pending.mapped()}] = zxidsAt(r.node, pending.mapped());
+            if (response->opcode != opcode::GetData) return;
+            const auto path = takeOldest(m_pending, {response->connection, response->xid});
+            if (path && response->error == tree::ErrorCode::Ok)
+                m_read[{r.node, response->session, *path}] = zxidsAt(r.node, *path);
         }
     }
 
@@ -353,7 +357,7 @@ private:
 
     bool m_keepsSiblings;
     DurableVersions m_versions;
-    std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_pending;  ///< paths of reads, by xid
+    std::multimap<std::pair<ConnectionId, std::int32_t>, std::string> m_pending;  ///< paths of reads, by xid
     /// The versions that each client last read.
     std::map<std::tuple<NodeId, SessionId, std::string>, std::set<Zxid>> m_read;
     std::map<Zxid, std::set<Zxid>> m_dependencies;  ///< for each write, the versions that its client had read

@@ -150,6 +150,23 @@ verify
                                                 "restart 1\nkill 3\nexpect leader within 30s\nverify\n", "--backend", "local")
         self.assertEqual(status, 0, (output, log))
 
+    def test_reused_xids_violate_no_invariant(self):
+        program = """import os, struct, wire
+session = wire.Session(int(os.environ["ZOOKEEPER_HOSTS"].split(",")[0].split(":")[1]))
+calls = [(1, wire.create("/a")), (1, wire.create("/b")), (5, wire.set_data("/a", b"x"))]
+calls += [(4, wire.watch(path)) for path in ("/a", "/b", "/none")]
+for _ in range(3):
+    for op, body in calls:
+        session.frame(struct.pack(">ii", 7, op) + body)
+    for _ in calls:
+        session.read()
+"""
+        path = "import sys; sys.path.insert(0, %r)\n" % HERE
+        for ensemble in "zab", "eventual", "eventual r=2 w=2":
+            status, output, log = self.run_scenario("ensemble %s\nwait 1s\n" % ensemble,
+                                                    "--", sys.executable, "-B", "-c", path + program)
+            self.assertEqual(status, 0, (ensemble, output, log))
+
     def test_failed_expectation_exits_with_1_when_stdout_is_full(self):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file, open("/dev/full", "wb") as full:
             file.write("expect leader\nexpect present path=/never on leader within 1s\n")
