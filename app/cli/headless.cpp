@@ -26,9 +26,20 @@ QStringList settingLinesOf(const sim::SimulatorConfig& config) {
     add("tickTime", config.tickTime.ms(), defaults.tickTime.ms());
     add("initLimit", config.initLimit, defaults.initLimit);
     add("syncLimit", config.syncLimit, defaults.syncLimit);
-    add("snapCount", config.snapCount, defaults.snapCount);
+    add("finalizeWait", config.finalizeWait.ms(), defaults.finalizeWait.ms());
+    add("snapCount", std::max<std::size_t>(config.snapCount, 2), defaults.snapCount);  // ZooKeeper's minimum is 2.
     add("readonlymode.enabled", config.isReadOnlyModeEnabled, defaults.isReadOnlyModeEnabled);
     return out;
+}
+
+/// Returns false if the scenario has weights or groups that give it other quorums than `members` has.
+bool hasQuorumsOf(const sim::SimulatorConfig& config, const Membership& members) {
+    if (config.weights.empty() && config.groups.empty()) return true;
+    const Membership wanted = config.membership();
+    const std::uint64_t voters = wanted.voters.bits();
+    for (std::uint64_t subset = voters; subset != 0; subset = (subset - 1) & voters)
+        if (wanted.isQuorum(NodeSet{subset}) != members.isQuorum(NodeSet{subset})) return false;
+    return true;
 }
 
 /// Creates the backend's options. `directory` receives the directory of a temporary cluster.
@@ -46,9 +57,10 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
                                      "replicas={} observers={}\"",
                                      cluster->name().toStdString(), toString(servers->protocol), members.voters.size(),
                                      members.observers.size())};
-        if (play && members.groups.empty() && !(play->config.weights.empty() && play->config.groups.empty()))
-            return Error{play->file, fmt::format("cluster '{}' has no weights or groups; use --backend local instead",
-                                                 cluster->name().toStdString())};
+        if (play && !hasQuorumsOf(play->config, members))
+            return Error{play->file,
+                         fmt::format("cluster '{}' lacks the scenario's weights or groups; use --backend local instead",
+                                     cluster->name().toStdString())};
         return AnyBackendOptions(DaemonBackendOptions{*cluster, *servers});
     }
     if (!options.usesTemporaryCluster) {

@@ -78,14 +78,15 @@ control::SetTrigger triggerFor(const scenario::WaitForEvent& on) {
             on.path.size() <= control::SetTrigger::MaxPathBytes ? on.path : std::string(), on.eventKind == Sent};
 }
 
-/// Returns the name of a setting of the `ensemble` line that only the simulator has, or null if the line uses none.
-const char* simulatorOnlySetting(const sim::SimulatorConfig& config) {
+/// Returns the name of a setting of the `ensemble` line that the servers lack, or null if the line uses none.
+const char* unsupportedSetting(const sim::SimulatorConfig& config, bool isApache) {
     const sim::SimulatorConfig defaults;
     if (config.variant != defaults.variant) return "variant";
     if (config.zxidCounterAtEpochStart != defaults.zxidCounterAtEpochStart) return "startCounter";
     if (config.initialSequenceNumber != defaults.initialSequenceNumber) return "firstSequence";
     if (config.commitLogCount != defaults.commitLogCount) return "commitLogCount";
-    return config.finalizeWait != defaults.finalizeWait ? "finalizeWait" : nullptr;
+    if (isApache && config.isReadOnlyModeEnabled) return "readonly";
+    return isApache && config.finalizeWait != defaults.finalizeWait ? "finalizeWait" : nullptr;
 }
 
 }  // namespace
@@ -170,9 +171,9 @@ std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& sce
     using namespace scenario;
     if (!traitsOf(scenario.config.protocol).hasLeader)
         return Error{scenario.file, "a local cluster supports only ZAB and Multi-Paxos"};
-    if (const char* setting = simulatorOnlySetting(scenario.config))
+    if (const char* setting = unsupportedSetting(scenario.config, !coverage.isComplete()))
         return Error{scenario.file,
-                     fmt::format("the setting {}= of the ensemble line requires the simulator", setting)};
+                     fmt::format("this cluster does not support {}= in the ensemble line; use the simulator", setting)};
     command::NodeBindings names;  // Validation needs only the bound names, so the node IDs are arbitrary.
     for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
         const StepAction& action = scenario.steps[i].action;

@@ -3576,6 +3576,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Apache ZooKeeper needs a path of ASCII characters without colons and backslashes; set QUORUMSCOPE_HOME to such a directory</source>
         <translation>Apache ZooKeeper 要求路径仅包含 ASCII 字符，且不含冒号和反斜杠；请将 QUORUMSCOPE_HOME 设为这样的目录</translation>
     </message>
+    <message>
+        <source>server %1 is a quorum by itself, but every quorum of an Apache cluster needs at least 2 voters</source>
+        <translation>服务器 %1 单独即构成多数派，但 Apache 集群的每个多数派至少需要 2 个投票节点</translation>
+    </message>
 </context>
 <context>
     <name>ClusterCommand</name>

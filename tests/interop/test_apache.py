@@ -7,7 +7,7 @@ import re
 import signal
 
 from apache_cluster import ApacheCase
-from harness import main, require
+from harness import main, require, run
 from kazoo_clients import write
 from window import Window
 
@@ -102,6 +102,12 @@ class Errors(ApacheCase):
         self.refused("requires --protocol zab", "--protocol", "multipaxos", "--apache")
         self.refused("only local connections", "--listen", "0.0.0.0", "--apache")
         self.refused("does not support observerMasterPort", "--set", "observerMasterPort=1", "--apache")
+
+    def test_voter_that_is_a_quorum_alone(self):
+        self.file("alone.scenario", "ensemble zab weights=1:3\nexpect leader\n")
+        status, _, log = run(["run", self.home + "/alone.scenario", "--backend", "local", "--port", str(self.port), "--apache"])
+        self.assertEqual(status, 2, log)
+        self.assertIn("at least 2 voters", log[0])
 
 
 if __name__ == "__main__":

@@ -142,7 +142,7 @@ verify
         for setting in "variant=early-ack", "startCounter=5", "firstSequence=5":
             status, _, log = self.run_scenario("ensemble zab %s\nexpect leader\n" % setting, "--backend", "local")
             self.assertEqual((status, len(log)), (2, 1))
-            self.assertIn("the setting %s= of the ensemble line requires the simulator" % setting.split("=")[0], log[0])
+            self.assertIn("this cluster does not support %s= in the ensemble line" % setting.split("=")[0], log[0])
 
     def test_local_cluster_applies_ensemble_settings(self):
         """With its weight, node 1 is a quorum together with any other node, and the others are not."""

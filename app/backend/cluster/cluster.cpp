@@ -217,10 +217,18 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
                 return fileError(m_directory, qt_error_string(errno));
         return std::nullopt;
     }
+    Membership members = Membership::ofSize(plan.voters, plan.observers);
+    members.weights = plan.weights;
+    members.groups = plan.groups;
     const bool isApache = !plan.apacheHome.isEmpty();
     const QString apacheHome = isApache ? QDir::cleanPath(QFileInfo(plan.apacheHome).absoluteFilePath()) : QString();
     if (isApache) {
         if (plan.voters < 2) return Error{{}, makeText<Phrase::ApacheNeedsTwoVoters>()};
+        for (const NodeId voter : members.voters.nodes())
+            if (members.isQuorum(NodeSet::of(voter)))
+                return plainError(
+                    tr("server %1 is a quorum by itself, but every quorum of an Apache cluster needs at least 2 voters")
+                        .arg(voter.value));
         // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
         static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
         if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
@@ -230,9 +238,6 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
     }
     const auto ports = choosePorts(plan);
     if (!ports) return ports.error();
-    Membership members = Membership::ofSize(plan.voters, plan.observers);
-    members.weights = plan.weights;
-    members.groups = plan.groups;
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);
