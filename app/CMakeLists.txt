@@ -110,7 +110,7 @@ qs_module(shell USES engine/base engine/base/io engine/base/platform engine/trac
           model/* views/* cli workspaces/*)
 
 qt_add_executable(quorumscope shell/main.cpp)
-target_link_libraries(quorumscope PRIVATE app_shell)
+target_link_libraries(quorumscope PRIVATE app_shell qs_allocator)
 qs_use_precompiled(quorumscope qt_widgets)
 qt_add_resources(quorumscope resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)

@@ -21,7 +21,7 @@ if(QS_SANITIZE STREQUAL "thread")
 endif()
 
 # A znode tree consists of many small allocations. mimalloc stores no header per allocation, which saves about 5 % of
-# the server's memory. Sanitizers use their own allocator.
+# the server's memory. It also lets the daemon merge and check traces faster. Sanitizers use their own allocator.
 add_library(qs_allocator INTERFACE)
 if(QS_LOCAL_CLUSTERS AND NOT QS_SANITIZE)
   find_package(mimalloc REQUIRED GLOBAL)  # installer/package installs the library.

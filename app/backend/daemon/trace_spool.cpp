@@ -17,8 +17,8 @@ void TraceSpool::append(const trace::Batch& batch) {
     constexpr qint64 MaxFiles = 4;
     if (!m_error.empty()) return;
     m_writer.write(batch);
-    const QByteArray message = daemon_protocol::encode(daemon_protocol::TraceChunk{
-        batch.endTime, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
+    const QByteArray message = daemon_protocol::encode(
+        daemon_protocol::TraceChunk{batch.endTime, QByteArray::fromRawData(m_sections.data(), std::ssize(m_sections))});
     m_sections.clear();
     if (m_files.empty() || m_size - m_files.rbegin()->first >= m_maxBytes / MaxFiles) {
         if (std::ssize(m_files) == MaxFiles) m_files.erase(m_files.begin());

@@ -61,7 +61,9 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
         emit failed(message);
     });
     connect(&m_frameTimer, &QTimer::timeout, this, [this] {
-        if (!isConsumerBehind()) m_trace.publish(monotonicNow() - MaxReportDelay);
+        const VirtualTime reported = monotonicNow() - MaxReportDelay;
+        m_servers.readReports();
+        if (!isConsumerBehind()) m_trace.publish(reported);
         m_responses.deliverReady();
         m_servers.applyBackpressure();
     });
@@ -138,6 +140,7 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
+    m_servers.readReports();
     respond(command::formatRedacted(command),
             m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
 }
@@ -158,6 +161,7 @@ void LocalBackend::respond(const std::string& command, const Result<Text>& resul
 }
 
 void LocalBackend::reportServers() {
+    m_servers.readReports();
     ServersReport report = m_servers.report();
     report.violationCount = m_trace.violationCount();
     emit serversReported(report);
@@ -171,6 +175,7 @@ void LocalBackend::setReadTracing(bool on) {
 }
 
 void LocalBackend::reportStatus() {
+    m_servers.readReports();
     m_responses.enqueue([this] {
         emit statusReported(m_servers.empty() ? u"the cluster is not running"_s
                                               : QString::fromStdString(m_servers.statusText()));

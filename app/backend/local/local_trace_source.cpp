@@ -18,7 +18,7 @@ void LocalTraceSource::onServerStarting(NodeId server) {
     m_collector.onProcessStarting(monotonicNow(), server, m_cause);
 }
 
-void LocalTraceSource::feed(NodeId server, const std::string& sections) {
+void LocalTraceSource::feed(NodeId server, std::string_view sections) {
     if (m_servers[server].unreadable) return;
     const auto error = m_collector.feed(server, sections);
     if (!error) return;

@@ -35,7 +35,7 @@ public:
         m_collector.onProcessExited(at, server, m_cause, how);
     }
     /// Adds trace data from the server's control channel.
-    void feed(NodeId server, const std::string& sections);
+    void feed(NodeId server, std::string_view sections);
     /// Returns true if the server has so many unpublished records that reading its control channel should pause.
     bool isBacklogged(NodeId server) const;
     /// The last zxid in the server's history, according to the published records.

@@ -53,7 +53,7 @@ private:
 
 ServerProcess::ServerProcess(const QString& program, const QStringList& arguments, const QString& directory,
                              const QString& log)
-    : m_process(this), m_log(log) {
+    : m_process(this), m_log(log), m_readPause(this) {
     m_process.setWorkingDirectory(directory);
     m_process.setProgram(program);
     m_process.setArguments(arguments);
@@ -61,6 +61,8 @@ ServerProcess::ServerProcess(const QString& program, const QStringList& argument
     m_process.setStandardOutputFile(QProcess::nullDevice());
     m_process.setStandardErrorFile(log, QIODevice::Append);
     connect(&m_process, &QProcess::finished, this, &ServerProcess::onFinished);
+    m_readPause.setSingleShot(true);
+    connect(&m_readPause, &QTimer::timeout, this, &ServerProcess::readReports);
 }
 
 ServerProcess::~ServerProcess() {
@@ -88,10 +90,11 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
     if (!m_process.waitForStarted(StartTimeoutMs)) return m_process.errorString();
     m_channel->closeChildFd();
     m_channel->notifier = std::make_unique<QSocketNotifier>(m_channel->parentFd(), QSocketNotifier::Read);
-    connect(m_channel->notifier.get(), &QSocketNotifier::activated, this, &ServerProcess::read);
+    connect(m_channel->notifier.get(), &QSocketNotifier::activated, this, &ServerProcess::readReports);
     m_reader = {};
     m_commandsSent = 0;
     m_channelBroken = false;
+    m_isReadEnabled = true;
     m_killing = false;
     control::Status initial;
     initial.role = trace::Role::Looking;
@@ -109,7 +112,23 @@ void ServerProcess::rotateLog() {
 }
 
 void ServerProcess::setReadEnabled(bool on) {
-    if (m_channel && m_channel->notifier && !m_channelBroken) m_channel->notifier->setEnabled(on);
+    m_isReadEnabled = on;
+    updateNotifier();
+}
+
+void ServerProcess::updateNotifier() {
+    if (m_channel && m_channel->notifier)
+        m_channel->notifier->setEnabled(m_isReadEnabled && !m_channelBroken && !m_readPause.isActive());
+}
+
+/// A child reports each step before it sends the step's messages, so waking this process for every report would delay
+/// them. Reading therefore pauses after a small amount of data. A busier child could fill the channel during a pause.
+void ServerProcess::readReports() {
+    constexpr std::size_t SmallBytes = std::size_t{32} << 10U;
+    constexpr int PauseMs = 4;
+    const std::size_t count = m_channel && m_isReadEnabled && !m_channelBroken ? read() : 0;
+    if (count > 0 && count < SmallBytes) m_readPause.start(PauseMs);
+    updateNotifier();
 }
 
 /// Drops the command if the control channel is full, which can happen while the child is frozen.
@@ -153,37 +172,42 @@ void ServerProcess::terminate() {
 void ServerProcess::waitForExit(const QDeadlineTimer& deadline) {
     constexpr int PollIntervalMs = 5;
     while (isAlive() && !m_frozen && !deadline.hasExpired()) {
-        if (!m_process.waitForFinished(PollIntervalMs) && m_channel) read();
+        if (!m_process.waitForFinished(PollIntervalMs)) read();
     }
 }
 
-void ServerProcess::read() {
-    for (int i = 0; i < MaxConsecutiveReads; ++i)
-        if (!readSome()) return;
+/// Returns the number of bytes read.
+std::size_t ServerProcess::read() {
+    std::size_t total = 0;
+    for (int i = 0; i < MaxConsecutiveReads && m_channel; ++i) {
+        const std::size_t count = readSome();
+        if (count == 0) break;
+        total += count;
+    }
+    return total;
 }
 
-/// Reads once. Returns false if no data is available or the channel is broken.
-bool ServerProcess::readSome() {
+/// Reads once and returns the number of bytes, which is 0 if no data is available or the channel is broken.
+std::size_t ServerProcess::readSome() {
     char buffer[64 * 1024];
     const ssize_t count = ::recv(m_channel->parentFd(), buffer, sizeof buffer, MSG_DONTWAIT);
-    if (count < 0 && errno == EINTR) return true;
-    if (count < 0 && errno == EAGAIN) return false;
+    if (count < 0 && errno == EAGAIN) return 0;
     if (count <= 0) {
         m_channelBroken = true;  // The child is exiting; onFinished() gets the exit status.
         // If only the proxy of an Apache server has exited, the server is unreachable and must exit too.
         if (isAlive()) sendSignal(SIGKILL);
-        m_channel->notifier->setEnabled(false);
-        return false;
+        updateNotifier();
+        return 0;
     }
     m_reader.feed({buffer, static_cast<std::size_t>(count)});
     for (;;) {
         auto message = m_reader.next();
         if (!message) {
             m_channelBroken = true;
-            m_channel->notifier->setEnabled(false);
-            return false;
+            updateNotifier();
+            return 0;
         }
-        if (!*message) return true;
+        if (!*message) return static_cast<std::size_t>(count);
         if (const auto* status = std::get_if<control::Status>(&**message)) {
             setStatus(*status);
         } else if (const auto* done = std::get_if<control::ChannelReader::CommandsCompleted>(&**message)) {
@@ -198,7 +222,7 @@ bool ServerProcess::readSome() {
 
 void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus exitStatus) {
     m_frozen = false;
-    while (m_channel && readSome()) {
+    while (m_channel && readSome() > 0) {
     }
     m_channel.reset();
     setStatus({});

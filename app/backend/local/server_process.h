@@ -5,6 +5,7 @@
 #include <QDeadlineTimer>
 #include <QObject>
 #include <QProcess>
+#include <QTimer>
 #include <memory>
 
 #include "engine/base/text.h"
@@ -34,6 +35,9 @@ public:
     void rotateLog();
     /// Enables or disables reading from the control channel. The child blocks once too many reports are unread.
     void setReadEnabled(bool on);
+    /// Handles the reports that have arrived, if reading is enabled. They otherwise wait for a few milliseconds at
+    /// most.
+    void readReports();
     /// Sends a control command and returns the number of commands sent since the child started. A frozen child executes
     /// the command when it is thawed. The command is dropped if the channel is full. The child must be running.
     std::uint64_t sendCommand(const control::ControlCommand& controlCommand);
@@ -54,8 +58,8 @@ signals:
     /// The child has executed its first `count` control commands.
     void commandsAcknowledged(std::uint64_t count);
     /// The child has sent trace sections (engine/server/control/channel.h). All sections are delivered before
-    /// statusChanged reports that the child has exited.
-    void traceReceived(const std::string& sections);
+    /// statusChanged reports that the child has exited. `sections` is valid only during the call.
+    void traceReceived(std::string_view sections);
     /// The child has exited without kill() or terminate() being called.
     void exitedUnexpectedly(const qs::Text& reason);
 
@@ -63,8 +67,9 @@ private:
     class Channel;
 
     void sendSignal(int number) const;
-    void read();
-    bool readSome();
+    std::size_t read();
+    std::size_t readSome();
+    void updateNotifier();
     void onFinished(int exitCode, QProcess::ExitStatus exitStatus);
     void setStatus(const control::Status& status);
 
@@ -75,6 +80,8 @@ private:
     control::Status m_status;
     std::uint64_t m_commandsSent = 0;  ///< number of control commands sent since the child started
     bool m_channelBroken = false;      ///< the channel is closed or contained undecodable data
+    bool m_isReadEnabled = true;
+    QTimer m_readPause;  ///< While this runs, reports accumulate without waking this process.
     bool m_frozen = false;
     bool m_killing = false;
 };

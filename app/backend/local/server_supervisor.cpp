@@ -53,7 +53,7 @@ void ServerSupervisor::createServer(NodeId server) {
     auto* child = new ServerProcess(m_program, arguments, m_set.directory, entry.logPath);
     m_servers[server].process.reset(child);
     connect(child, &ServerProcess::traceReceived, this,
-            [this, server](const std::string& sections) { m_trace.feed(server, sections); });
+            [this, server](std::string_view sections) { m_trace.feed(server, sections); });
     connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
     connect(child, &ServerProcess::paused, this, [this, server] {
         if (!m_trigger.events.empty()) m_servers.at(server).pausedFor.start();
@@ -291,6 +291,11 @@ void ServerSupervisor::resume(NodeId server) {
 void ServerSupervisor::applyBackpressure() {
     for (const auto& [server, s] : m_servers)
         s.process->setReadEnabled(!m_trace.isBacklogged(server));
+}
+
+void ServerSupervisor::readReports() {
+    for (const auto& [server, s] : m_servers)
+        s.process->readReports();
 }
 
 void ServerSupervisor::onStatus(NodeId server) {

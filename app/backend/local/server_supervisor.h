@@ -69,6 +69,8 @@ public:
     void resume(NodeId server);
     /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
     void applyBackpressure();
+    /// Handles the trace records and status reports that the servers have sent so far.
+    void readReports();
     void announceEndpoints();
 
 signals:

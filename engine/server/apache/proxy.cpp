@@ -115,7 +115,7 @@ void Proxy::flush() {
 }
 
 void Proxy::sendTrace() {
-    if (const std::string sections = m_recorder.takeSections(); !sections.empty()) m_supervisor.sendTrace(sections);
+    if (const std::string& sections = m_recorder.takeSections(); !sections.empty()) m_supervisor.sendTrace(sections);
 }
 
 }  // namespace qs::apache

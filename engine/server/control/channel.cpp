@@ -25,10 +25,8 @@ std::string formatDoneLine(std::uint64_t commandCount) {
     return fmt::format("{}{}", DonePrefix, commandCount);
 }
 
-std::string formatTraceFrame(std::string_view sections) {
-    std::string out = fmt::format("{}{}\n", TracePrefix, sections.size());
-    out += sections;
-    return out;
+std::string formatTraceLine(std::string_view sections) {
+    return fmt::format("{}{}", TracePrefix, sections.size());
 }
 
 Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
@@ -64,7 +62,7 @@ Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
         return std::optional<Message>();
     }
     m_offset += end + 1 + *length;
-    return std::optional<Message>(TraceSections{std::string(in.substr(end + 1, *length))});
+    return std::optional<Message>(TraceSections{in.substr(end + 1, *length)});
 }
 
 }  // namespace qs::control

@@ -32,13 +32,13 @@ inline constexpr std::string_view PausedLine = "PAUSED";
 
 /// Returns the DONE line without a trailing newline.
 std::string formatDoneLine(std::uint64_t commandCount);
-/// Returns the TRACE line followed by `sections`, which must not be empty.
-std::string formatTraceFrame(std::string_view sections);
+/// Returns the TRACE line that precedes `sections`, which must not be empty, without a trailing newline.
+std::string formatTraceLine(std::string_view sections);
 
 class ChannelReader {
 public:
     struct TraceSections {
-        std::string bytes;
+        std::string_view bytes;  ///< Valid until the next call of feed() or next().
     };
     struct CommandsCompleted {
         std::uint64_t commandCount = 0;

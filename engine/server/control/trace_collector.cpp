@@ -39,7 +39,7 @@ bool isVoteOrPromise(const Record& record) {
 
 // --- Input ---------------------------------------------------------------------------------------------------------
 
-std::optional<Error> TraceCollector::feed(NodeId server, const std::string& sections) {
+std::optional<Error> TraceCollector::feed(NodeId server, std::string_view sections) {
     if (sections.starts_with(trace::StreamMagic)) {
         if (const auto before = m_current.find(server); before != m_current.end())
             m_runs.at(before->second).ended = true;
@@ -47,8 +47,7 @@ std::optional<Error> TraceCollector::feed(NodeId server, const std::string& sect
         m_current[server] = m_lastRun;
         m_starting.erase(server);
         run.node = server;
-        run.pieces = sections;
-        auto reader = trace::StreamReader::open(run.pieces);
+        auto reader = trace::StreamReader::open(sections);
         if (!reader) return reader.error();
         run.reader = std::move(reader).value();
         run.isInferred = !run.reader->settings().coverage.isComplete();
@@ -59,9 +58,8 @@ std::optional<Error> TraceCollector::feed(NodeId server, const std::string& sect
     if (current == m_current.end() || !m_runs.at(current->second).reader)
         return Error{"byte 0", "missing trace header"};
     Run& run = m_runs.at(current->second);
-    run.pieces = sections;
     run.awaited = 0;
-    run.reader->continueWith(run.pieces);
+    run.reader->continueWith(sections);
     return readInto(run);
 }
 
@@ -84,7 +82,7 @@ std::optional<Error> TraceCollector::readInto(Run& run) {
             const auto* e = trace::as<trace::MessageReceived>(record);
             if (!e) continue;
             const auto name = WireMessageId::unpack(e->sent);
-            m_arrivals[{Lane{e->channel, name.link, e->from, run.node}, name.messageNumber}] = record.at;
+            m_arrivals[{e->channel, name.link, e->from, run.node}].push_back({name.messageNumber, record.at});
         }
     }
 }
@@ -409,7 +407,7 @@ std::uint64_t TraceCollector::onKilled(NodeId node, trace::ExitKind how) {
     std::vector<trace::ConnectionClosed> ends;
     for (const auto& [key, link] : m_links) {
         if (!link.open.contains(node)) continue;
-        const NodeId other = *key.second.begin() == node ? *key.second.rbegin() : *key.second.begin();
+        const NodeId other = key.second.first == node ? key.second.second : key.second.first;
         ends.push_back({other, Channel::Quorum, key.first.packedValue});
     }
     for (const trace::ConnectionClosed& end : ends)
@@ -428,7 +426,7 @@ std::uint64_t TraceCollector::onKilled(NodeId node, trace::ExitKind how) {
 
 std::uint64_t TraceCollector::onOpened(NodeId node, trace::ConnectionOpened e) {
     const LinkName name{e.connection};
-    const LinkKey key{name, {node, e.peer}};
+    const LinkKey key = keyOf(name, node, e.peer);
     auto it = m_links.find(key);
     if (it == m_links.end() || it->second.open.contains(node) || it->second.closed.contains(node)) {
         for (const Lane& lane :
@@ -446,7 +444,7 @@ std::uint64_t TraceCollector::onOpened(NodeId node, trace::ConnectionOpened e) {
 
 std::uint64_t TraceCollector::onClosed(NodeId node, trace::ConnectionClosed e) {
     const LinkName name{e.connection};
-    const auto it = m_links.find({name, {node, e.peer}});
+    const auto it = m_links.find(keyOf(name, node, e.peer));
     if (it == m_links.end() || !it->second.open.contains(node)) return 0;
     Link& link = it->second;
     if (m_journal.cause() == 0 && !link.closed.empty()) m_journal.setCause(link.lastSeq);
@@ -471,7 +469,7 @@ std::uint64_t TraceCollector::onSent(NodeId node, trace::MessageSent e) {
     }
     const bool vote = e.channel == Channel::Election;
     const Lane lane{e.channel, vote ? m_voteLinks[{node, e.to}] : LinkName{e.connection}, node, e.to};
-    const auto link = m_links.find({lane.link, {node, e.to}});
+    const auto link = m_links.find(keyOf(lane.link, node, e.to));
     e.connection = vote || link == m_links.end() ? 0 : link->second.number;
     e.expectedAt = expectedArrival(lane);
     const std::uint64_t sent = writeEvent(node, Event{e});
@@ -495,10 +493,17 @@ VirtualTime TraceCollector::expectedArrival(const Lane& lane) {
     return arrivalOf(lane, m_messages[lane].sent + 1);
 }
 
+const TraceCollector::Arrival* TraceCollector::findArrival(const Lane& lane, std::uint32_t number) const {
+    const auto found = m_arrivals.find(lane);
+    if (found == m_arrivals.end()) return nullptr;
+    const std::deque<Arrival>& arrivals = found->second;
+    const std::uint32_t index = number - arrivals.front().messageNumber;
+    return index < arrivals.size() && arrivals[index].messageNumber == number ? &arrivals[index] : nullptr;
+}
+
 VirtualTime TraceCollector::arrivalOf(const Lane& lane, std::uint32_t number) const {
-    const auto arrival = m_arrivals.find({lane, number});
-    return arrival == m_arrivals.end() ? m_journal.now() + DefaultTransitTime
-                                       : std::max(m_journal.now(), arrival->second - m_origin);
+    const Arrival* arrival = findArrival(lane, number);
+    return arrival ? std::max(m_journal.now(), arrival->at - m_origin) : m_journal.now() + DefaultTransitTime;
 }
 
 /// Records that one direction of a link was cut or healed. In-flight messages are held until the link is healed.
@@ -510,7 +515,7 @@ std::uint64_t TraceCollector::onLinkChanged(const trace::LinkChanged& e) {
     for (const auto& [lane, messages] : m_messages) {
         if (lane.from != e.from || lane.to != e.to) continue;
         for (const auto& [number, sent] : messages.inFlight) {
-            if (cut && m_arrivals.contains({lane, number})) continue;  // the message arrived before the cut
+            if (cut && findArrival(lane, number)) continue;  // the message arrived before the cut
             if (cut) {
                 writeEvent(e.from, Event{trace::MessageHeld{sent}});
             } else {
@@ -523,7 +528,7 @@ std::uint64_t TraceCollector::onLinkChanged(const trace::LinkChanged& e) {
 
 void TraceCollector::markInFlight(const Lane& lane, std::uint64_t sent) {
     Messages& messages = m_messages[lane];
-    messages.inFlight[++messages.sent] = sent;
+    messages.inFlight.emplace_back(++messages.sent, sent);
 }
 
 /// Records that a vote was sent after waiting for a connection.
@@ -543,13 +548,21 @@ std::uint64_t TraceCollector::onReleased(NodeId node, trace::MessageReleased e) 
 std::uint64_t TraceCollector::onReceived(NodeId node, trace::MessageReceived e) {
     const WireMessageId name = WireMessageId::unpack(e.sent);
     const Lane lane{e.channel, name.link, e.from, node};
-    m_arrivals.erase({lane, name.messageNumber});
+    if (const auto arrivals = m_arrivals.find(lane); arrivals != m_arrivals.end()) {
+        // Arrivals before this one belong to omitted records.
+        std::deque<Arrival>& queue = arrivals->second;
+        const auto own = std::ranges::find(queue, name.messageNumber, &Arrival::messageNumber);
+        if (own != queue.end()) queue.erase(queue.begin(), std::next(own));
+        if (queue.empty()) m_arrivals.erase(arrivals);
+    }
     const auto messages = m_messages.find(lane);
     if (messages == m_messages.end()) return 0;
-    const auto sent = messages->second.inFlight.find(name.messageNumber);
-    if (sent == messages->second.inFlight.end()) return 0;
+    auto& inFlight = messages->second.inFlight;
+    const auto sent =
+        std::ranges::find_if(inFlight, [&](const auto& each) { return each.first >= name.messageNumber; });
+    if (sent == inFlight.end() || sent->first != name.messageNumber) return 0;
     e.sent = sent->second;
-    messages->second.inFlight.erase(sent);
+    inFlight.erase(sent);
     m_journal.setCause(e.sent);
     return writeEvent(node, Event{e});
 }
@@ -560,9 +573,9 @@ void TraceCollector::dropInFlight(const Lane& lane, DropReason reason) {
     if (messages == m_messages.end()) return;
     const std::uint64_t cause = m_journal.cause();
     for (const auto& [number, sent] : std::exchange(messages->second.inFlight, {})) {
-        if (m_arrivals.contains({lane, number})) {
+        if (findArrival(lane, number)) {
             // Keep the message, because the receiver has reported its arrival.
-            messages->second.inFlight.emplace(number, sent);
+            messages->second.inFlight.emplace_back(number, sent);
             continue;
         }
         m_journal.setCause(sent);

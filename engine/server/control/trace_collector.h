@@ -4,6 +4,7 @@
 // across the trace. The collector never reads a clock itself.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <limits>
 #include <map>
@@ -26,7 +27,7 @@ public:
 
     /// Adds sections of the trace of `server` (see channel.h). Returns an error with the position if they are
     /// malformed. After an error, the rest of this process's trace is unreadable.
-    std::optional<Error> feed(NodeId server, const std::string& sections);
+    std::optional<Error> feed(NodeId server, std::string_view sections);
     /// Records a command or fault, which no server process reports. `at` is a monotonic clock time and must not
     /// decrease between calls. Returns an ID that other calls can pass as `cause`.
     std::uint64_t addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause = 0);
@@ -81,8 +82,7 @@ private:
     /// The records from one run of a server process, or the records added with addEvent().
     struct Run {
         NodeId node;
-        std::string pieces;  ///< trace sections that are currently being parsed
-        std::optional<trace::StreamReader> reader;
+        std::optional<trace::StreamReader> reader;  ///< Reads each input to its end within feed().
         /// The process's texts with their references in the merged trace. A text is added again if it was evicted
         /// there.
         std::vector<std::pair<Text, trace::TextRef>> texts{{}};
@@ -112,8 +112,12 @@ private:
     };
     struct Messages {
         std::uint32_t sent = 0;  ///< number of messages sent so far
-        /// Sequence number of each MessageSent record, by message number.
-        std::map<std::uint32_t, std::uint64_t> inFlight;
+        /// Each message's number and the sequence number of its MessageSent record, in ascending order.
+        std::deque<std::pair<std::uint32_t, std::uint64_t>> inFlight;
+    };
+    struct Arrival {
+        std::uint32_t messageNumber = 0;
+        VirtualTime at;
     };
     struct Link {
         std::uint32_t number = 0;
@@ -121,7 +125,9 @@ private:
         std::set<NodeId> closed;
         std::uint64_t lastSeq = 0;  ///< sequence number of the last record about this connection
     };
-    using LinkKey = std::pair<LinkName, std::set<NodeId>>;  ///< a connection's name and the servers at its two ends
+    using LinkKey = std::pair<LinkName, std::pair<NodeId, NodeId>>;
+    /// Returns the key of the connection `name` between `a` and `b`, which is the same at both ends.
+    static LinkKey keyOf(LinkName name, NodeId a, NodeId b) { return {name, std::minmax(a, b)}; }
 
     /// Adds a text for an addEvent() record and returns its index.
     trace::TextRef internExternalText(const Text& text);
@@ -161,6 +167,8 @@ private:
     std::uint64_t onSent(NodeId node, trace::MessageSent e);
     std::uint64_t onReleased(NodeId node, trace::MessageReleased e);
     VirtualTime expectedArrival(const Lane& lane);
+    /// Returns null if the receiver has not reported the message, or if its record has been written.
+    const Arrival* findArrival(const Lane& lane, std::uint32_t number) const;
     VirtualTime arrivalOf(const Lane& lane, std::uint32_t number) const;
     void markInFlight(const Lane& lane, std::uint64_t sent);
     std::uint64_t onLinkChanged(const trace::LinkChanged& e);
@@ -197,9 +205,9 @@ private:
     std::map<Epoch, trace::TxnRef> m_epochStarts;
     std::map<Lane, Messages> m_messages;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
-    /// Message arrival times by connection direction and message number. An entry is kept until its arrival record is
-    /// written.
-    std::map<std::pair<Lane, std::uint32_t>, VirtualTime> m_arrivals;
+    /// The reported arrivals whose records have not been written yet. The messages of a connection have consecutive
+    /// numbers.
+    std::map<Lane, std::deque<Arrival>> m_arrivals;
     std::map<LinkKey, Link> m_links;
     std::map<std::pair<NodeId, NodeId>, LinkName> m_voteLinks;  ///< election connection, by server and peer
     /// Election connections replaced by the sender; in-flight votes may still arrive.

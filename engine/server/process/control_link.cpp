@@ -106,7 +106,8 @@ void ControlLink::sendStatus(const control::Status& status) {
 }
 
 void ControlLink::sendTrace(const std::string& sections) {
-    m_out += control::formatTraceFrame(sections);
+    m_out += control::formatTraceLine(sections) + '\n';
+    m_out += sections;
     writeBlocking();
 }
 

@@ -329,7 +329,7 @@ void Server::flushSoon() {
 
 void Server::flushTrace() {
     if (!m_recorder) return;
-    if (const std::string sections = m_recorder->takeSections(); !sections.empty()) m_supervisor.onTrace(sections);
+    if (const std::string& sections = m_recorder->takeSections(); !sections.empty()) m_supervisor.onTrace(sections);
 }
 
 /// Holds back all output that has not been sent yet. To other processes, a fault that is injected during the pause has

@@ -167,17 +167,20 @@ void TraceRecorder::onFailed(const std::string& reason) {
     m_journal.write(m_self, Event{trace::DiskFailed{m_journal.internText(reason), false}});
 }
 
-std::string TraceRecorder::takeSections() {
+const std::string& TraceRecorder::takeSections() {
+    constexpr std::size_t MaxRetainedBytes = std::size_t{1} << 20U;
     if (m_filter.isArmed()) {
         for (const trace::Record& record : m_journal.pendingRecords())
             m_hasMatch = m_filter.matches(record, m_journal.tables()) || m_hasMatch;
     }
     m_writer->write(m_journal.takeBatch());
     m_streamBytes += m_out.size();
-    std::string out = std::exchange(m_out, {});
+    std::swap(m_taken, m_out);
+    m_out.clear();
+    if (m_out.capacity() > MaxRetainedBytes) m_out.shrink_to_fit();
     // A new stream cannot refer to records in this one, so wait until no disk write or vote is pending.
     if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.isIdle() && m_votesWaiting == 0) startNewStream();
-    return out;
+    return m_taken;
 }
 
 void TraceRecorder::startNewStream() {

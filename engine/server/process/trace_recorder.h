@@ -74,8 +74,8 @@ public:
     /// Records that no leader will truncate the history below `zxid`, so a new stream need not repeat the earlier
     /// transactions.
     void setCommittedZxid(Zxid zxid) { m_committed = zxid; }
-    /// Returns the sections written since the last call, which may be empty.
-    std::string takeSections();
+    /// Returns the sections written since the last call, which may be empty. The result is valid until the next call.
+    const std::string& takeSections();
 
     void setTrigger(const control::SetTrigger& trigger) { m_filter = control::TriggerFilter(trigger); }
     const control::SetTrigger& trigger() const { return m_filter.trigger(); }
@@ -111,6 +111,7 @@ private:
     std::uint64_t m_started = 0;   ///< sequence number of NodeStarted, or 0 if it is in an earlier stream
     trace::Journal m_journal;
     std::string m_out;
+    std::string m_taken;  ///< The last result of takeSections(). Its memory is reused.
     std::optional<trace::StreamWriter> m_writer;
     zab::PersistTracer m_persists;
     std::deque<PendingVote> m_pendingVotes;  ///< the Multi-Paxos disk writes that are not durable yet

@@ -2,6 +2,9 @@
 
 #include <libdeflate.h>
 
+#include <array>
+#include <cstring>
+
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/trace/record/fields.h"
@@ -48,6 +51,30 @@ bool isKnown(E value) {
         return toString(value) != "?";
     }
 }
+
+/// Collects the fields of one record, because appending each field to a string is several times slower.
+class RecordBuffer {
+public:
+    template <class T>
+    void add(const T& field) {
+        const auto value = integerOf(field);
+        const std::uint64_t word = toLittleEndian(static_cast<std::uint64_t>(value));
+        std::memcpy(&m_bytes[m_size], &word, sizeof value);
+        m_size += sizeof value;
+    }
+    void addEvent(const Record& record) {
+        add(record.node);
+        add(std::visit([](const auto& event) { return numberOf(event); }, record.event));
+        Event event = record.event;
+        visitFields(event, [this](const char*, const auto& field) { add(field); });
+    }
+    std::string_view bytes() const { return {m_bytes.data(), m_size}; }
+
+private:
+    /// A field is never larger than in memory. The rest is for the section's tag, the event number and the checksum.
+    std::array<char, sizeof(Record) + 8> m_bytes{};
+    std::size_t m_size = 0;
+};
 
 /// Reads the fields of one event.
 class FieldReader {
@@ -255,10 +282,20 @@ void Encoder::settings(const EnsembleSettings& settings) {
 }
 
 void Encoder::event(const Record& record) {
-    field(record.node);
-    integer(std::visit([](const auto& event) { return numberOf(event); }, record.event));
-    Event event = record.event;
-    visitFields(event, [this](const char*, const auto& value) { field(value); });
+    RecordBuffer buffer;
+    buffer.addEvent(record);
+    m_out += buffer.bytes();
+}
+
+void Encoder::recordSection(const Record& record) {
+    RecordBuffer buffer;
+    buffer.add('R');
+    buffer.add(record.seq);
+    buffer.add(record.at);
+    buffer.add(record.cause);
+    buffer.addEvent(record);
+    buffer.add(sectionChecksum(buffer.bytes()));
+    m_out += buffer.bytes();
 }
 
 void Encoder::txn(const tree::Txn& txn) {

@@ -23,6 +23,26 @@ std::uint32_t sectionChecksum(std::string_view bytes);
 /// would fail.
 bool hasChecksum(std::string_view bytes, std::uint32_t checksum);
 
+/// Returns the integer that represents a field of an event.
+template <class T>
+auto integerOf(const T& field) {
+    if constexpr (std::is_same_v<T, bool>) {
+        return static_cast<std::uint8_t>(field ? 1 : 0);
+    } else if constexpr (std::is_same_v<T, NodeId>) {
+        return field.toByte();
+    } else if constexpr (std::is_enum_v<T>) {
+        return static_cast<std::underlying_type_t<T>>(field);
+    } else if constexpr (std::is_integral_v<T>) {
+        return field;
+    } else if constexpr (requires { field.index; }) {
+        return field.index;
+    } else if constexpr (requires { field.us; }) {
+        return field.us;
+    } else {
+        return field.value;
+    }
+}
+
 /// Appends little-endian values to a string.
 class Encoder {
 public:
@@ -42,26 +62,14 @@ public:
     /// Appends a field of an event.
     template <class T>
     void field(const T& value) {
-        if constexpr (std::is_same_v<T, bool>) {
-            integer(static_cast<std::uint8_t>(value ? 1 : 0));
-        } else if constexpr (std::is_same_v<T, NodeId>) {
-            integer(value.toByte());
-        } else if constexpr (std::is_enum_v<T>) {
-            integer(static_cast<std::underlying_type_t<T>>(value));
-        } else if constexpr (std::is_integral_v<T>) {
-            integer(value);
-        } else if constexpr (requires { value.index; }) {
-            integer(value.index);
-        } else if constexpr (requires { value.us; }) {
-            integer(value.us);
-        } else {
-            integer(value.value);
-        }
+        integer(integerOf(value));
     }
     /// Includes the coverage only if it is incomplete. The caller must write the matching format version.
     void settings(const EnsembleSettings& settings);
     /// Appends the record's node, event number and fields.
     void event(const Record& record);
+    /// Appends the record as a complete section of a trace stream.
+    void recordSection(const Record& record);
     /// Appends the transaction's tree digest and log entry.
     void txn(const tree::Txn& txn);
     /// Appends the checksum of the output from offset `begin` on.

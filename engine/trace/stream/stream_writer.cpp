@@ -44,14 +44,8 @@ void StreamWriter::write(const Batch& batch) {
         if (entry.treeAfterTxn)
             writeSection(m_out, "S", [&](Encoder& out) { out.bytes(codec::encodeSnapshot(*entry.treeAfterTxn)); });
     }
-    for (const Record& record : batch.records) {
-        writeSection(m_out, "R", [&](Encoder& out) {
-            out.integer(record.seq);
-            out.field(record.at);
-            out.integer(record.cause);
-            out.event(record);
-        });
-    }
+    for (const Record& record : batch.records)
+        Encoder(m_out).recordSection(record);
 }
 
 }  // namespace qs::trace

@@ -1,5 +1,7 @@
 #include "engine/zookeeper/tree/txn.h"
 
+#include <libdeflate.h>
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -50,6 +52,16 @@ constexpr std::array<std::pair<ErrorCode, std::string_view>, 30> ErrorNames{{
 class Hasher : public ContentHash {
 public:
     Hasher() : ContentHash(0x51ca9e0dULL) {}
+
+    /// Reduces long data to two vectorized checksums, because a traced cluster hashes each transaction several times.
+    void addData(const Data& data) {
+        constexpr std::size_t MinLongBytes = 256;
+        if (data.size() < MinLongBytes) return ContentHash::addData(data);
+        const std::string_view bytes = *data;
+        addNumber(std::ssize(bytes));
+        addNumber(libdeflate_crc32(0, bytes.data(), bytes.size()));
+        addNumber(libdeflate_adler32(1, bytes.data(), bytes.size()));
+    }
 
     void body(const CreateTxn& b) {
         addText(b.path);

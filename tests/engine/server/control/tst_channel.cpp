@@ -12,11 +12,15 @@ using namespace qs::control;
 
 namespace {
 
+std::string traceFrame(const std::string& sections) {
+    return formatTraceLine(sections) + '\n' + sections;
+}
+
 const Status Leads{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true};
 
 std::string sampleStream() {
-    return toLine(Status{}) + '\n' + formatTraceFrame(std::string("a\nb\0TRACE 3\n", 12)) + formatDoneLine(3) + '\n' +
-           toLine(Leads) + '\n' + formatTraceFrame("c") + formatDoneLine(18446744073709551615U) + '\n';
+    return toLine(Status{}) + '\n' + traceFrame(std::string("a\nb\0TRACE 3\n", 12)) + formatDoneLine(3) + '\n' +
+           toLine(Leads) + '\n' + traceFrame("c") + formatDoneLine(18446744073709551615U) + '\n';
 }
 
 struct Messages {
@@ -33,7 +37,7 @@ struct Messages {
             if (const auto* status = std::get_if<Status>(&**message)) statuses.push_back(*status);
             if (const auto* d = std::get_if<ChannelReader::CommandsCompleted>(&**message))
                 done.push_back(d->commandCount);
-            if (const auto* s = std::get_if<ChannelReader::TraceSections>(&**message)) sections.push_back(s->bytes);
+            if (const auto* s = std::get_if<ChannelReader::TraceSections>(&**message)) sections.emplace_back(s->bytes);
         }
     }
 };
