@@ -106,6 +106,10 @@ TxnRef Interner::intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr&
 /// Returns the index of the entry that points to the same object as `txn`, or 0 if there is none. This fast path avoids
 /// hashing a transaction that is interned repeatedly.
 std::uint32_t Interner::indexOfObject(const tree::TxnPtr& txn) const {
+    // The newest entries usually have consecutive zxids.
+    const std::uint64_t age = m_txns.size() > 1 ? m_txns.back().txn->zxid.value - txn->zxid.value : 0;
+    if (age < m_txns.size() - 1 && m_txns[m_txns.size() - 1 - age].txn == txn)
+        return static_cast<std::uint32_t>(txnCount() - 1 - age);
     std::uint32_t out = 0;
     m_txnIndex.forEachFrom(TxnKey{txn->zxid, 0}, [&](const TxnKey& key, std::uint32_t each) {
         if (key.first == txn->zxid && m_txns[each - m_evicted.size()].txn == txn) out = each;

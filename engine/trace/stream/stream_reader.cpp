@@ -1,5 +1,6 @@
 #include "engine/trace/stream/stream_reader.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/base/check.h"
@@ -70,7 +71,9 @@ void StreamReader::continueWith(std::string_view bytes) {
 }
 
 Result<Batch> StreamReader::next(std::size_t limit) {
+    constexpr std::size_t TypicalRecordBytes = 64;
     Batch batch;
+    batch.records.reserve(std::min(limit, (m_bytes.size() - m_at) / TypicalRecordBytes));
     while (m_at < m_bytes.size() && batch.records.size() < limit) {
         Decoder c(m_bytes, m_at);
         const auto kind = c.integer<std::uint8_t>();
