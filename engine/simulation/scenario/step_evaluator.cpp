@@ -291,6 +291,9 @@ public:
             if (isSelected && !s.checkIds.empty() && !c.isObservable)
                 return failed(std::string(c.id) + " is not observable on this cluster");
         }
+        if (!m_checks.empty() && std::ranges::none_of(m_checks, &trace::CheckerStatus::isObservable))
+            return failed(
+                "no invariant is observable, because the disks contain history that the trace does not cover");
         return true;
     }
 
