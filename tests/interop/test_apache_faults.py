@@ -79,6 +79,28 @@ class Faults(ApacheCase):
             self.assertEqual(bool(self.client(leader).exists("/" + event)), survives)
             self.play("expect %s path=/%s on all" % ("present" if survives else "absent", event))
 
+    def test_scenario_needs_observable_invariants_and_its_own_quorums(self):
+        def play(text):
+            scenario = pathlib.Path(self.home, "test.scenario")
+            scenario.write_text(text)
+            return subprocess.run([PROGRAM, "run", scenario, "--cluster", "real"], text=True, capture_output=True,
+                                  env=self.cluster.environment, timeout=DEADLINE, check=False)
+
+        self.create("--set", "snapCount=4")
+        self.assertIn("lacks the scenario's weights", play("ensemble zab weights=1:2\nverify\n").stderr)
+        self.assertEqual(play("ensemble zab weights=1:2,2:2,3:2\nverify\n").returncode, 0)
+
+        zk = self.client()
+        for _ in range(60):
+            zk.create("/n", sequence=True)
+        self.cluster.ok("stop")
+        for first_log in pathlib.Path(self.cluster.directory).rglob("log.100000001"):
+            first_log.unlink()
+        self.cluster.ok("start")
+        done = play("expect leader\nverify\n")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("no invariant is observable", done.stdout + done.stderr)
+
     def test_link_faults_freeze_and_wipe(self):
         self.create("--observers", 1)
         leader = self.leader()
