@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/zookeeper/tree/content_hash.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::trace {
@@ -88,7 +89,7 @@ TxnRef Interner::intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr&
         return TxnRef{index};
     };
     if (const std::uint32_t known = indexOfObject(txn)) return seen(known);
-    const TxnKey key{txn->zxid, tree::contentHash(*txn)};
+    const TxnKey key{txn->zxid, tree::fingerprint(*txn)};
     if (const std::uint32_t* known = m_txnIndex.find(key)) {
         if (!isHeldElsewhere(*known)) m_txns[*known - m_evicted.size()].txn = txn;
         return seen(*known);

@@ -30,6 +30,8 @@ private:
     std::uint64_t m_hash;
 };
 
+/// Like contentHash(), but several times faster for long data. Unlike that hash, it must never be stored in a file.
+std::uint64_t fingerprint(const Txn& txn);
 std::uint64_t nameHash(std::string_view name);
 /// Hashes a connection identity. Traces record this hash because the identity itself may contain a password hash.
 std::uint64_t identityHash(std::string_view scheme, std::string_view id);

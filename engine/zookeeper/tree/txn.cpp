@@ -51,12 +51,24 @@ constexpr std::array<std::pair<ErrorCode, std::string_view>, 30> ErrorNames{{
 /// Feeds the fields of a transaction into one running hash.
 class Hasher : public ContentHash {
 public:
-    Hasher() : ContentHash(0x51ca9e0dULL) {}
+    /// Data of at least `minChecksummedBytes` is reduced to two vectorized checksums first.
+    explicit Hasher(std::size_t minChecksummedBytes)
+        : ContentHash(0x51ca9e0dULL), m_minChecksummedBytes(minChecksummedBytes) {}
 
-    /// Reduces long data to two vectorized checksums, because a traced cluster hashes each transaction several times.
+    std::uint64_t hash(const Txn& txn) {
+        addNumber(txn.session.value);
+        addNumber(txn.cxid);
+        addNumber(static_cast<std::int64_t>(txn.zxid.value));
+        addNumber(txn.timeMs);
+        addNumber(static_cast<std::int64_t>(txn.body.index()));
+        std::visit([this](const auto& each) { body(each); }, txn.body);
+        addNumber(static_cast<std::int64_t>(txn.treeDigest));
+        return value();
+    }
+
+private:
     void addData(const Data& data) {
-        constexpr std::size_t MinLongBytes = 256;
-        if (data.size() < MinLongBytes) return ContentHash::addData(data);
+        if (data.size() < m_minChecksummedBytes) return ContentHash::addData(data);
         const std::string_view bytes = *data;
         addNumber(std::ssize(bytes));
         addNumber(libdeflate_crc32(0, bytes.data(), bytes.size()));
@@ -104,6 +116,8 @@ public:
     }
     void body(const ReconfigTxn& b) { addData(b.configText); }
     void body(const ErrorTxn& b) { addNumber(static_cast<std::int64_t>(b.code)); }
+
+    const std::size_t m_minChecksummedBytes;
 };
 
 /// Returns the heap memory used by a transaction body or multi operation, in bytes.
@@ -152,15 +166,12 @@ AclList makeAcl(std::vector<Acl> acl) {
 }
 
 std::uint64_t contentHash(const Txn& txn) {
-    Hasher h;
-    h.addNumber(txn.session.value);
-    h.addNumber(txn.cxid);
-    h.addNumber(static_cast<std::int64_t>(txn.zxid.value));
-    h.addNumber(txn.timeMs);
-    h.addNumber(static_cast<std::int64_t>(txn.body.index()));
-    std::visit([&h](const auto& body) { h.body(body); }, txn.body);
-    h.addNumber(static_cast<std::int64_t>(txn.treeDigest));
-    return h.value();
+    return Hasher(SIZE_MAX).hash(txn);
+}
+
+std::uint64_t fingerprint(const Txn& txn) {
+    constexpr std::size_t MinChecksummedBytes = 256;
+    return Hasher(MinChecksummedBytes).hash(txn);
 }
 
 std::size_t heapSize(const TxnBody& body) {

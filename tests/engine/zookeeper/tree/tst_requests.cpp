@@ -3,6 +3,7 @@
 #include <QTest>
 
 #include "engine/base/rng.h"
+#include "engine/zookeeper/tree/content_hash.h"
 #include "engine/zookeeper/tree/request.h"
 
 namespace tst_requests {
@@ -319,6 +320,17 @@ private slots:
         QVERIFY(contentHash(a) != contentHash(b));
         b.body = CreateTxn{"/x", Data(""), openAcl(), ZnodeKind::Persistent, 1};
         QVERIFY(contentHash(a) != contentHash(b));
+    }
+
+    void hashesOfLongData() {
+        Txn a;
+        a.body = SetDataTxn{"/x", Data(std::string(1000, 'a')), 1};
+        QCOMPARE(contentHash(a), std::uint64_t{8885775060037794695U});  // Traces of the AP store contain this hash.
+        Txn b = a;
+        b.body = SetDataTxn{"/x", Data(std::string(1000, 'a')), 1};
+        QCOMPARE(fingerprint(a), fingerprint(b));
+        b.body = SetDataTxn{"/x", Data(std::string(999, 'a') + 'b'), 1};
+        QVERIFY(fingerprint(a) != fingerprint(b));
     }
 };
 
