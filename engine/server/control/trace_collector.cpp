@@ -498,7 +498,11 @@ const TraceCollector::Arrival* TraceCollector::findArrival(const Lane& lane, std
     if (found == m_arrivals.end()) return nullptr;
     const std::deque<Arrival>& arrivals = found->second;
     const std::uint32_t index = number - arrivals.front().messageNumber;
-    return index < arrivals.size() && arrivals[index].messageNumber == number ? &arrivals[index] : nullptr;
+    if (arrivals.back().messageNumber - arrivals.front().messageNumber == arrivals.size() - 1)
+        return index < arrivals.size() ? &arrivals[index] : nullptr;
+    // The numbers are not consecutive if two connections have had the same name.
+    const auto arrival = std::ranges::find(arrivals, number, &Arrival::messageNumber);
+    return arrival == arrivals.end() ? nullptr : &*arrival;
 }
 
 VirtualTime TraceCollector::arrivalOf(const Lane& lane, std::uint32_t number) const {
@@ -558,8 +562,7 @@ std::uint64_t TraceCollector::onReceived(NodeId node, trace::MessageReceived e) 
     const auto messages = m_messages.find(lane);
     if (messages == m_messages.end()) return 0;
     auto& inFlight = messages->second.inFlight;
-    const auto sent =
-        std::ranges::find_if(inFlight, [&](const auto& each) { return each.first >= name.messageNumber; });
+    const auto sent = std::ranges::lower_bound(inFlight, name.messageNumber, {}, [](auto each) { return each.first; });
     if (sent == inFlight.end() || sent->first != name.messageNumber) return 0;
     e.sent = sent->second;
     inFlight.erase(sent);

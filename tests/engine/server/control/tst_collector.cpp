@@ -455,6 +455,31 @@ private slots:
         QCOMPARE(trace::as<trace::ConnectionOpened>(*opened[1])->connection, std::uint32_t{2});
     }
 
+    void arrivalIsFoundAfterPortReuse() {
+        TraceCollector collector(Origin);
+        Process one(One);
+        Process two(Two);
+        one.starts(1);
+        two.starts(1);
+        one.opens(2, Two, Link);
+        two.opens(2, One, Link);
+        one.sends(3, Two, Link, trace::MessageKind::Ping);
+        one.sends(3, Two, Link, trace::MessageKind::Ping);
+        two.receives(4, One, Link, 1, trace::MessageKind::Ping);
+        one.emits(5, Event{trace::ConnectionClosed{Two, Channel::Quorum, Link.packedValue}});
+        one.opens(6, Two, Link);
+        one.sends(7, Two, Link, trace::MessageKind::Ping);
+        two.receives(8, One, Link, 2, trace::MessageKind::Ping);  // This belongs to the first connection.
+        two.opens(9, One, Link);
+        two.receives(20, One, Link, 1, trace::MessageKind::Ping);
+        submit(collector, One, one);
+        submit(collector, Two, two);
+        const trace::Batch batch = collector.takeRecords(at(50));
+        const auto sent = all<trace::MessageSent>(batch);
+        QCOMPARE(trace::as<trace::MessageSent>(*sent.at(0))->expectedAt.ms(), 4);
+        QCOMPARE(trace::as<trace::MessageSent>(*sent.at(2))->expectedAt.ms(), 20);
+    }
+
     void tracksQueuedVotes() {
         TraceCollector collector(Origin);
         Process one(One);
