@@ -291,7 +291,9 @@ public:
             if (isSelected && !s.checkIds.empty() && !c.isObservable)
                 return failed(std::string(c.id) + " is not observable on this cluster");
         }
-        if (!m_checks.empty() && std::ranges::none_of(m_checks, &trace::CheckerStatus::isObservable))
+        // A checker that found a violation before the trace became partial still counts as observable.
+        const auto canFail = [](const trace::CheckerStatus& c) { return c.isObservable && c.violationCount == 0; };
+        if (!m_checks.empty() && std::ranges::none_of(m_checks, canFail))
             return failed(
                 "no invariant is observable, because the disks contain history that the trace does not cover");
         return true;
