@@ -130,7 +130,7 @@ private:
         static int order(const Text& a, const Text& b);
         bool operator()(const Text& a, const Text& b) const { return order(a, b) < 0; }
     };
-    using TxnKey = std::pair<Zxid, std::uint64_t>;  ///< zxid and tree::contentHash()
+    using TxnKey = std::pair<Zxid, std::uint64_t>;  ///< zxid and tree::fingerprint()
 
     PersistentMap<Text, std::uint32_t, TextLess> m_textIndex;
     std::size_t m_textBytes = 0;        ///< The total length of the English texts in m_textIndex.
