@@ -122,6 +122,8 @@ class Locks(Case):
         self.assertTrue(semaphores[0].acquire() and semaphores[1].acquire())
         self.acquire_in_background(semaphores[2])
         self.open_recipe("lock")
+        # The window follows the trace with a delay, and can show an earlier state that also has one arrow.
+        require(lambda: len(self.window.read().get("recipeCards", [])) == len(semaphores), "every client has a card")
         self.window.has("recipeArrows", 1)
         self.assertEqual([card.split("|")[2] for card in self.window.shown["recipeCards"]],
                          ["holds the lock" if each.is_acquired else "waiting" for each in semaphores])
