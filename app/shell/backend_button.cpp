@@ -82,11 +82,11 @@ bool BackendButton::event(QEvent* event) {
                                   "commands always produce the same run.")
                              : tr("The nodes are server processes on this computer and run in real time.");
     const QString now = ensembleStatusText(index);
-    const QString caveat =
-        index.settings().coverage.isComplete()
-            ? bugDescription()
-            : tr("Roles, logs and data are inferred from the servers' network traffic. Disk syncs and "
-                 "timers are not observable.");
+    const QString caveat = index.settings().coverage.isComplete()
+                               ? bugDescription()
+                               : tr("Roles, logs and data are inferred from the servers' network traffic. Inferred "
+                                    "events are italic in the Events panel and have a dashed border in the sequence "
+                                    "diagram. Disk syncs and timers are not observable.");
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
                        QStringList{now, m_info.backendSummary(), kind, caveat}.join(u"\n\n"_s).trimmed(), this);
     return true;

@@ -600,16 +600,16 @@
         <translation>Apache ZooKeeper：%1</translation>
     </message>
     <message>
-        <source>Roles, logs and data are inferred from the servers&apos; network traffic. Disk syncs and timers are not observable.</source>
-        <translation>角色、日志和数据均根据服务器的网络流量推断。磁盘同步和定时器无法观测。</translation>
-    </message>
-    <message>
         <source>%1 (state inferred)</source>
         <translation>%1（状态为推断）</translation>
     </message>
     <message>
         <source>Recording: Apache ZooKeeper</source>
         <translation>录制文件：Apache ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Roles, logs and data are inferred from the servers&apos; network traffic. Inferred events are italic in the Events panel and have a dashed border in the sequence diagram. Disk syncs and timers are not observable.</source>
+        <translation>角色、日志和数据均根据服务器的网络流量推断。推断出的事件在事件面板中以斜体显示，在时序图中带虚线边框。磁盘同步和定时器无法观测。</translation>
     </message>
 </context>
 <context>
@@ -3389,10 +3389,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>延迟消息</translation>
     </message>
     <message>
-        <source>%1 each</source>
-        <translation>每条 %1</translation>
-    </message>
-    <message>
         <source>Expire session</source>
         <translation>使会话过期</translation>
     </message>
@@ -3416,6 +3412,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>fails over</source>
         <translation>将切换节点</translation>
+    </message>
+    <message>
+        <source>by %1</source>
+        <translation>每条 %1</translation>
     </message>
 </context>
 <context>
@@ -8087,12 +8087,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>无法观测</translation>
     </message>
     <message>
-        <source>This cannot be checked, because the trace lacks the evidence that it needs.</source>
-        <translation>无法检查此不变式，因为跟踪记录缺少所需的依据。</translation>
-    </message>
-    <message>
         <source>satisfied</source>
         <translation>成立</translation>
+    </message>
+    <message>
+        <source>This cannot be checked, because it needs disk, timer or state events that the trace lacks.</source>
+        <translation>无法检查此不变式，因为跟踪记录缺少它所需的磁盘、定时器或状态事件。</translation>
     </message>
 </context>
 <context>
@@ -17441,18 +17441,6 @@ token (czxid) %4</source>
         <translation>赢得选举，等待 Follower 连接</translation>
     </message>
     <message>
-        <source>is following %1 in epoch %2</source>
-        <translation>在 epoch %2 中成为节点 %1 的 Follower</translation>
-    </message>
-    <message>
-        <source>is observing %1 in epoch %2</source>
-        <translation>在 epoch %2 中成为节点 %1 的 Observer</translation>
-    </message>
-    <message>
-        <source>is synchronizing with %1</source>
-        <translation>正在与 %1 同步</translation>
-    </message>
-    <message>
         <source>is connecting to leader %1</source>
         <translation>正在连接 Leader %1</translation>
     </message>
@@ -17635,10 +17623,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 requested %2 %3</source>
         <translation>%1 请求 %2 %3</translation>
-    </message>
-    <message>
-        <source>%1 got %2 for %3 (zxid %4)</source>
-        <translation>%1 的 %3 请求返回 %2（zxid %4）</translation>
     </message>
     <message>
         <source>%1 requested %2, which is not implemented (error -6)</source>
@@ -17884,24 +17868,12 @@ token (czxid) %4</source>
         <translation>%1，截至槽位 %2</translation>
     </message>
     <message>
-        <source>hears no leader</source>
-        <translation>收不到任何 Leader 的消息</translation>
-    </message>
-    <message>
         <source>is in phase 1 of ballot %1</source>
         <translation>处于提案编号 %1 的第一阶段</translation>
     </message>
     <message>
         <source>is leading ballot %1</source>
         <translation>成为提案编号 %1 的 Leader</translation>
-    </message>
-    <message>
-        <source>is observing %1 in ballot %2</source>
-        <translation>在提案编号 %2 中成为节点 %1 的 Observer</translation>
-    </message>
-    <message>
-        <source>is following %1 in ballot %2</source>
-        <translation>在提案编号 %2 中成为节点 %1 的 Follower</translation>
     </message>
     <message>
         <source>proposed slot %1 again in ballot %2, as accepted in ballot %3: %4</source>
@@ -17970,6 +17942,34 @@ token (czxid) %4</source>
     <message>
         <source>needs quorums of configuration %1 (%2) and the proposed %3 (%4)</source>
         <translation>需要配置 %1（%2）和提议的配置 %3（%4）各自的多数派</translation>
+    </message>
+    <message>
+        <source>is following node %1 in epoch %2</source>
+        <translation>在 epoch %2 中成为节点 %1 的 Follower</translation>
+    </message>
+    <message>
+        <source>is observing node %1 in epoch %2</source>
+        <translation>在 epoch %2 中成为节点 %1 的 Observer</translation>
+    </message>
+    <message>
+        <source>is synchronizing with node %1</source>
+        <translation>正在与节点 %1 同步</translation>
+    </message>
+    <message>
+        <source>has no leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>is observing node %1 in ballot %2</source>
+        <translation>在提案编号 %2 中成为节点 %1 的 Observer</translation>
+    </message>
+    <message>
+        <source>is following node %1 in ballot %2</source>
+        <translation>在提案编号 %2 中成为节点 %1 的 Follower</translation>
+    </message>
+    <message>
+        <source>%1 completed %2: %3 (zxid %4)</source>
+        <translation>%1 的 %2 请求返回 %3（zxid %4）</translation>
     </message>
 </context>
 <context>
@@ -18962,7 +18962,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>Watch 已触发：%2 上发生 %1 事件。</translation>
     </message>
     <message>
-        <source>Inferred, zxid %1.</source>
+        <source>Inferred as of zxid %1.</source>
         <translation>推断至 zxid %1。</translation>
     </message>
 </context>

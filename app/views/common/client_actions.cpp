@@ -41,7 +41,7 @@ std::vector<ClientMenuItem> clientMenuItems(const std::string& client, Connectio
     const VirtualTime delay = isDelayed ? fault.delay : DefaultDelay;
     out.push_back({Icon::Slow, isDelayed ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
                    command::DelayClient{client, isDelayed ? VirtualTime{} : DefaultDelay},
-                   ClientActions::tr("%1 each").arg(toQString(formatDuration(delay)))});
+                   ClientActions::tr("by %1").arg(toQString(formatDuration(delay)))});
     out.push_back({Icon::Clock, ClientActions::tr("Expire session"), command::ExpireSession{client, {}},
                    ClientActions::tr("releases locks")});
     return out;

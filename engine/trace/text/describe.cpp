@@ -271,13 +271,13 @@ public:
                 if (e.phase == Phase::Synchronization) return tr("is synchronizing followers for epoch %1", e.epoch);
                 return tr("won the election, waiting for followers");
             case Role::Following:
-                if (e.phase == Phase::Broadcast) return tr("is following %1 in epoch %2", e.leader, e.epoch);
+                if (e.phase == Phase::Broadcast) return tr("is following node %1 in epoch %2", e.leader, e.epoch);
                 break;
             case Role::Observing:
-                if (e.phase == Phase::Broadcast) return tr("is observing %1 in epoch %2", e.leader, e.epoch);
+                if (e.phase == Phase::Broadcast) return tr("is observing node %1 in epoch %2", e.leader, e.epoch);
                 break;
         }
-        return e.phase == Phase::Synchronization ? tr("is synchronizing with %1", e.leader)
+        return e.phase == Phase::Synchronization ? tr("is synchronizing with node %1", e.leader)
                                                  : tr("is connecting to leader %1", e.leader);
     }
     Description operator()(const VoteChanged& e) const {
@@ -329,13 +329,13 @@ public:
 
     static Description multiPaxosRole(const RoleChanged& e) {
         const Ballot ballot = Ballot::of(e.epoch.value, e.leader);
-        if (e.phase == Phase::PreVote) return tr("hears no leader");
+        if (e.phase == Phase::PreVote) return tr("has no leader");
         if (e.phase == Phase::Prepare) return tr("is in phase 1 of ballot %1", ballot);
         if (e.phase == Phase::Recovery)
             return tr("has completed phase 1 of ballot %1, and has proposed the open slots", ballot);
         if (e.role == Role::Leading) return tr("is leading ballot %1", ballot);
-        return e.role == Role::Observing ? tr("is observing %1 in ballot %2", e.leader, ballot)
-                                         : tr("is following %1 in ballot %2", e.leader, ballot);
+        return e.role == Role::Observing ? tr("is observing node %1 in ballot %2", e.leader, ballot)
+                                         : tr("is following node %1 in ballot %2", e.leader, ballot);
     }
     Description operator()(const SlotProposed& e) const {
         if (e.from)
@@ -415,7 +415,7 @@ public:
                   hasOperations(e.opcode) ? summarizeOperations(text(e.path)) : text(e.path));
     }
     Description operator()(const ClientReturn& e) const {
-        return tr("%1 got %2 for %3 (zxid %4)", client(e.connection), e.error, opcodeName(e.opcode), e.zxid);
+        return tr("%1 completed %2: %3 (zxid %4)", client(e.connection), opcodeName(e.opcode), e.error, e.zxid);
     }
     Description operator()(const UnsupportedOpcode& e) const {
         return tr("%1 requested %2, which is not implemented (error -6)", client(e.connection), opcodeName(e.opcode));
