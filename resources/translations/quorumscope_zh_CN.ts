@@ -18962,7 +18962,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>Watch 已触发：%2 上发生 %1 事件。</translation>
     </message>
     <message>
-        <source>Inferred as of zxid %1.</source>
+        <source>Inferred at zxid %1.</source>
         <translation>推断至 zxid %1。</translation>
     </message>
 </context>

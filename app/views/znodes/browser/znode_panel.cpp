@@ -420,7 +420,7 @@ void ZnodePanel::showPosition() {
     } else {
         const Zxid at = m_index.node(wanted).lastAppliedZxid;
         const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;
-        const QString format = isInferred ? tr("Inferred as of zxid %1.") : tr("As of zxid %1.");
+        const QString format = isInferred ? tr("Inferred at zxid %1.") : tr("As of zxid %1.");
         position = at == Zxid{} ? tr("No writes yet.") : format.arg(toText(at));
     }
     if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
