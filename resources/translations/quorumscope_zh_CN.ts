@@ -2392,10 +2392,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>重新开始(&amp;A)</translation>
     </message>
     <message>
-        <source>H&amp;int</source>
-        <translation>提示(&amp;I)</translation>
-    </message>
-    <message>
         <source>Sho&amp;w solution</source>
         <translation>演示解法(&amp;W)</translation>
     </message>
@@ -2514,6 +2510,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>
             <numerusform>已知的最短解法共 %n 步：</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Hin&amp;t</source>
+        <translation>提示(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -6717,10 +6717,6 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>EventList</name>
     <message>
-        <source>Show &amp;heartbeats and timers</source>
-        <translation>显示心跳和定时器(&amp;H)</translation>
-    </message>
-    <message>
         <source>Filter events (Ctrl+F)</source>
         <translation>筛选事件（Ctrl+F）</translation>
     </message>
@@ -6743,6 +6739,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>No events match the filter.</source>
         <translation>没有匹配的事件。</translation>
+    </message>
+    <message>
+        <source>Show heartbeats and &amp;timers</source>
+        <translation>显示心跳和定时器(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -7287,10 +7287,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>类型</translation>
     </message>
     <message>
-        <source>&amp;Nodes</source>
-        <translation>节点(&amp;N)</translation>
-    </message>
-    <message>
         <source>Fro&amp;m</source>
         <translation>发送方(&amp;M)</translation>
     </message>
@@ -7313,6 +7309,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Rate (per mille)</source>
         <translation>速率（‰）</translation>
+    </message>
+    <message>
+        <source>No&amp;des</source>
+        <translation>节点(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -7728,10 +7728,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>比较…</translation>
     </message>
     <message>
-        <source>&amp;Edit</source>
-        <translation>编辑(&amp;E)</translation>
-    </message>
-    <message>
         <source>G&amp;o to write</source>
         <translation>跳转到此次写入(&amp;O)</translation>
     </message>
@@ -7784,6 +7780,10 @@ Select one of the last two items in the Partition menu.</source>
         <translation>
             <numerusform>最近有 %n 次变更。在时间线上回退可查看更早的变更。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Edi&amp;t</source>
+        <translation>编辑(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -9326,10 +9326,6 @@ token (czxid) %4</source>
         <translation>消息和定时器会自动处理。也可以手动投递、触发或暂扣。</translation>
     </message>
     <message>
-        <source>&amp;Fire</source>
-        <translation>触发(&amp;F)</translation>
-    </message>
-    <message>
         <source>Select a message or timer above.</source>
         <translation>请先在上方选择消息或定时器。</translation>
     </message>
@@ -9340,6 +9336,10 @@ token (czxid) %4</source>
     <message>
         <source>D&amp;uplicate (outside model)</source>
         <translation>重复(&amp;U)：超出故障模型</translation>
+    </message>
+    <message>
+        <source>F&amp;ire</source>
+        <translation>触发(&amp;I)</translation>
     </message>
 </context>
 <context>
@@ -13394,10 +13394,6 @@ token (czxid) %4</source>
         <translation>服务器</translation>
     </message>
     <message>
-        <source>&amp;Znodes</source>
-        <translation>&amp;Znode</translation>
-    </message>
-    <message>
         <source>Cha&amp;rts</source>
         <translation>图表(&amp;R)</translation>
     </message>
@@ -13434,10 +13430,6 @@ token (czxid) %4</source>
         <translation>每五秒轮询一次各服务器。滞后是落后于 Leader 的大致事务数。</translation>
     </message>
     <message>
-        <source>T&amp;opology</source>
-        <translation>拓扑(&amp;O)</translation>
-    </message>
-    <message>
         <source>Sess&amp;ions</source>
         <translation>会话(&amp;I)</translation>
     </message>
@@ -13448,6 +13440,14 @@ token (czxid) %4</source>
     <message>
         <source>Disconnect from %1? These unsaved changes will be lost: %2</source>
         <translation>断开与 %1 的连接？以下未保存的修改将丢失：%2</translation>
+    </message>
+    <message>
+        <source>&amp;Topology</source>
+        <translation>拓扑(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Zn&amp;odes</source>
+        <translation>Zn&amp;ode</translation>
     </message>
 </context>
 <context>
@@ -14529,16 +14529,16 @@ token (czxid) %4</source>
         <translation>服务器日志</translation>
     </message>
     <message>
-        <source>Open &amp;folder</source>
-        <translation>打开文件夹(&amp;F)</translation>
-    </message>
-    <message>
         <source>Open the folder that contains this log</source>
         <translation>打开日志所在的文件夹</translation>
     </message>
     <message>
         <source>%1 is empty.</source>
         <translation>%1 暂无内容。</translation>
+    </message>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>打开文件夹(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -18172,10 +18172,6 @@ token (czxid) %4</source>
         <translation>停止(&amp;T)</translation>
     </message>
     <message>
-        <source>Fired on this z&amp;node only</source>
-        <translation>仅显示该 znode 上触发的 Watch(&amp;N)</translation>
-    </message>
-    <message>
         <source>Fired watches, newest first</source>
         <translation>已触发的 Watch，最新的在前</translation>
     </message>
@@ -18190,6 +18186,10 @@ token (czxid) %4</source>
     <message>
         <source>No watches on %1.</source>
         <translation>%1 上没有 Watch。</translation>
+    </message>
+    <message>
+        <source>Fired on this znode on&amp;ly</source>
+        <translation>仅显示该 znode 上触发的 Watch(&amp;L)</translation>
     </message>
 </context>
 <context>

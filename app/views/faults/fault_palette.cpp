@@ -201,7 +201,7 @@ void FaultPalette::makeForm() {
         m_form->addRow(label, field);
     };
     row(tr("Type"), m_slowKind);
-    row(tr("&Nodes"), m_nodes);
+    row(tr("No&des"), m_nodes);
     row(tr("Fro&m"), m_from);
     row(tr("To"), m_to);
     m_form->addRow(QString(), m_bothWays);

@@ -110,7 +110,7 @@ void NodeInboxPanel::refreshControls() {
         isManual ? tr("Time is paused and no timers fire. Select a message to deliver it manually.")
                  : tr("Messages and timers are processed automatically. You can also deliver, fire or hold them."));
     const InboxItem* item = m_model.itemAt(m_tree->currentIndex());
-    m_buttons[Deliver]->setText(item && item->isTimer() ? tr("&Fire") : tr("&Deliver"));
+    m_buttons[Deliver]->setText(item && item->isTimer() ? tr("F&ire") : tr("&Deliver"));
     if (!item) {
         for (std::size_t action = 0; action < ActionCount; ++action)
             setButtonAction(action, {{}, tr("Select a message or timer above.")});

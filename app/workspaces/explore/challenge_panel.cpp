@@ -46,7 +46,7 @@ ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& chal
       m_rules(createRulesBox()),
       m_undo(named(new QPushButton(tr("Und&o move"), this), u"challengeBack"_s)),
       m_restart(named(new QPushButton(tr("St&art over"), this), u"challengeAgain"_s)),
-      m_hintButton(named(new QPushButton(tr("H&int"), this), u"challengeHelp"_s)),
+      m_hintButton(named(new QPushButton(tr("Hin&t"), this), u"challengeHelp"_s)),
       m_play(named(new QPushButton(tr("Sho&w solution"), this), u"challengePlay"_s)) {
     setObjectName(u"challenge"_s);
     m_goal->setWrappedText(ChallengeText::goal(challenge.kind));

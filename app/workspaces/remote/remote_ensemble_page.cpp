@@ -153,8 +153,8 @@ QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<TlsOptions>& tls)
     auto* charts = new ServerCharts(namesOf(m_ensemble), this);
     auto* watches = new RemoteWatchPage(m_ensemble.servers, tls, this);
     setFocusProxy(pages);
-    pages->addTab(createTopology(), tr("T&opology"));
-    pages->addTab(m_znodes, tr("&Znodes"));
+    pages->addTab(createTopology(), tr("&Topology"));
+    pages->addTab(m_znodes, tr("Zn&odes"));
     pages->addTab(charts, tr("Cha&rts"));
     pages->addTab(m_sessions, tr("Sess&ions"));
     pages->addTab(watches, tr("&Watches"));

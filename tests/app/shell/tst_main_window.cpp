@@ -15,6 +15,7 @@
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTabWidget>
 #include <QTableView>
 #include <QTemporaryDir>
@@ -122,6 +123,25 @@ private slots:
             }
         }
         QVERIFY2(unreachable.isEmpty(), qPrintable(unreachable.join(u", "_s)));
+    }
+
+    /// Qt treats a mnemonic that the menu bar also uses as ambiguous, even if that menu is disabled.
+    void widgetsDoNotShareMnemonicsWithTheMenuBar() {
+        for (const Panel& panel : m_window->frame().panelColumn().panels())
+            openPanel(panel.name);
+        QStringList texts;
+        for (const QAbstractButton* button : m_window->findChildren<QAbstractButton*>())
+            texts << button->text();
+        for (const QLabel* label : m_window->findChildren<QLabel*>())
+            if (label->buddy()) texts << label->text();
+        for (const QTabBar* bar : m_window->findChildren<QTabBar*>())
+            for (int i = 0; i < bar->count(); ++i)
+                texts << bar->tabText(i);
+        QStringList shared;
+        for (const QAction* menu : m_window->menuBar()->actions())
+            for (const QString& text : std::as_const(texts))
+                if (QKeySequence::mnemonic(text) == QKeySequence::mnemonic(menu->text())) shared << text;
+        QVERIFY2(shared.isEmpty(), qPrintable(shared.join(u", "_s)));
     }
 
     /// Space only pauses and resumes, regardless of which button or combo box has focus. Enter activates the focused

@@ -50,7 +50,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
       m_model(model),
       m_state(state),
       m_filter(new QLineEdit(this)),
-      m_all(new QCheckBox(tr("Show &heartbeats and timers"), this)),
+      m_all(new QCheckBox(tr("Show heartbeats and &timers"), this)),
       m_view(new QTableView(this)),
       m_empty(new Label(m_view)) {
     m_filter->setObjectName(u"eventFilter"_s);

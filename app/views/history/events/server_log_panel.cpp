@@ -48,7 +48,7 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     m_view->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     m_view->setMaximumBlockCount(static_cast<int>(MaxLines));
     m_view->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    auto* open = new QPushButton(tr("Open &folder"), this);
+    auto* open = new QPushButton(tr("&Open folder"), this);
     open->setToolTip(tr("Open the folder that contains this log"));
     auto* tools = new QHBoxLayout;
     tools->addWidget(m_server);

@@ -33,7 +33,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
       m_view(named(new CompactTreeView(this), u"znodeHistory"_s)),
       m_children(named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
       m_compare(named(new QPushButton(tr("Compare…"), this), u"historyCompare"_s)),
-      m_editButton(named(new QPushButton(tr("&Edit"), this), u"historyTake"_s)),
+      m_editButton(named(new QPushButton(tr("Edi&t"), this), u"historyTake"_s)),
       m_goToButton(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
     m_model->setSessionNameLookup([this](SessionId session) {
         return isGuiClient(m_clients.requests.builtInClientNameOf(session))

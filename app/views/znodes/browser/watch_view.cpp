@@ -25,7 +25,7 @@ WatchView::WatchView(const TraceIndex& index, const ClientInfo& clients, ViewSta
       m_kind(named(new QComboBox(this), u"watchKind"_s)),
       m_addButton(named(new QPushButton(tr("&Watch"), this), u"watchArm"_s)),
       m_removeButton(named(new QPushButton(tr("S&top"), this), u"watchDisarm"_s)),
-      m_onlyThis(named(new QCheckBox(tr("Fired on this z&node only"), this), u"watchOnlyThis"_s)),
+      m_onlyThis(named(new QCheckBox(tr("Fired on this znode on&ly"), this), u"watchOnlyThis"_s)),
       m_firedView(makeTable(u"watchFired"_s, tr("Fired watches, newest first"), m_fired)) {
     vbox(this, {0, 4, 0, 0}, {makeWatchControls(), m_placeholder, {m_holdersView, 1}, m_onlyThis, {m_firedView, 1}});
     connect(m_onlyThis, &QCheckBox::toggled, this, [this] { refresh(m_path); });
