@@ -151,6 +151,8 @@ class Bundle(unittest.TestCase):
                 press("alt+t", "alt+f")
                 host("xdotool", "type", certificate[len(BARE):])
                 press("Return")
+                wait_for_text("Connected to")
+                press("alt+o")  # the Znodes tab
                 wait_for_text("greetings")
             self.assertEqual(ensemble.execute("quit"), "ok quit")
 
