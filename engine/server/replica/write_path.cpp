@@ -34,15 +34,32 @@ std::vector<codec::ReplyBody::Part> resultsOf(const tree::MultiRequest& request,
     return out;
 }
 
-/// Returns false if the transaction changes another znode than the request does.
-bool canResultFrom(const tree::Txn& txn, const codec::Request& request) {
-    const std::string_view path = tree::pathOf(txn.body);
-    const auto matches = [&](const auto& each) {
-        if constexpr (requires { path.starts_with(each.path); })
-            return path.empty() ? !std::holds_alternative<tree::MultiTxn>(txn.body) : path.starts_with(each.path);
-        return path.empty() || std::is_same_v<decltype(each), const tree::ReconfigRequest&>;
-    };
-    return std::visit(matches, request);
+bool isSequential(const tree::CreateRequest& request) {
+    using enum tree::CreateMode;
+    const auto mode = static_cast<tree::CreateMode>(request.flags);
+    return mode == PersistentSequential || mode == EphemeralSequential || mode == PersistentSequentialTtl;
+}
+
+/// Returns false if `change`, which is a transaction body or an operation of a multi, differs from `request` in its
+/// type or path. An error names neither, so it can result from any request.
+template <typename Change, typename Request>
+bool canResultFrom(const Change& change, const Request& request) {
+    using namespace tree;
+    const auto matches =
+        overload{[](const CreateTxn& t, const CreateRequest& r) {
+                     return isSequential(r) ? t.path.starts_with(r.path) : t.path == r.path;
+                 },
+                 [](const DeleteTxn& t, const DeleteRequest& r) { return t.path == r.path; },
+                 [](const SetDataTxn& t, const SetDataRequest& r) { return t.path == r.path; },
+                 [](const SetAclTxn& t, const SetAclRequest& r) { return t.path == r.path; },
+                 [](const CheckTxn& t, const CheckRequest& r) { return t.path == r.path; },
+                 [](const MultiTxn& t, const MultiRequest& r) {
+                     return std::ranges::equal(t.parts, r.parts, canResultFrom<TxnPart, MultiRequest::Part>);
+                 },
+                 [](const CloseSessionTxn&, const CloseSessionRequest&) { return true; },
+                 [](const ReconfigTxn&, const ReconfigRequest&) { return true; },
+                 []<typename T>(const T&, const auto&) { return std::is_same_v<T, ErrorTxn>; }};
+    return std::visit(matches, change, request);
 }
 
 std::size_t largeBytesOf(const PendingRequest& request) {
@@ -183,7 +200,7 @@ void WritePath::onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree
     const auto write = std::ranges::find_if(c->queue, [](const PendingRequest& r) { return r.isWrite() && !r.isDone; });
     if (write == c->queue.end() || write->frame.xid != txn->cxid) return;
     // A client that restarts its xids can have the same xid in flight through another server.
-    const bool isOtherWrite = !canResultFrom(*txn, write->frame.request) && !QS_MUTANT(AnswersByXid);
+    const bool isOtherWrite = !canResultFrom(txn->body, write->frame.request) && !QS_MUTANT(AnswersByXid);
     if (isOtherWrite || outcome.code == ErrorCode::SessionMoved) return probe(*c, *write, ctx);
     if (c->dropsNextResponse && outcome.code == ErrorCode::Ok &&
         !std::holds_alternative<tree::CloseSessionTxn>(txn->body))

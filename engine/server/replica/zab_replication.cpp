@@ -189,7 +189,8 @@ void ZabReplication::onPacket(NodeId from, zab::QuorumPacket&& packet, ZabContex
         if (m_peer.leading()) return ctx.sessions.touch(ping->touchedSessions, ctx.now);
         reportSessions(ping->zxid, ctx);
     } else if (std::holds_alternative<zab::Sync>(packet)) {
-        m_window.onSyncResponse() ? drainWindow(ctx) : ctx.writePath.onSyncReply(ctx);
+        if (m_window.onSyncResponse()) return drainWindow(ctx);
+        ctx.writePath.onSyncReply(ctx);
     }
 }
 

@@ -552,18 +552,27 @@ private slots:
 
     /// The session moves while a write with the same xid is in flight on each of its two connections.
     void neverRespondsWithResultOfOtherConnection() {
-        for (const NodeId old : {NodeId{2}, NodeId{3}}) {
-            Ensemble e(3);
-            const ConnectionId stale = e.client(old);
-            const ConnectionId current = e.client(NodeId{1}, e.session(stale));
-            e.hold(NodeId{1}, e.leader());
-            e.hold(NodeId{2}, e.leader());
-            e.create(current, 1, "/a");
-            e.releaseOne(NodeId{1}, e.leader());
-            e.create(stale, 1, "/b");
-            e.release();
-            QCOMPARE(e.responses(current), std::vector<std::string>{"1 0 /a"});
-            QVERIFY(e.responses(stale).empty() && e.closed(stale));
+        const auto create = [](const char* path) { return tree::CreateRequest{path, {}, *tree::openAcl()}; };
+        const std::pair<codec::Request, codec::Request> writes[] = {
+            {create("/a"), create("/b")},
+            {create("/ab"), create("/a")},
+            {create("/a"), tree::DeleteRequest{"/a"}},
+            {tree::MultiRequest{{create("/a")}}, tree::MultiRequest{{create("/b")}}}};
+        for (const auto& [currentWrite, staleWrite] : writes) {
+            for (const NodeId old : {NodeId{2}, NodeId{3}}) {
+                Ensemble e(3);
+                const ConnectionId stale = e.client(old);
+                const ConnectionId current = e.client(NodeId{1}, e.session(stale));
+                e.hold(NodeId{1}, e.leader());
+                e.hold(NodeId{2}, e.leader());
+                e.sendRequest(current, 1, currentWrite);
+                e.releaseOne(NodeId{1}, e.leader());
+                e.sendRequest(stale, 1, staleWrite);
+                e.release();
+                QCOMPARE(e.responses(current).size(), std::size_t{1});
+                QVERIFY(e.responses(current).front().starts_with("1 0"));
+                QVERIFY(e.responses(stale).empty() && e.closed(stale));
+            }
         }
     }
 
