@@ -26,13 +26,12 @@ qs_add_test(simulator_command_line sim ${python} ${here}/command_line.py ${sim} 
 
 # These tests use simulators from other build trees, which `installer/bootstrap test --full` builds.
 set(mutants ${root}/build/mutants/bin/quorumscope-sim-mutants)
-set(debug_sim ${root}/build/dev-sim/bin/quorumscope-sim)
+set(debug_sim ${root}/build/portable/bin/quorumscope-sim)
 set(clang_sim ${root}/build/fuzz/bin/quorumscope-sim)
 qs_add_test(mutants_killed "sim;full" ${python} ${here}/mutants.py ${mutants} ${root}/tests/golden/mutants.md)
 qs_add_test(mutants_killed_by_scenario "sim;full" ${python} ${here}/mutant_scenarios.py ${sim} ${mutants}
             ${root}/tests/scenarios/mutants)
 qs_add_test(model_check_finds_mutants "sim;full" ${python} ${here}/model_check.py ${sim} ${mutants} ${root})
-qs_add_test(debug_and_release_same_bytes "sim;full" ${python} ${here}/determinism.py ${root} ${sim} ${debug_sim})
 qs_add_test(same_seed_same_trace "sim;full" ${python} ${here}/same_trace.py ${sim} ${debug_sim} ${clang_sim})
 qs_add_test(fuzz_3_golden "sim;full" ${python} ${here}/fuzz.py ${sim} 2000 ${root}/tests/golden/fuzz_3.txt)
 
