@@ -204,7 +204,7 @@ void ArgumentParser::addEnsembleOptions(cli::Command app, bool includesSimulator
         out.speed = text.toDouble();
         return *out.speed >= 0.001 && *out.speed <= 1000;
     };
-    const auto add = [app](auto... arguments) { app.addOption(arguments...).group("Ensemble"); };
+    const auto add = [app](const auto&... arguments) { app.addOption(arguments...).group("Ensemble"); };
     add("--servers,--replicas", "N", "Number of voters, 1 to 9 (default: 3)",
         integer(out.voterCount, sim::bounds::VoterCountRange));
     add("--observers", "K", "Number of observers, 0 to 9 (default: 0)",
@@ -263,7 +263,9 @@ void ArgumentParser::addWindowOptions() {
     addAppearanceOptions(m_app, true);
     addEnsembleOptions(m_app, true);
     const cli::Option paused = m_app.addFlag("--paused", "Start paused", out.startPaused).group("Ensemble");
-    const auto add = [this](auto... arguments) { return m_app.addOption(arguments...).group("Images and documents"); };
+    const auto add = [this](const auto&... arguments) {
+        return m_app.addOption(arguments...).group("Images and documents");
+    };
     const cli::Option screenshot = add("--screenshot", "OUT.png", "Render the window to a PNG file, without a display",
                                        fileName(out.screenshotPath));
     const cli::Option at = add("--at", "T", "With --screenshot: the virtual time, such as 3s or 2500ms",

@@ -24,7 +24,7 @@ public:
     /// Queues a call on the backend's thread, as in `call(&TimeControl::setSpeed, speed)`. Does nothing if the backend
     /// does not implement the interface.
     template <class Interface, class... Parameters>
-    void call(void (Interface::*method)(Parameters...), std::decay_t<Parameters>... arguments) {
+    void call(void (Interface::*method)(Parameters...), const std::decay_t<Parameters>&... arguments) {
         if (auto* target = dynamic_cast<Interface*>(m_backend.get()))
             m_backend->post([target, method, arguments...] { (target->*method)(arguments...); });
     }

@@ -30,8 +30,8 @@ void forEachPart(const QByteArray& text, char separator, Visit visit) {
 
 /// Returns the JSON object if it is a successful response to `command`. The AdminServer echoes the command name.
 std::optional<QJsonObject> parseAdminResponse(QLatin1StringView command, const QByteArray& json) {
-    const QJsonObject out = QJsonDocument::fromJson(json).object();
-    if (out["command"_L1].toString() != command || !out["error"_L1].isNull()) return std::nullopt;
+    QJsonObject out = QJsonDocument::fromJson(json).object();
+    if (out.value("command"_L1).toString() != command || !out.value("error"_L1).isNull()) return std::nullopt;
     return out;
 }
 

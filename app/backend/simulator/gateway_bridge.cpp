@@ -66,7 +66,8 @@ void GatewayBridge::updateGateway() {
     const NodeSet nodes = simulator.membership().allMembers();
     while (m_gateway.replicaCount() < nodes.nodes().back().value)
         m_gateway.addReplica();
-    for (NodeId node{1}; node.value <= m_gateway.replicaCount(); ++node.value) {
+    for (int id = 1; id <= m_gateway.replicaCount(); ++id) {
+        const NodeId node{static_cast<std::uint16_t>(id)};
         if (nodes.contains(node)) {
             m_gateway.setNodeState(node, simulator.isAlive(node),
                                    simulator.isFrozen(node) || simulator.isPoweredOff(node));

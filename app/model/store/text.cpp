@@ -18,6 +18,7 @@ QString translated(const BilingualText& bilingual) {
 QString translated(const Text& text) {
     if (text.phrase == Phrase::None) return toQString(text.english);
     std::vector<QString> parts;
+    parts.reserve(text.parts.size());
     for (const Text& part : text.parts)
         parts.push_back(translated(part));
     return substituteArgs(QCoreApplication::translate("Phrases", englishTemplate(text.phrase)), parts);
@@ -25,6 +26,7 @@ QString translated(const Text& text) {
 
 QString translated(const trace::Description& description) {
     std::vector<QString> arguments;
+    arguments.reserve(description.arguments.size());
     for (const trace::Description& argument : description.arguments)
         arguments.push_back(translated(argument));
     if (!description.pattern) return std::accumulate(arguments.begin(), arguments.end(), translated(description.text));

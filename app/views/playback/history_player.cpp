@@ -79,7 +79,7 @@ void HistoryPlayer::advance(qint64 wallUs) {
     m_backlogUs = std::max(0.0, m_backlogUs - static_cast<double>((until - now).us) / factor);
     const std::optional<Cursor> nextCaption = m_index.captions().nextCaptionCursor(seq);
     if (m_live.speedSetting().pausesAtCaptions && nextCaption && nextCaption->time <= until) {
-        m_state.setCursor(*nextCaption);
+        m_state.setCursor(nextCaption);
         return stop();
     }
     if (until >= m_index.liveState().now()) {

@@ -180,7 +180,7 @@ command::StartClient QuickWriteController::startCommand(NodeId node, const std::
 
 void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
     const QString reason = disabledReason();
-    const auto add = [&](Icon icon, const QString& text, auto handler) {
+    const auto add = [&](Icon icon, const QString& text, const auto& handler) {
         QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
         action->setEnabled(reason.isEmpty());
         action->setToolTip(reason);

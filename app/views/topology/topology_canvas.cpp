@@ -258,6 +258,7 @@ void TopologyCanvas::refreshScene(bool animate) {
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
     m_traffic = m_flights.trafficSummary(m_scene);
     std::vector<NodeSet> sides;
+    sides.reserve(m_scene.sides.size());
     for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
     if (sides != m_sides || m_members != m_index.membership()) {

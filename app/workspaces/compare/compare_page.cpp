@@ -64,6 +64,7 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
 
 std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidget* page) {
     std::vector<ComparePane*> out;
+    out.reserve(plan.systems.size());
     for (const compare::SystemPlan& system : plan.systems)
         out.push_back(new ComparePane(system, page));
     return out;

@@ -401,6 +401,7 @@ QString lostWriteText(const compare::LostWrite& lost) {
 
 QString partitionSizesText(const compare::PartitionPeriod& cut) {
     std::vector<int> sizes;
+    sizes.reserve(cut.sides.size());
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
     std::ranges::sort(sizes, std::greater());

@@ -76,6 +76,7 @@ void CompareTopologyView::relayout(bool animate) {
     m_animation.stop();
     m_startLayout = m_layout;
     std::vector<NodeSet> sides;
+    sides.reserve(m_scene.sides.size());
     for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
     TopologyLayout corner;  // temporary layout for measuring the note about partial connectivity

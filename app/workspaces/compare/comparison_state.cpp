@@ -286,6 +286,7 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const TraceInde
     out.scene = staticSceneOf(index);
     out.statusText = writeAvailabilityText(index.shownState(), index.membership());
     std::vector<NodeSet> sides;
+    sides.reserve(out.scene.sides.size());
     for (const PartitionSideItem& side : out.scene.sides)
         sides.push_back(side.nodes);
     if (sides.empty()) sides.push_back(index.membership().allMembers());

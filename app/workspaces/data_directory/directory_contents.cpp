@@ -28,6 +28,7 @@ public:
 
     Result<std::vector<std::string>> fileNames() const override {
         std::vector<std::string> out;
+        out.reserve(m_paths.size());
         for (const auto& [name, path] : m_paths)
             out.push_back(name);
         return out;

@@ -28,7 +28,7 @@ QuorumDiagram::QuorumDiagram(QWidget* parent) : QWidget(parent) {
 
 QList<QuorumRow> QuorumDiagram::zabQuorums(const TraceIndex& index) {
     const std::deque<Caption>& captions = index.captions().captions();
-    const auto last = [&captions](auto from, CaptionKind kind) {
+    const auto last = [&captions](const auto& from, CaptionKind kind) {
         return std::find_if(from, captions.rend(), [kind](const Caption& each) { return each.kind == kind; });
     };
     const auto election = last(captions.rbegin(), CaptionKind::LeaderElected);

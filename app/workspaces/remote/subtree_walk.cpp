@@ -51,7 +51,9 @@ private:
         m_walk = new SubtreeWalk(m_client, m_query.root, {m_query.needsData, false, m_query.needsAcl, isWanted}, this);
         connect(m_walk, &ZnodeWalk::znodeVisited, this, &TreeCollector::add);
         connect(m_walk, &ZnodeWalk::finished, this, [this](const QString& problem) {
-            finish(problem.isEmpty() ? std::move(m_znodes).build(m_lastZxid) : plainError(problem));
+            if (!problem.isEmpty()) return finish(plainError(problem));
+            const Result<tree::Tree> tree = std::move(m_znodes).build(m_lastZxid);
+            finish(tree);
         });
     }
 

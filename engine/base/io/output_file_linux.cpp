@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdlib>
 #include <utility>
 
 #include "engine/base/io/trusted_path.h"
+#include "engine/base/parse_integer.h"
 
 namespace qs::io {
 
@@ -31,7 +31,7 @@ std::optional<int> standardStreamOf(const struct stat& file) {
 
 /// Returns the descriptor that `link` names if this process inherited it for writing to `file`, or nullopt otherwise.
 std::optional<int> inheritedDescriptor(const DirectoryEntry& link, const struct stat& file) {
-    const int fd = std::atoi(link.name().c_str());
+    const int fd = parseInteger<int>(link.name()).value_or(-1);
     const bool isInherited = refersTo(fd, file) && (::fcntl(fd, F_GETFD) & FD_CLOEXEC) == 0;
     return isInherited && (::fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY ? std::optional(fd) : std::nullopt;
 }

@@ -23,6 +23,7 @@ void DurableState::compact(const ReplicatedState& later) {
 
 std::vector<DurableOp> DurableState::operations() const {
     std::vector<SaveVote> sorted;
+    sorted.reserve(votes.size());
     for (const auto& [slot, vote] : votes)
         sorted.push_back({slot, vote});
     std::ranges::stable_sort(sorted, {}, [](const SaveVote& saved) { return saved.vote.ballot; });

@@ -323,6 +323,7 @@ void Stream::awaitEnd() {
 
 void flushAll(std::vector<StreamPtr>& streams) {
     for (std::size_t i = 0; i < streams.size(); ++i) {
+        // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): flush() can append to the vector.
         const StreamPtr stream = streams[i];
         stream->flush();
     }

@@ -163,6 +163,7 @@ void Store::truncate(Zxid zxid, std::uint64_t id, FileSteps& steps) {
 void Store::replace(const zab::Snapshot& snapshot, std::uint64_t id, FileSteps& steps) {
     const Zxid zxid = snapshot.zxid();
     std::vector<std::string> dead;
+    dead.reserve(m_snapshots.size());
     for (const Zxid old : m_snapshots)
         dead.push_back(makeFileName(SnapshotPrefix, old));
     for (const LogSegment& old : m_segments)

@@ -494,6 +494,7 @@ int dispatch(int argc, char** argv) {
 
 }  // namespace
 
+// NOLINTNEXTLINE(bugprone-exception-escape): Any other exception is a bug, which should produce a core dump.
 int main(int argc, char** argv) {
     io::prepareStandardStreams();
     // Use the user's locale, as the GUI does. Traces must be identical in every locale (determinism check M-01).

@@ -172,7 +172,7 @@ void PaxosModel::addProposals(const State& state, std::size_t proposer, std::vec
             acceptors.insert(m_messages[promise].value.from);
         // Skip sets with duplicate acceptors. An acceptor that forgets its promise can promise twice.
         if (acceptors.size() != m_quorum) continue;
-        const int orders = reportMultipleProposals(quorum) ? m_quorum : 1;
+        const auto orders = static_cast<std::uint8_t>(reportMultipleProposals(quorum) ? m_quorum : 1);
         for (; event.promiseRotation < orders; ++event.promiseRotation) {
             for (event.value = 0; event.value < m_values; ++event.value) {
                 const std::uint32_t accept = proposedIn(state, event);

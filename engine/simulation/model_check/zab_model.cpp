@@ -250,6 +250,7 @@ void ZabModel::dial(State& state, NodeId from, NodeId to) {
 
 void ZabModel::updateGhost(State& state, NodeId id, const NodeOutput& what) {
     std::vector<const DurableLog*> disks;
+    disks.reserve(m_ids.size());
     for (const NodeId n : m_ids)
         disks.push_back(&node(state, n).durableLog());
     GhostState ghost = m_ghosts[state.ghostStateIndex].value;

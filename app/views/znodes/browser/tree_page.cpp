@@ -127,7 +127,7 @@ void TreePage::fitColumns() {
                          (hasData ? available / 2 : available) - contentsMargins().right() - scaled(MarkWidth));
 }
 
-void TreePage::addActions(const QList<QAction*>& actions) {
+void TreePage::addContextActions(const QList<QAction*>& actions) {
     m_view->addActions(actions);
     m_results->addActions(actions);
 }

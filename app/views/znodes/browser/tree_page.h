@@ -22,7 +22,7 @@ public:
     /// Removes all rows and shows `message` instead.
     void clear(const QString& message);
     /// Adds the actions to the view's context menu, with their shortcuts.
-    void addActions(const QList<QAction*>& actions);
+    void addContextActions(const QList<QAction*>& actions);
 
     /// Returns the path of the current search result if results are shown, or else of the current tree row. Returns an
     /// empty string if there is no current row.

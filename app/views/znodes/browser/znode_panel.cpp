@@ -174,7 +174,7 @@ void ZnodePanel::showHistory() {
 
 /// Creates the toolbar with the selected znode's path and its actions.
 QHBoxLayout* ZnodePanel::makeTools() {
-    m_tree->addActions(m_actions->allActions());
+    m_tree->addContextActions(m_actions->allActions());
     addActions({m_actions->createAction()});
     auto* create = new QToolButton(this);
     create->setDefaultAction(m_actions->createAction());
