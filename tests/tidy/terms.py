@@ -16,9 +16,23 @@ SKIPPED = re.compile(r"tests/golden/|resources/translations/|tests/tidy/terms\.t
 WORD_BOUNDARY = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|_")
 
 
+class Rule:
+    # The assertions with which an expression, or one of its alternatives, begins.
+    LEADING_ASSERTIONS = re.compile(r"^(\(\?<![^)]*\))*\\b|(?<=\|)\\b")
+
+    def __init__(self, pattern, term):
+        self.term = term
+        self.is_case_sensitive = pattern.startswith("(?-i:")
+        self.exact = re.compile(pattern, re.IGNORECASE)
+        # Python finds an expression that begins with a literal many times faster, so this one rules out most files.
+        self.wider = re.compile(self.LEADING_ASSERTIONS.sub("", pattern), 0 if pattern.islower() else re.IGNORECASE)
+
+    def matches(self, text):
+        return self.exact.finditer(text) if self.wider.search(text) else []
+
+
 def load_rules():
-    table = sources.read(os.path.dirname(__file__), "terms.tsv")
-    return [(re.compile(pattern, re.IGNORECASE), term) for pattern, term in (row.split("\t") for row in table.splitlines())]
+    return [Rule(*row.split("\t")) for row in sources.read(os.path.dirname(__file__), "terms.tsv").splitlines()]
 
 
 def check(root):
@@ -30,11 +44,11 @@ def check(root):
         lines = (sources.read(root, path) or "").splitlines()
         # The file name is line 0.
         raw = "\n".join([path] + ["" if "terms: allow" in line else line for line in lines])
-        split = WORD_BOUNDARY.sub(" ", raw.replace("&", ""))
-        for rule, term in rules:
-            text = raw if rule.pattern.startswith("(?-i:") else split
-            findings += ['%s:%d: instead of "%s", write: %s' % (path, text.count("\n", 0, match.start()), match.group(), term)
-                         for match in rule.finditer(text)]
+        split = WORD_BOUNDARY.sub(" ", raw.replace("&", "")).lower()
+        for rule in rules:
+            text = raw if rule.is_case_sensitive else split
+            findings += ['%s:%d: instead of "%s", write: %s' % (path, text.count("\n", 0, match.start()), match.group(), rule.term)
+                         for match in rule.matches(text)]
     return findings
 
 
