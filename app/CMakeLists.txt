@@ -7,7 +7,10 @@ qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends most of its time in Qt and in the engine. -O1 compiles much faster than -O2. With a
 # sanitizer, -Og saves another third.
-add_compile_options($<$<CONFIG:Release>:-O1> $<$<BOOL:${QS_SANITIZE}>:-Og>)
+add_compile_options($<$<CONFIG:Release>:-O1>)
+if(QS_SANITIZE)
+  add_compile_options(-Og)
+endif()
 
 set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
             <QColor> <QCoreApplication> <QDir> <QElapsedTimer> <QPointer> <QTimer>)
