@@ -14451,8 +14451,8 @@ token (czxid) %4</source>
         <translation>预投票</translation>
     </message>
     <message>
-        <source>Nodes confirm that they have no leader</source>
-        <translation>各节点确认彼此都没有 Leader</translation>
+        <source>Nodes check whether a quorum has lost its leader</source>
+        <translation>节点检查是否有法定人数的节点失去了 Leader</translation>
     </message>
     <message>
         <source>Clients</source>

@@ -52,6 +52,9 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
         return StepDownReason::ConnectionLost;
     // A Multi-Paxos leader leaves its ballot without a successor only if it is rejected or has lost its quorum.
     if (before.zab.role == Role::Leading && before.zab.ballot()) return StepDownReason::QuorumLost;
+    // The only command that acts directly on a Multi-Paxos follower is a connection reset.
+    if (before.isServing && before.zab.ballot() && cause && trace::as<trace::CommandIssued>(*cause))
+        return StepDownReason::ConnectionLost;
     // Check whether the role change happened at the same time as its cause. A refused connection leaves no record, so
     // its recorded cause is the event that triggered the connection attempt one round trip earlier.
     const bool isImmediate = cause && cause->at == r.at;

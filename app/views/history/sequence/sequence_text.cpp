@@ -158,7 +158,7 @@ QString SequenceText::phaseSummary(SequencePhase phase) {
         case SequencePhase::Broadcast:
             return tr("The leader orders all writes");
         case SequencePhase::PreVote:
-            return tr("Nodes confirm that they have no leader");
+            return tr("Nodes check whether a quorum has lost its leader");
         case SequencePhase::Prepare:
             return tr("The proposer collects promises");
         case SequencePhase::Accept:

@@ -145,6 +145,15 @@ private slots:
         QCOMPARE(ended(2, &reset), StepDownReason::Unknown);
     }
 
+    void connectionResetIsTheCauseInMultiPaxos() {
+        Fixture f;
+        f.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Accept, n(3), Epoch{1}, {}});
+        f.add(1, trace::ServingStarted{});
+        const std::uint64_t reset = f.add(0, trace::CommandIssued{});
+        f.add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::PreVote, {}, {}, {}}, reset);
+        QCOMPARE(f.captions().back().reason, StepDownReason::ConnectionLost);
+    }
+
     void reportsUnreachableElectedLeader() {
         Fixture f(false);
         f.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Discovery, n(3), {}, {}});
