@@ -110,8 +110,8 @@ Result<DecodedLog> decodeLog(std::string_view bytes, const ReplicatedState& snap
     if (!validBytes) return validBytes.error();
     out.validBytes = *validBytes;
     if (header.value().owner != owner)
-        return Error{LogFileName, fmt::format("the data belongs to {}, but this is {}. The members of a Multi-Paxos "
-                                              "ensemble cannot be changed",
+        return Error{LogFileName, fmt::format("the data belongs to {}, but this is {}. Each server needs its own "
+                                              "directory, and the members of a Multi-Paxos ensemble cannot be changed",
                                               header->owner, owner)};
     if (snapshot.tree.lastZxid() < header->snapshotSlot)
         return Error{SnapshotFileName, fmt::format("the snapshot is missing or outdated. {} continues from slot {}",
