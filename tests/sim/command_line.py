@@ -58,7 +58,7 @@ class CommandLine(unittest.TestCase):
                           ["list"], ["list", "mutants"], ["list", "scenarios", "--scenarios", "/nowhere"],
                           ["model-check"], ["model-check", "--scenario", ZAB_OVERVIEW, "--depth", "-1"],
                           ["model-check", "--scenario", ZAB_OVERVIEW, "--states", "0"],
-                          ["fuzz", "--mutant", "EpochNotIncremented"]):
+                          ["fuzz", "--mutant", "EpochNotIncremented"], ["fuzz", "--protocol", "paxos", "--production"]):
             with self.subTest(arguments=arguments):
                 self.error_of(*arguments)
 

@@ -232,6 +232,8 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     args.options.protocol = parseProtocol(args.protocol).value();
     if (args.options.useRecipes && !traitsOf(args.options.protocol).hasLeader)
         return reportError("--recipes requires --protocol zab or multipaxos");
+    if (args.options.isProductionOnly && !traitsOf(args.options.protocol).hasLeader)
+        return reportError("--production requires --protocol zab or multipaxos");
     const std::clock_t begin = std::clock();
     campaign::FuzzResult result = campaign::runFuzzCampaign(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;

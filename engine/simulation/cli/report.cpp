@@ -61,7 +61,7 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
             missed += fmt::format("  {} unreachable: {} ({})\n", idOf(goal), goal.description, why);
         }
     }
-    return "  goals reached:" + reached + "\n" + missed;
+    return reached.empty() ? missed : "  goals reached:" + reached + "\n" + missed;
 }
 
 std::string totalsText(const FuzzTotals& t, Protocol protocol) {
