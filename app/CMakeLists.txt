@@ -6,10 +6,10 @@ pkg_check_modules(libsasl2 REQUIRED IMPORTED_TARGET GLOBAL libsasl2)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends most of its time in Qt and in the engine. -O1 compiles much faster than -O2. With a
-# sanitizer, -Og saves another third.
+# sanitizer, even -O1 costs more than it saves, except in the model.
 add_compile_options($<$<CONFIG:Release>:-O1>)
 if(QS_SANITIZE)
-  add_compile_options(-Og)
+  add_compile_options(-O0)
 endif()
 
 set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
@@ -58,6 +58,10 @@ qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine
 qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
 qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
           model/text)
+if(QS_SANITIZE)
+  target_compile_options(app_model PRIVATE -O1)
+  set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
+endif()
 
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/trace/* ui/style model/*)
