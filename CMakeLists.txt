@@ -44,7 +44,9 @@ endif()
 add_library(qs_options INTERFACE)
 target_compile_options(qs_options INTERFACE -Wall -Wextra -Wconversion -Wshadow $<$<BOOL:${QS_WERROR}>:-Werror>
                        # GCC 12 falsely reports uninitialized members in a moved std::variant (GCC PR 105562).
-                       $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+                       $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>
+                       # Clang reports a deprecated function inside libstdc++ 12's std::stable_sort.
+                       $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 # GCC otherwise spends a tenth of its time collecting garbage. The unit is KiB.
 target_compile_options(qs_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 target_include_directories(qs_options INTERFACE ${CMAKE_SOURCE_DIR})
