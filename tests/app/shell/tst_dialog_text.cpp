@@ -60,7 +60,7 @@ private:
              }},
             {"acl", [this] { return new AclDialog("/", *m_tree.find("/"), {}); }},
             {"create znode", [] { return new CreateZnodeDialog("/"); }},
-            {"delete", [this] { return new DeleteDialog({u"/zookeeper"_s}, plan()); }},
+            {"delete", [] { return new DeleteDialog({u"/zookeeper"_s}, plan()); }},
             {"import",
              [this] {
                  return new ImportDialog({"/app", Zxid{}, subtreeOf(m_tree, "/")}, "/app",

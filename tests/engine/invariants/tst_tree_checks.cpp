@@ -284,7 +284,7 @@ private slots:
     // --- S-04, S-06, S-09: every replica has the committed tree ------------------------------------------------------
 
     void multiMustBeAtomic() {
-        for (const std::uint64_t wrong : {0, 1}) {
+        for (const std::uint64_t wrong : {0U, 1U}) {
             Server s;
             s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::CheckTxn{"/a", 1}}}).apply(wrong);
             QCOMPARE(s.violations(makeAtomicMultiChecker()), std::size_t{wrong});
@@ -321,7 +321,7 @@ private slots:
     }
 
     void closeMustDeleteEphemeralsOnEveryReplica() {
-        for (const std::uint64_t wrong : {0, 1}) {
+        for (const std::uint64_t wrong : {0U, 1U}) {
             Server s;
             s.commit(1, tree::CreateTxn{"/e", nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1}).apply();
             s.commit(2, tree::CloseSessionTxn{{"/e"}}).apply(wrong);

@@ -657,7 +657,7 @@ private slots:
         live.executeAsUser("hold timers all");
         live.handle.call(&TimeControl::stepMessage);
         live.executeAsUser("restart all");
-        live.handle.call(&RunRecorder::requestRunScenario, {"saved \"here\""});
+        live.handle.call(&RunRecorder::requestRunScenario, {{"saved \"here\""}});
         live.handle.stop();
         QCoreApplication::sendPostedEvents();
         QCOMPARE(live.runs.size(), 1);

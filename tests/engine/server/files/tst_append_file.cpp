@@ -62,7 +62,7 @@ private slots:
         const QString path = directory.filePath("log");
         std::string all;
         AppendFile file;
-        for (const std::size_t count : {1, 4095, 1, 4096, 100, 0, 8192, 300'000, 7, 1'048'576, 4089}) {
+        for (const std::size_t count : {1U, 4095U, 1U, 4096U, 100U, 0U, 8192U, 300'000U, 7U, 1'048'576U, 4089U}) {
             if (file.name().empty()) QVERIFY(file.open("log", path.toStdString(), O_CREAT, way));
             const std::string bytes = someBytes(count, all.size());
             QVERIFY(file.append(bytes, count % 2 == 0 ? 0 : 65536));
@@ -72,7 +72,7 @@ private slots:
             QVERIFY(actual.size() >= static_cast<qsizetype>(all.size()) &&
                     actual.size() < static_cast<qsizetype>(all.size()) + 4096);
             QVERIFY(actual.startsWith(QByteArray::fromStdString(all)));
-            QCOMPARE(actual.mid(static_cast<qsizetype>(all.size())).count('\0'), actual.size() - all.size());
+            QCOMPARE(actual.mid(std::ssize(all)).count('\0'), actual.size() - std::ssize(all));
             if (count != 100 && count != 300'000) continue;
             file.close();  // the next iteration reopens it
             QCOMPARE(bytesOf(path).size(), static_cast<qsizetype>(all.size()));

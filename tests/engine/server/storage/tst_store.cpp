@@ -671,7 +671,7 @@ private:
             std::string& log = out.at("log.100000001");
             for (std::size_t at = begin; at < end; at = at / Sector * Sector + Sector, lost >>= 1) {
                 const std::size_t next = std::min(at / Sector * Sector + Sector, end);
-                if ((lost & 1U) != 0) std::fill(log.begin() + at, log.begin() + next, '\0');
+                if ((lost & 1U) != 0) log.replace(at, next - at, next - at, '\0');
             }
             return out;
         }

@@ -185,7 +185,7 @@ class TestStreamReader : public QObject {
 private slots:
     void everyEventRoundTrips() {
         const std::string stream = written(everything());
-        for (const std::size_t atOnce : {1, 7, 1000}) {
+        for (const std::size_t atOnce : {1U, 7U, 1000U}) {
             const Read read = readAll(stream, atOnce);
             QVERIFY2(!read.error, read.error ? read.error->message().c_str() : "");
             QCOMPARE(written(read.batch), stream);

@@ -32,11 +32,11 @@ tree::Tree populated() {
         txn.zxid = Zxid{(std::uint64_t{1} << 32U) + static_cast<std::uint64_t>(i)};
         txn.timeMs = 1000 + i;
         const auto acl = tree::makeAcl({{tree::AllPermissions, "digest", "u:" + std::to_string(i % 3)}});
-        txn.body =
-            i == 1 ? tree::TxnBody{tree::CreateSessionTxn{4000}}
-                   : tree::TxnBody{tree::CreateTxn{
-                         "/n" + std::to_string(i), tree::Data(std::string(i, 'x')), i % 2 == 0 ? tree::openAcl() : acl,
-                         i % 5 == 0 ? tree::ZnodeKind::Ephemeral : tree::ZnodeKind::Persistent, i - 1, 0}};
+        txn.body = i == 1 ? tree::TxnBody{tree::CreateSessionTxn{4000}}
+                          : tree::TxnBody{tree::CreateTxn{
+                                "/n" + std::to_string(i), tree::Data(std::string(static_cast<std::size_t>(i), 'x')),
+                                i % 2 == 0 ? tree::openAcl() : acl,
+                                i % 5 == 0 ? tree::ZnodeKind::Ephemeral : tree::ZnodeKind::Persistent, i - 1, 0}};
         out.apply(txn);
     }
     return out;

@@ -99,7 +99,7 @@ private slots:
         const SequenceRow before = f.rows().back();
         f.pass(120'000);
         test::finishSlicedWork();
-        const auto isNewVote = [&f](const SequenceRow& row) { return row.kind == SequenceRow::Kind::Message; };
+        const auto isNewVote = [](const SequenceRow& row) { return row.kind == SequenceRow::Kind::Message; };
         QVERIFY(std::none_of(f.rows().begin() + static_cast<std::ptrdiff_t>(settled), f.rows().end(), isNewVote));
         QVERIFY(f.rows().back().foldedPings > before.foldedPings && f.rows().back().foldedVotes > before.foldedVotes);
         f.run.viewState.setPingsShown(true);

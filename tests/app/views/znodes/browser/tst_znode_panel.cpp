@@ -751,7 +751,7 @@ private slots:
         b.e.create("/a", "x");
         b.settle();
         b.select("/a");
-        b.inDialog("znodeAcl", [&b](QWidget& d) {
+        b.inDialog("znodeAcl", [](QWidget& d) {
             auto* table = in<QTableWidget>(d, "aclTable");
             auto* save = in<QPushButton>(d, "aclSave");
             auto* hint = in<QLabel>(d, "aclHint");
@@ -948,7 +948,7 @@ private slots:
             in<QPushButton>(d, "aclSignIn")->click();
         });
         b.settle();
-        const auto who = [&b](ZnodePanel& panel) {
+        const auto who = [](ZnodePanel& panel) {
             QString out;
             QTimer::singleShot(0, &panel, [&out] {
                 QWidget* dialog = QApplication::activeModalWidget();
