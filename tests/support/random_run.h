@@ -74,8 +74,10 @@ private:
         return m_rng.withProbability(1, 2) ? node() : Sets[m_rng.uniformBelow(std::size(Sets))];
     }
     std::string link() {
+        // Compilers evaluate operands in different orders, so each draw is a statement of its own.
         const std::string from = nodes();
-        return from + (m_rng.withProbability(1, 2) ? "->" : "<->") + nodes();
+        const std::string to = nodes();
+        return from + (m_rng.withProbability(1, 2) ? "->" : "<->") + to;
     }
     std::string millis() { return std::to_string(1 + m_rng.uniformBelow(3000)) + "ms"; }
 
