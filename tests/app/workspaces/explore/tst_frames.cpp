@@ -30,6 +30,13 @@ namespace {
 /// The size of the topology view in windows of 1280x720 and 1920x1080 pixels.
 constexpr QSize CanvasSizes[] = {{1204, 310}, {1260, 480}};
 
+/// Sanitizers make each frame about ten times slower.
+#ifdef __SANITIZE_ADDRESS__
+constexpr int RandomRunCount = 25;
+#else
+constexpr int RandomRunCount = 200;
+#endif
+
 /// Returns the first way in which the log contradicts the trace, the cards or the tally at the cursor, or an empty
 /// string.
 QString checkLog(const TraceIndex& index, const TxnLogIndex& logIndex, const TopologyScene& scene) {
@@ -228,7 +235,7 @@ private slots:
     }
 
     void randomRuns() {
-        for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+        for (std::uint64_t seed = 1; seed <= RandomRunCount; ++seed) {
             test::RandomRun random(seed);
             const auto execute = [&random](const char* text) {
                 (void)random.run.execute(command::parse(text).value(), trace::CommandSource::User, false);
@@ -242,7 +249,7 @@ private slots:
             checkFrames(run, CanvasSizes[seed % 2], u"seed %1"_s.arg(seed));
         }
         QVERIFY2(m_problems.isEmpty(), qPrintable(m_problems.join(u'\n')));
-        QVERIFY2(m_frameCount > 10'000, QByteArray::number(m_frameCount));
+        QVERIFY2(m_frameCount > 50 * RandomRunCount, QByteArray::number(m_frameCount));
     }
 
     void builtInScenarios() {
