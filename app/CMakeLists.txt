@@ -58,7 +58,7 @@ qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine
 qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
 qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
           model/text)
-if(QS_SANITIZE MATCHES "address")  # ThreadSanitizer runs too few tests to repay the optimization.
+if(QS_SANITIZE)
   target_compile_options(app_model PRIVATE -O1)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
 endif()

@@ -76,8 +76,9 @@ set(test_app_model_uses engine_simulation_scenario)
 set(test_app_views_uses app_backend)
 
 # The unit tests that use threads. A build with ThreadSanitizer contains no others.
-string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/(daemon|remote|simulator)/"
-       app/shell/ "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
+string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/(daemon|remote)/"
+       "app/backend/simulator/tst_(simulator_backend|external_connection|gateway)" app/shell/
+       "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
 
 # tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory are linked into one
 # executable, such as test_engine_protocols. Its first argument selects the test file to run. Each file has its own
