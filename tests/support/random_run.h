@@ -76,8 +76,8 @@ private:
     std::string link() {
         // Compilers evaluate operands in different orders, so each draw is a statement of its own.
         const std::string from = nodes();
-        const std::string to = nodes();
-        return from + (m_rng.withProbability(1, 2) ? "->" : "<->") + to;
+        const char* arrow = m_rng.withProbability(1, 2) ? "->" : "<->";
+        return from + arrow + nodes();
     }
     std::string millis() { return std::to_string(1 + m_rng.uniformBelow(3000)) + "ms"; }
 

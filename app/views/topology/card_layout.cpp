@@ -47,25 +47,31 @@ std::optional<QRectF> findSpace(const QRectF& area, QSizeF size, const std::vect
     return best;
 }
 
-/// Returns the free box nearest to `leader`. The box avoids the leader's links and their fault labels if possible.
+/// Returns the free box nearest to `leader`. If possible, the box avoids the leader's links and their fault labels, and
+/// leaves room for node labels that are wider than usual, such as those with a long role name or a fault.
 std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeId leader, const QRectF& area) {
     constexpr qreal LinkPenalty = 2000;
     constexpr qreal FaultLabelPenalty = 400;
+    constexpr qreal WideLabelPenalty = 400;
+    const qreal overhang = layout.hasCards() ? 0 : 64 * layout.scale;
     const QSizeF faultLabels = QSizeF(190, 48) * layout.scale;
     const NodeSet nodes = layout.sideOf(leader).nodes;
     std::vector<QLineF> links;
     for (const NodeId other : nodes.nodes())
         if (other != leader) links.push_back(lineBetweenNodes(layout, leader, other));
+    const std::vector<QRectF> obstacles = nodeObstacles(layout, nodes);
     const auto penalty = [&](const QRectF& box) {
-        qreal out = 0;
+        const QRectF widened = box.adjusted(-overhang, 0, overhang, 0);
+        const auto isNear = [&widened](const QRectF& each) { return each.intersects(widened); };
+        qreal out = std::ranges::any_of(obstacles, isNear) ? WideLabelPenalty : 0;
         for (const QLineF& link : links) {
             const QRectF labels(link.center() - QPointF(faultLabels.width(), faultLabels.height()) / 2, faultLabels);
             out += lineIntersectsBox(link, box) ? LinkPenalty : labels.intersects(box) ? FaultLabelPenalty : 0;
         }
         return out * layout.scale;
     };
-    return findSpace(area, QuorumTallySize * layout.scale, nodeObstacles(layout, nodes), layout.nodeCenters.at(leader),
-                     layout.scale, penalty);
+    return findSpace(area, QuorumTallySize * layout.scale, obstacles, layout.nodeCenters.at(leader), layout.scale,
+                     penalty);
 }
 
 /// Returns `count` points of a regular polygon in clockwise order, stretched to fill the square from -1 to 1. Two

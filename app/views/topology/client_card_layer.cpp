@@ -48,11 +48,17 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
     const std::vector<QRectF> faultBoxes = linkFaultBoxes(scene, layout);
     std::vector<QRectF> movable = quorumTallyAreas(scene, layout);
     movable.insert(movable.end(), faultBoxes.begin(), faultBoxes.end());
+    const auto removeCardsIn = [this](const QRectF& area) {
+        return std::erase_if(m_positions, [&area](const auto& card) { return card.second.intersects(area); }) > 0;
+    };
     if (std::exchange(m_movableAreas, movable) != movable) {
-        for (const QRectF& area : movable)
-            std::erase_if(m_positions, [&area](const auto& card) { return card.second.intersects(area); });
+        std::ranges::for_each(movable, removeCardsIn);
         m_attempted = {};
     }
+    // A node's label grows with a longer role name or a fault.
+    if (!m_positions.empty() && scene.nodes != painted.nodes)
+        for (const QRectF& label : labelBoxes(scene, layout))
+            if (removeCardsIn(label)) m_attempted = {};
     NodeSet nodes;
     for (const ClientCard& card : scene.cards)
         nodes.insert(card.node);

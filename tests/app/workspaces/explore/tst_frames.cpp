@@ -30,7 +30,7 @@ namespace {
 /// The size of the topology view in windows of 1280x720 and 1920x1080 pixels.
 constexpr QSize CanvasSizes[] = {{1204, 310}, {1260, 480}};
 
-/// Sanitizers make each frame about ten times slower.
+/// AddressSanitizer makes each frame about ten times slower.
 #ifdef __SANITIZE_ADDRESS__
 constexpr int RandomRunCount = 25;
 #else
