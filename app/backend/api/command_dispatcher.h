@@ -20,10 +20,10 @@ public:
     void reportStatus(ResponseCallback callback);
     /// Calls a method that emits one Backend::commandFinished(). The backend must implement the interface.
     template <class Interface, class Parameter>
-    void call(void (Interface::*method)(Parameter), std::decay_t<Parameter> argument,
+    void call(void (Interface::*method)(Parameter), const std::decay_t<Parameter>& argument,
               const ResponseCallback& callback) {
         m_pending.enqueue(callback);
-        m_backend.call(method, std::move(argument));
+        m_backend.call(method, argument);
     }
 
 private:

@@ -214,7 +214,7 @@ QString QuickWriteController::requestDisabledReason(const std::string& client) c
 void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& client) {
     const QString noRequest = client.externalConnection ? QString() : requestDisabledReason(client.name);
     const auto add = [&](Icon icon, const QString& text, const QString& tip, const command::Command& needed,
-                         auto handler) {
+                         const auto& handler) {
         QString reason = m_context.sink.disabledReason(needed);
         if (reason.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) reason = noRequest;
         QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
