@@ -42,9 +42,14 @@ function(qs_test_program name)
   endif()
 endfunction()
 
+# These tests start first, so that no core is idle while the last of them finishes.
+string(JOIN "|" longest_tests mutants_killed interop_apache_scenarios random_events_full bench_window bench_znodes
+       "tst_(clipped_labels|external_text|frames|long_runs|random_events|znode_tree_model)")
+
 # qs_add_test(NAME LABELS COMMAND... [ENVIRONMENT NAME=VALUE...]) adds a test. The "full" and "slow" labels exclude a
 # test from the default run. Timeouts only catch hangs, so they are generous enough for busy machines and sanitizers.
-# The "engine_only" label marks a test whose result cannot depend on app/ or tests/app/ (see installer/bootstrap).
+# The "engine_only" label marks a test whose result cannot depend on app/ or tests/app/, and "headless" one whose result
+# cannot depend on the widgets (see installer/bootstrap).
 function(qs_add_test name labels)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ENVIRONMENT")
   if("engine" IN_LIST labels OR "sim" IN_LIST labels OR "scenario" IN_LIST labels
@@ -61,6 +66,9 @@ function(qs_add_test name labels)
   set(environment QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 QTEST_FUNCTION_TIMEOUT=${seconds}000
                   XDG_DATA_HOME=${CMAKE_BINARY_DIR}/test-data ${arg_ENVIRONMENT})
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}")
+  if(name MATCHES "^(${longest_tests})$")
+    set_tests_properties(${name} PROPERTIES COST 1000)
+  endif()
 endfunction()
 
 # These tests run a search or a reference implementation of their own, which takes minutes without optimization.
@@ -79,6 +87,8 @@ set(test_app_views_uses app_backend)
 string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/(daemon|remote)/"
        "app/backend/simulator/tst_(simulator_backend|external_connection|gateway)" app/shell/
        "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
+# These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.
+set(sweeps "tst_(captions_fit|clipped_labels|compare_report|external_text|frames|long_runs|membership_views|narrator)")
 
 # tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory are linked into one
 # executable, such as test_engine_protocols. Its first argument selects the test file to run. Each file has its own
@@ -90,19 +100,24 @@ foreach(directory ${directories})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${directory}/tst_*.cpp)
   if(QS_SANITIZE STREQUAL "thread")
     list(FILTER sources INCLUDE REGEX "/tests/(${threaded_tests})")
+    list(FILTER sources EXCLUDE REGEX "${sweeps}")
   endif()
   if(NOT sources)
     continue()
   endif()
   string(REGEX MATCH "^[a-z]+" side ${directory})
   string(REPLACE "/" "_" program test_${directory})
+  set(labels ${side})
+  if(directory MATCHES "^app/(backend|cli|model)$")
+    list(APPEND labels headless)
+  endif()
   set(declarations "")
   set(entries "")
   foreach(source ${sources})
     get_filename_component(name ${source} NAME_WE)
     string(APPEND declarations "namespace ${name} {\nint main(int, char**);\n}\n")
     string(APPEND entries "        {\"${name}\", ${name}::main},\n")
-    qs_add_test(${name} ${side} ${program} ${name})
+    qs_add_test(${name} "${labels}" ${program} ${name})
   endforeach()
   configure_file(main.cpp.in ${program}.cpp @ONLY)
   set(libraries ${${program}_uses})

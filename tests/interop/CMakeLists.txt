@@ -64,6 +64,14 @@ qs_interop_tests("interop;zookeeper" quorumscope apache)
 qs_interop_tests("interop;full" quorumscope apache_faults apache_scenarios)
 qs_interop_tests("interop;full" quorumscope-replica burst burst_multipaxos)
 
+# These tests use only the subcommands "run" and "cluster".
+set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
+             external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios)
+get_property(tests DIRECTORY PROPERTY TESTS)
+list(JOIN headless "|" headless)
+list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos)?$")
+set_property(TEST ${tests} APPEND PROPERTY LABELS headless)
+
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
             $<TARGET_FILE:quorumscope-replica> nobody acl multi names children data --seconds 1)
