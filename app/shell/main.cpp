@@ -170,6 +170,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
 
 }  // namespace
 
+// NOLINTNEXTLINE(bugprone-exception-escape): An exception is a bug, which should produce a core dump.
 int main(int argc, char** argv) {
     qs::io::prepareStandardStreams();
     escapeQtMessages();
