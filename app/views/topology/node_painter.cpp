@@ -47,7 +47,7 @@ void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
 /// The label beside a node. It shows the role, the epoch and each fault on separate lines.
 class NodeLabel {
 public:
-    NodeLabel(const NodeItem& node, const TopologyLayout& layout) {
+    NodeLabel(const NodeItem& node, const TopologyLayout& layout) : m_maxWidth(availableWidth(node.id, layout)) {
         add(node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
         add(node.detailText, uiFont(FontSize::Body), false);
@@ -56,7 +56,7 @@ public:
         place(node, layout);
     }
 
-    QRectF box() const { return m_box.adjusted(-3, -1, 3, 1); }
+    QRectF box() const { return m_box.marginsAdded(Padding); }
 
     void paint(QPainter& p, const NodeItem& node, const Theme& theme, QColor background) const {
         background.setAlpha(205);  // lines behind the text stay faintly visible without hurting legibility
@@ -79,10 +79,26 @@ private:
         QRectF box;
     };
 
+    static constexpr QMarginsF Padding{3, 1, 3, 1};
+    static constexpr qreal SideGap = 14;
+
+    /// Returns the width that a label beside its node can have without leaving the canvas.
+    static qreal availableWidth(NodeId node, const TopologyLayout& layout) {
+        const LabelSide side = layout.labelSides.at(node);
+        if (layout.size.isEmpty() || (side != LabelSide::Left && side != LabelSide::Right)) return qInf();
+        const qreal x = layout.nodeCenters.at(node).x();
+        return (side == LabelSide::Left ? x : layout.size.width() - x) - layout.nodeRadius - SideGap - Padding.left();
+    }
+
+    /// Adds a line. Text that is too wide continues on another line after its last space.
     void add(const QString& text, const QFont& font, bool fault) {
         if (text.isEmpty()) return;
         const QFontMetricsF metrics(font);
         const qreal width = metrics.horizontalAdvance(text) + (fault ? WarningIconWidth : 0);
+        if (const qsizetype space = text.lastIndexOf(u' '); width > m_maxWidth && space > 0 && !fault) {
+            add(text.left(space), font, false);
+            return add(text.mid(space + 1), font, false);
+        }
         m_lines.push_back({text, font, fault, QRectF(0, 0, width, std::ceil(metrics.height()) + 1)});
     }
 
@@ -103,10 +119,14 @@ private:
         const auto isHigher = [&](const auto& other) { return other.first == node.id || other.second.y() < c.y() - r; };
         if (layout.nodeCenters.size() > 1 && std::ranges::all_of(layout.nodeCenters, isHigher))
             top = std::max(top, c.y() - 0.8 * r);
-        if (side == LabelSide::Right) left = c.x() + r + 14;
-        if (side == LabelSide::Left) left = c.x() - r - 14 - width;
+        if (side == LabelSide::Right) left = c.x() + r + SideGap;
+        if (side == LabelSide::Left) left = c.x() - r - SideGap - width;
         if (side == LabelSide::Below) top = c.y() + r + 8;
         if (side == LabelSide::Above) top = c.y() - r - 8 - height - (crowned ? crownWidth(r) * 0.66 + 4 : 0);
+        if (const QRectF area = QRectF({}, layout.size).marginsRemoved(Padding); !layout.size.isEmpty()) {
+            left = std::max(area.left(), std::min(left, area.right() - width));
+            top = std::max(area.top(), std::min(top, area.bottom() - height));
+        }
         m_box = QRectF(left, top, width, height);
         for (Line& line : m_lines) {
             const qreal free = width - line.box.width();
@@ -125,6 +145,7 @@ private:
         p.drawLine(c + QPointF(0, -1.5), c + QPointF(0, 2));
     }
 
+    const qreal m_maxWidth;
     std::vector<Line> m_lines;
     std::size_t m_details = 0;  ///< Index of the label's first detail line, which follows the role name.
     QRectF m_box;
