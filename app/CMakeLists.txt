@@ -36,8 +36,9 @@ qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tre
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
           common backend/api backend/net)
-qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config engine/server/control common
-          backend/net backend/local)
+qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config engine/zookeeper/tree
+          engine/zookeeper/codec engine/server/storage engine/server/control common backend/net backend/local)
+qs_module(backend/data_directory USES engine/base engine/trace/record engine/server/storage common)
 qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants common
           backend/api backend/net backend/local backend/cluster)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net
@@ -55,6 +56,7 @@ qs_module(model/clients USES engine/base engine/zookeeper/tree engine/zookeeper/
           engine/client/recipes model/store model/state model/history)
 qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/client/recipes common
           model/store model/state model/clients)
+qs_module(model/znodes USES engine/base engine/zookeeper/tree engine/trace/command model/store model/clients)
 qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
 qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
           model/text)
@@ -63,12 +65,15 @@ if(QS_SANITIZE)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
 endif()
 
+qs_module(remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common backend/net
+          backend/remote model/znodes)
+
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/trace/* ui/style model/*)
 qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
 qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*
           LINKS PkgConfig::libdeflate)
-qs_module(views/znodes/actions USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command common
+qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command common
           ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
           views/znodes/actions)
@@ -90,7 +95,8 @@ qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* v
 set(precompiled qt_gui)
 qs_module(cli USES engine/base engine/base/* engine/trace/* engine/client/session engine/server/control
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
-          backend/local backend/cluster backend/daemon backend/recording backend model/*)
+          backend/local backend/cluster backend/daemon backend/recording backend/data_directory backend model/*
+          engine/zookeeper/tree remote)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator engine/simulation/scenario
@@ -104,13 +110,13 @@ qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/s
 qs_module(workspaces/recipes USES engine/trace/command common ui/* model/*)
 qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* views/common views/topology
           views/clients views/faults)
-qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common
-          ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
+qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common
+          ui/* backend/net backend/remote model/* remote views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts views/topology)
 qs_module(workspaces/clusters USES engine/base/platform engine/server/control engine/simulation/simulator common ui/*
           backend/net backend/cluster backend/daemon backend/remote model/store workspaces/remote)
-qs_module(workspaces/data_directory USES engine/zookeeper/tree engine/trace/record engine/server/storage common ui/*
-          model/store views/znodes/editor views/znodes/browser)
+qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
+          backend/data_directory model/store model/znodes views/znodes/editor views/znodes/browser)
 
 qs_module(shell USES engine/base engine/base/io engine/base/platform engine/trace/command common ui/* backend backend/*
           model/* views/* cli workspaces/*)

@@ -8,7 +8,7 @@
 #include <QTextStream>
 
 #include "app/backend/remote/tls_files.h"
-#include "app/workspaces/remote/remote_client.h"
+#include "app/remote/remote_client.h"
 
 using namespace qs;
 using namespace qs::app;

@@ -46,6 +46,10 @@ QString toText(SessionId session) {
     return QString::fromStdString(toString(session));
 }
 
+QString longZxidText(Zxid zxid) {
+    return QStringLiteral("%1 (%2)").arg(toText(zxid), toQString(toHex(zxid)));
+}
+
 QString timestampText(std::int64_t ms, bool asEpoch) {
     if (ms == 0) return ZnodeText::tr("before the first transaction");
     if (asEpoch) return ZnodeText::tr("%1 ms since 1970").arg(ms);

@@ -7,8 +7,8 @@
 #include <QPointer>
 #include <QWidget>
 
+#include "app/backend/data_directory/directory_contents.h"
 #include "app/common/history_extent.h"
-#include "app/workspaces/data_directory/directory_contents.h"
 
 class QBoxLayout;
 class QLabel;

@@ -3,8 +3,8 @@
 
 #include <QWidget>
 
+#include "app/backend/data_directory/directory_contents.h"
 #include "app/views/znodes/editor/latest_async_result.h"
-#include "app/workspaces/data_directory/directory_contents.h"
 
 class QLabel;
 class QTabWidget;

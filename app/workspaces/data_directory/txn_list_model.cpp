@@ -35,10 +35,6 @@ QString descriptionOf(const tree::Txn& txn) {
 
 }  // namespace
 
-QString longZxidText(Zxid zxid) {
-    return QStringLiteral("%1 (%2)").arg(toText(zxid), toQString(toHex(zxid)));
-}
-
 TxnListModel::TxnListModel(DirectoryContentsPtr contents, QObject* parent)
     : TableModel({tr("zxid"), tr("Time"), tr("Session"), tr("Transaction")}, parent),
       m_contents(std::move(contents)),

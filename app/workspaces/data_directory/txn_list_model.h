@@ -1,9 +1,9 @@
 // A table of the transactions in a data directory, oldest first, with a filter.
 #pragma once
 
+#include "app/backend/data_directory/directory_contents.h"
 #include "app/ui/widgets/table_model.h"
 #include "app/views/znodes/editor/latest_async_result.h"
-#include "app/workspaces/data_directory/directory_contents.h"
 
 namespace qs::app {
 
@@ -32,8 +32,5 @@ private:
     Rows m_rows;  ///< Unset if there is no filter.
     LatestAsyncResult<Rows> m_search;
 };
-
-/// Formats a zxid in our notation and in that of ZooKeeper's tools, such as "1:5 (0x100000005)".
-QString longZxidText(Zxid zxid);
 
 }  // namespace qs::app

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/async.h"
 #include "app/common/plain_text.h"
-#include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/editor/async.h"
-#include "app/workspaces/remote/subtree_walk.h"
+#include "app/model/znodes/subtree.h"
+#include "app/remote/subtree_walk.h"
 
 namespace qs::app {
 

@@ -5,8 +5,8 @@
 
 #include <map>
 
+#include "app/remote/remote_client.h"
 #include "app/views/znodes/browser/znode_source.h"
-#include "app/workspaces/remote/remote_client.h"
 
 namespace qs::app {
 

@@ -7,7 +7,7 @@
 #include <QWidget>
 
 #include "app/backend/remote/saved_connection.h"
-#include "app/workspaces/remote/remote_client.h"
+#include "app/remote/remote_client.h"
 
 class QAction;
 class QLabel;

@@ -7,10 +7,10 @@
 #include <QSplitter>
 #include <QTableView>
 
+#include "app/remote/remote_client.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
-#include "app/workspaces/remote/remote_client.h"
 
 namespace qs::app {
 

@@ -16,6 +16,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/clients/gui_client.h"
+#include "app/remote/subtree_walk.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
@@ -31,7 +32,6 @@
 #include "app/views/znodes/browser/znode_browser.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/client_znode_source.h"
-#include "app/workspaces/remote/subtree_walk.h"
 #include "engine/client/session/command_adapter.h"
 #include "engine/zookeeper/tree/acl_text.h"
 

@@ -5,11 +5,11 @@
 #include <QWidget>
 #include <optional>
 
+#include "app/model/znodes/subtree.h"
+#include "app/remote/remote_client.h"
 #include "app/views/znodes/actions/pending_dialog_tracker.h"
-#include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/actions/write_batch.h"
 #include "app/views/znodes/editor/latest_async_result.h"
-#include "app/workspaces/remote/remote_client.h"
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/tree.h"
 

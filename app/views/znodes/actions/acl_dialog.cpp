@@ -13,6 +13,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/clients/gui_client.h"
+#include "app/model/znodes/client_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/znodes/editor/discard_prompt.h"
@@ -58,12 +59,6 @@ QStringList userNamesOf(const QStringList& identities) {
         out << identity.section(u':', 0, 0);
     out.removeDuplicates();
     return out;
-}
-
-void addIdentity(QStringList& identities, const std::string& userAndPassword) {
-    const QString identity = QString::fromStdString(tree::digestIdentity(userAndPassword));
-    identities.removeAll(identity);
-    identities << identity;
 }
 
 AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)

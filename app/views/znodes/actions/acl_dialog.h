@@ -18,8 +18,6 @@ namespace qs::app {
 
 /// Returns the distinct user names of identities in the form "user:HASH" or, for SASL, "user".
 QStringList userNamesOf(const QStringList& identities);
-/// Appends the digest identity for "user:password" to the list, removing any earlier occurrence.
-void addIdentity(QStringList& identities, const std::string& userAndPassword);
 
 class AclDialog : public RequestDialog {
     Q_OBJECT

@@ -11,9 +11,9 @@
 #include <limits>
 
 #include "app/common/plain_text.h"
+#include "app/model/znodes/subtree.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/long_line_edit.h"
-#include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/discard_prompt.h"
 #include "engine/zookeeper/tree/acl_text.h"

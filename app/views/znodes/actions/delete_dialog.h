@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "app/views/znodes/actions/subtree.h"
+#include "app/model/znodes/subtree.h"
 
 class QLineEdit;
 class QPushButton;

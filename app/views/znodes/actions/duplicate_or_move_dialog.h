@@ -3,8 +3,8 @@
 
 #include <QDialog>
 
-#include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/actions/tree_reader.h"
+#include "app/model/znodes/subtree.h"
+#include "app/model/znodes/tree_reader.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
 class QLabel;

@@ -5,8 +5,8 @@
 #include <QDialog>
 #include <set>
 
-#include "app/views/znodes/actions/subtree_file.h"
-#include "app/views/znodes/actions/tree_reader.h"
+#include "app/model/znodes/subtree_file.h"
+#include "app/model/znodes/tree_reader.h"
 #include "app/views/znodes/editor/latest_async_result.h"
 
 class QCheckBox;

@@ -22,7 +22,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Maximum file size for importFrom(), which reads the whole file into memory.
-constexpr std::size_t MaxFileBytes = std::size_t{256} * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
 /// Larger files are processed in the background to avoid blocking the UI.
 constexpr qsizetype LargeFileBytes = qsizetype{256} * 1024;
@@ -284,7 +283,7 @@ void SubtreeActions::promptImport() {
 
 void SubtreeActions::importFrom(const QString& file) {
     auto read = runWithProgress(m_window, QFileInfo(file).size() > LargeFileBytes, [file]() -> Result<SubtreeFile> {
-        const auto bytes = io::readFile(file.toStdString(), MaxFileBytes);
+        const auto bytes = io::readFile(file.toStdString(), MaxSubtreeFileBytes);
         if (!bytes) return Error{{}, bytes.error().text};
         return parseSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
     });

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "app/model/znodes/subtree_file.h"
+#include "app/model/znodes/tree_reader.h"
 #include "app/views/znodes/actions/duplicate_or_move_dialog.h"
-#include "app/views/znodes/actions/subtree_file.h"
-#include "app/views/znodes/actions/tree_reader.h"
 #include "app/views/znodes/actions/write_batch.h"
 
 namespace qs::app {

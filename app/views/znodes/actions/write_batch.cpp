@@ -2,19 +2,10 @@
 
 #include <utility>
 
+#include "app/common/async.h"
 #include "app/common/plain_text.h"
-#include "app/model/store/znode_text.h"
-#include "app/views/znodes/editor/async.h"
 
 namespace qs::app {
-
-QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error) {
-    // BadVersion implies a concurrent write, because the GUI always sends the version that it last read.
-    if (error == tree::ErrorCode::BadVersion) return WriteBatch::tr("another client has modified the znode");
-    if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
-    const std::string parent(tree::parentPath(request.path));
-    return WriteBatch::tr("the parent %1 does not exist").arg(QString::fromStdString(parent));
-}
 
 WriteBatch::WriteBatch(SendFunction send, QObject* parent) : QObject(parent), m_send(std::move(send)) {}
 

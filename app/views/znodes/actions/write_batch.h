@@ -12,9 +12,6 @@
 
 namespace qs::app {
 
-/// Returns why the servers rejected the request, as a sentence fragment.
-QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error);
-
 class WriteBatch : public QObject {
     Q_OBJECT
 public:

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/model/store/znode_text.h"
+#include "app/model/znodes/client_text.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"

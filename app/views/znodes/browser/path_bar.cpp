@@ -4,7 +4,7 @@
 #include <QKeyEvent>
 #include <QToolTip>
 
-#include "app/views/znodes/actions/subtree.h"
+#include "app/model/znodes/subtree.h"
 
 namespace qs::app {
 

@@ -7,8 +7,8 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/time_slice.h"
 #include "app/model/store/znode_text.h"
+#include "app/model/znodes/subtree.h"
 #include "app/ui/style/icons.h"
-#include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "engine/zookeeper/tree/acl.h"
 

@@ -12,6 +12,7 @@
 
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
+#include "app/model/znodes/client_text.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/stable_scroll_area.h"

@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/editor/async.h"
+#include "app/common/async.h"
+#include "app/model/znodes/subtree.h"
 
 namespace qs::app {
 

@@ -12,9 +12,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/async.h"
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/znodes/editor/async.h"
 #include "app/views/znodes/editor/data_highlighter.h"
 #include "app/views/znodes/editor/find_bar.h"
 #include "app/views/znodes/editor/text_find.h"

@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "app/views/znodes/editor/async.h"
+#include "app/common/async.h"
 
 namespace qs::app {
 

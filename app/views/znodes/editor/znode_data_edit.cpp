@@ -3,7 +3,7 @@
 #include <QSignalBlocker>
 #include <utility>
 
-#include "app/views/znodes/editor/async.h"
+#include "app/common/async.h"
 
 namespace qs::app {
 

@@ -5,9 +5,9 @@
 #include <QPushButton>
 #include <utility>
 
+#include "app/common/async.h"
 #include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/znodes/editor/async.h"
 #include "app/views/znodes/editor/discard_prompt.h"
 #include "app/views/znodes/editor/merge_dialog.h"
 #include "engine/zookeeper/tree/acl_text.h"

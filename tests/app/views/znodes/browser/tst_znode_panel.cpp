@@ -19,6 +19,7 @@
 #include <QToolButton>
 #include <QTreeView>
 
+#include "app/model/znodes/client_text.h"
 #include "app/views/znodes/actions/znode_actions.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/views/znodes/browser/znode_tree_model.h"

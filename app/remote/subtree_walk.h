@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "app/views/znodes/actions/tree_reader.h"
-#include "app/views/znodes/browser/znode_source.h"
-#include "app/workspaces/remote/remote_client.h"
+#include "app/model/znodes/tree_reader.h"
+#include "app/model/znodes/znode_walk.h"
+#include "app/remote/remote_client.h"
 
 namespace qs::app {
 

@@ -4,10 +4,12 @@
 #include <QByteArray>
 #include <vector>
 
-#include "app/views/znodes/actions/subtree.h"
+#include "app/model/znodes/subtree.h"
 #include "engine/base/result.h"
 
 namespace qs::app {
+
+inline constexpr std::size_t MaxSubtreeFileBytes = std::size_t{256} << 20U;
 
 struct SubtreeFile {
     std::string rootPath;              ///< The path from which the subtree was exported.

@@ -1,4 +1,4 @@
-#include "app/views/znodes/actions/subtree.h"
+#include "app/model/znodes/subtree.h"
 
 #include <algorithm>
 #include <set>

@@ -48,7 +48,7 @@ public:
     /// Removes all credentials by starting a new session, because the protocol has no other way to do so. The old
     /// session's ephemeral znodes are deleted. The outcome of in-flight requests is unknown.
     void signOut() { restart(std::nullopt); }
-    /// Returns the session's identities in the format used by addIdentity() (acl_dialog.h).
+    /// Returns the session's identities in the format used by addIdentity().
     const QStringList& identities() const { return m_identities; }
 
     SessionId sessionId() const { return m_session; }

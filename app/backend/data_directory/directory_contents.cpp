@@ -1,4 +1,4 @@
-#include "app/workspaces/data_directory/directory_contents.h"
+#include "app/backend/data_directory/directory_contents.h"
 
 #include <QDir>
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Tests subtree operations: the requests that delete, import or move a subtree, and the export file format.
 #include <QTest>
 
-#include "app/views/znodes/actions/subtree_file.h"
+#include "app/model/znodes/subtree_file.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_subtree {

@@ -1,4 +1,4 @@
-#include "app/workspaces/remote/remote_client.h"
+#include "app/remote/remote_client.h"
 
 #include <memory>
 #include <utility>
@@ -6,8 +6,7 @@
 #include "app/backend/remote/remote_session.h"
 #include "app/backend/remote/saved_connection.h"
 #include "app/common/handoff.h"
-#include "app/views/znodes/actions/acl_dialog.h"
-#include "app/views/znodes/actions/write_batch.h"
+#include "app/model/znodes/client_text.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {

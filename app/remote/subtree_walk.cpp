@@ -1,11 +1,11 @@
-#include "app/workspaces/remote/subtree_walk.h"
+#include "app/remote/subtree_walk.h"
 
 #include <QTimer>
 #include <utility>
 
+#include "app/common/async.h"
 #include "app/common/plain_error.h"
-#include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/editor/async.h"
+#include "app/model/znodes/subtree.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {

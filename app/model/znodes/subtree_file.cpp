@@ -1,4 +1,4 @@
-#include "app/views/znodes/actions/subtree_file.h"
+#include "app/model/znodes/subtree_file.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

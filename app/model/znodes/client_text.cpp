@@ -1,0 +1,25 @@
+#include "app/model/znodes/client_text.h"
+
+#include <QCoreApplication>
+
+#include "app/model/store/znode_text.h"
+#include "engine/zookeeper/tree/acl.h"
+
+namespace qs::app {
+
+QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error) {
+    // BadVersion implies a concurrent write, because the GUI always sends the version that it last read.
+    if (error == tree::ErrorCode::BadVersion)
+        return QCoreApplication::translate("Rejection", "another client has modified the znode");
+    if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
+    const std::string parent(tree::parentPath(request.path));
+    return QCoreApplication::translate("Rejection", "the parent %1 does not exist").arg(QString::fromStdString(parent));
+}
+
+void addIdentity(QStringList& identities, const std::string& userAndPassword) {
+    const QString identity = QString::fromStdString(tree::digestIdentity(userAndPassword));
+    identities.removeAll(identity);
+    identities << identity;
+}
+
+}  // namespace qs::app
