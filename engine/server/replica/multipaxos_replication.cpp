@@ -19,13 +19,21 @@ bool touchResumed(const multipaxos::ClientRequest& request, StepContext& ctx) {
     return resume != nullptr;
 }
 
+/// Writes the server list to /zookeeper/config, where clients expect it. All servers have the same list, and the tree's
+/// digest leaves that znode out.
+multipaxos::DurableState withConfigZnode(multipaxos::DurableState durable, const ReplicaConfig& config) {
+    if (const zab::EnsemblePtr& ensemble = config.peer.ensemble; ensemble && config.peer.publishesEnsemble)
+        durable.snapshot.tree.setConfigZnode(ensemble->text, Zxid{}, config.peer.configMtimeMs);
+    return durable;
+}
+
 }  // namespace
 
 MultiPaxosReplication::MultiPaxosReplication(const ReplicaConfig& config, const multipaxos::DurableState& durable)
     : m_peer({config.peer.self, config.peer.membership, config.peer.tickTime, config.peer.initTimeout(),
               config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions,
               config.putsResultsInSlots, WorkBudget(config.sliceBudget).windowBytes()},
-             durable),
+             withConfigZnode(durable, config)),
       m_configText(config.peer.ensemble ? config.peer.ensemble->text : std::string()) {}
 
 ReplicationStatus MultiPaxosReplication::status() const {

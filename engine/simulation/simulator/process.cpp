@@ -77,7 +77,7 @@ node::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId self, 
     node::ReplicaConfig out;
     out.peer.self = self;
     out.peer.membership = config.membership();
-    if (config.protocol == Protocol::Zab && config.weights.empty() && config.groups.empty()) {
+    if ((config.protocol == Protocol::Zab || config.isProduction) && config.weights.empty() && config.groups.empty()) {
         out.peer.ensemble =
             saved
                 ? saved
