@@ -38,9 +38,9 @@ public:
         : m_directory(directory), m_options(options) {}
 
     Result<DirectoryHistory> read(const std::vector<std::string>& names) {
-        std::map<Zxid, std::string> logs;
+        std::multimap<Zxid, std::string> logs;
         for (const std::string& name : names) {
-            if (const auto zxid = zxidFromName(name, LogPrefix)) logs[*zxid] = name;
+            if (const auto zxid = zxidFromName(name, LogPrefix)) logs.emplace(firstZxidIn(name).value_or(*zxid), name);
             if (const auto zxid = zxidOfCompressedSnapshot(name)) m_snapshots.try_emplace(*zxid, name);
             if (const auto zxid = zxidFromName(name, SnapshotPrefix)) m_snapshots[*zxid] = name;
             if (zxidFromName(name, InstallSnapshotPrefix) || zxidFromName(name, TruncatePrefix))
@@ -76,6 +76,12 @@ private:
     Zxid lastZxid() const { return m_out.txns.empty() ? Zxid{} : m_out.txns.back()->zxid; }
 
     // --- Logs ---
+
+    /// A log's name can be wrong. If the log were read too early, all logs before its contents would be out of order.
+    std::optional<Zxid> firstZxidIn(const std::string& name) {
+        const auto record = codec::LogReader(open(name), true).next();
+        return record ? std::optional(record->txn->zxid) : std::nullopt;
+    }
 
     void readLog(const std::string& name) {
         codec::LogReader log(open(name), true);
@@ -232,7 +238,7 @@ private:
     std::size_t m_bytes = 0;           ///< The sum of m_blocks.
     std::size_t m_bytesAfterTarget = 0;
     std::size_t m_txnsSinceKeyframe = 0;
-    std::size_t m_fileCount = 0;
+    std::size_t m_fileCount = 1;  ///< Never 0 while a file is read.
     std::size_t m_filesRead = 0;
 };
 
