@@ -8,6 +8,7 @@
 #include "engine/base/mutant.h"
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/whole_file.h"
+#include "engine/zookeeper/config/properties.h"
 
 namespace qs::host {
 
@@ -28,8 +29,8 @@ std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& e
     }
     const auto& servers = ensemble.serverList.servers;
     const bool portInList = servers.contains(self) && servers.at(self).clientAddress;
-    return replaceFile(file,
-                       config::withoutServerList(before, portInList) + "dynamicConfigFile=" + active.string() + "\n");
+    return replaceFile(file, config::withoutServerList(before, portInList) +
+                                 "dynamicConfigFile=" + config::escapedProperty(active.string()) + "\n");
 }
 
 fs::path fallbackFile(const config::ZooConfig& config) {

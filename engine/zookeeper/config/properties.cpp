@@ -78,6 +78,15 @@ bool continuesOnNextLine(std::string_view line) {
     return backslashes % 2 == 1;
 }
 
+std::string escapedProperty(std::string_view value) {
+    std::string out;
+    for (const char c : value) {
+        if (c == '\\' || c == '\n' || c == '\r') out += '\\';
+        out += c == '\n' ? 'n' : c == '\r' ? 'r' : c;
+    }
+    return out;
+}
+
 std::vector<Property> readProperties(std::string_view text) {
     std::vector<Property> out;
     int line = 0;

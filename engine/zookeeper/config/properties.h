@@ -20,6 +20,9 @@ struct Property {
 /// Whether `line` ends in an odd number of backslashes, and so continues on the next line.
 bool continuesOnNextLine(std::string_view line);
 
+/// Escapes the characters that are special inside a value.
+std::string escapedProperty(std::string_view value);
+
 /// Returns the properties in file order, one per key. A line without a separator is a key with an empty value.
 std::vector<Property> readProperties(std::string_view text);
 
