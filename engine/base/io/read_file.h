@@ -18,5 +18,7 @@ enum class PipePolicy { Refuse, Allow };
 /// Returns the content of a regular file. Fails if the file cannot be read, is of another type, or is larger than
 /// `maxBytes`. Errors name the path. Requires: `maxBytes` is a multiple of 1 MiB.
 Result<std::string> readFile(const std::string& path, std::size_t maxBytes, PipePolicy pipes = PipePolicy::Refuse);
+/// Reads standard input to its end, with the same limit. Fails if it is closed.
+Result<std::string> readStandardInput(std::size_t maxBytes);
 
 }  // namespace qs::io
