@@ -52,6 +52,9 @@ int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::Recov
 int becomeServer(std::vector<std::string> command, int controlDescriptor) {
     ::close(controlDescriptor);
     ::dup2(STDERR_FILENO, STDOUT_FILENO);  // Java reports some startup errors on standard output.
+    // These apply to every Java program of the user, and could redirect the server's connections. See SERVER_JVMFLAGS.
+    for (const char* name : {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+        ::unsetenv(name);
     std::vector<char*> arguments;
     arguments.reserve(command.size() + 1);
     for (std::string& each : command)
@@ -68,10 +71,10 @@ int launch(const std::string& home, const std::string& file) {
     if (!installation) return failStartup(installation.error());
     const auto readText = [](const std::string& path) { return io::readFile(path, io::MaxConfigBytes); };
     const auto text = readText(file);
-    const auto config = text ? config::parseZooConfig(*text, file, readText) : text.error();
-    const auto self = config ? host::readServerId(*config) : config.error();
-    if (!self) return failStartup(self.error());
-    if (const auto error = apache::checkAddresses(*config)) return failStartup(*error);
+    const auto parsed = text ? config::parseZooConfig(*text, file, readText) : text.error();
+    const auto self = parsed ? host::readServerId(*parsed) : parsed.error();
+    const auto config = self ? apache::withCheckedAddresses(*parsed, *self) : self.error();
+    if (!config) return failStartup(config.error());
     auto found = apache::readDisk(*config);
     if (!found) return failStartup(found.error());
     const auto command = apache::prepareServerCommand(*installation, *config, *text, *self);

@@ -72,17 +72,19 @@ zab::History readableHistory(const storage::DirectoryReader& files) {
 
 }  // namespace
 
-std::optional<Error> checkAddresses(const config::ZooConfig& config) {
+Result<config::ZooConfig> withCheckedAddresses(config::ZooConfig config, NodeId self) {
     const auto fail = [&](const std::string& rule) {
         return Error{config.filePath, rule + " in an Apache cluster, so that all traffic passes through the proxies"};
     };
-    if (!config.clientAddress || config.clientAddress->host != "localhost")
-        return fail("clientPortAddress must be localhost");
     if (config.listenOnAllAddresses) return fail("quorumListenOnAllIPs must be false");
-    for (const auto& [id, line] : config.ensemble.servers)
-        if (line.quorumAddress.host != hostNameOf(id) || line.clientAddress)
-            return fail(fmt::format("server.{} must have the host name {} and no client address", id, hostNameOf(id)));
-    return std::nullopt;
+    for (const auto& [id, line] : config.ensemble.servers) {
+        if (line.quorumAddress.host != hostNameOf(id))
+            return fail(fmt::format("server.{} must have the host name {}", id, hostNameOf(id)));
+        if (id == self && line.clientAddress) config.clientAddress = line.clientAddress;
+    }
+    if (!config.clientAddress || config.clientAddress->host != "localhost")
+        return fail("the client address must be localhost");
+    return config;
 }
 
 Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInstallation& installation,

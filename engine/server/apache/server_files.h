@@ -10,8 +10,9 @@
 
 namespace qs::apache {
 
-/// Returns an error if the server would have connections that bypass the proxy. See addresses.h.
-std::optional<Error> checkAddresses(const config::ZooConfig& config);
+/// Returns the configuration with ZooConfig::clientAddress set, also if only the server's own line has that address.
+/// Fails if the server would have connections that bypass the proxy. See addresses.h.
+Result<config::ZooConfig> withCheckedAddresses(config::ZooConfig config, NodeId self);
 /// Writes a hosts file and the logging configuration into a directory inside dataDir, and returns the command line of
 /// the server. `configText` is the content of zoo.cfg. $SERVER_JVMFLAGS can override the Java options.
 Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInstallation& installation,
