@@ -34,6 +34,10 @@ bool isUp(const ServerStatus& server) {
     return server.pid != 0;
 }
 
+bool isRunningMember(const ServerStatus& server) {
+    return server.isMember && isUp(server);
+}
+
 }  // namespace
 
 ClusterLifecycle::ClusterLifecycle(const Cluster& cluster, FileLock& lock)
@@ -61,7 +65,7 @@ std::optional<Error> ClusterLifecycle::execute(const command::Command& command) 
 std::optional<Error> ClusterLifecycle::start(qint64 ownerPid) {
     const auto running = report();
     if (running) {
-        const NodeSet down = serversWhere(*running, std::not_fn(isUp));
+        const NodeSet down = serversWhere(*running, [](const ServerStatus& s) { return s.isMember && !isUp(s); });
         if (auto error = down.empty() ? std::nullopt : checkConfig()) return error;
         if (!down.empty()) return launchServers(down);
         return waitUntilServing(serversWhere(*running, isUp));
@@ -81,11 +85,16 @@ std::optional<Error> ClusterLifecycle::launchDaemon() {
     if (!set) return set.error();
     if (const Text busy = findBusyPort(*set); !busy.empty()) return Error{{}, busy};
     m_membership = set->membership;
+    const NodeSet startable = set->startableServers().intersect(m_membership.allMembers());
+    const std::optional<Error> problem = set->firstProblemOf(m_membership.allMembers());
+    if (problem && !m_membership.isQuorum(startable)) return problem;
     QProcess launcher;
     launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
     if (!launcher.waitForFinished(ServingTimeoutMs)) return plainError(launcher.errorString());
-    if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0)
-        return waitUntilServing(m_membership.allMembers());
+    if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0) {
+        if (auto error = waitUntilServing(startable); error || !problem) return error;
+        return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
+    }
     const QString reason =
         QString::fromUtf8(launcher.readAllStandardError()).split(u"quorumscope: "_s).last().trimmed();
     return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
@@ -106,17 +115,21 @@ std::optional<Error> ClusterLifecycle::stop() {
 }
 
 std::optional<Error> ClusterLifecycle::restart() {
-    if (const auto set = m_cluster.servers(); !set) return set.error();
+    const auto set = m_cluster.servers();
+    if (!set) return set.error();
+    const auto now = report();
+    if (auto error = set->firstProblemOf(now ? serversWhere(*now, isRunningMember) : set->membership.allMembers()))
+        return error;
     if (auto error = stop()) return error;
     return launchDaemon();
 }
 
 std::optional<Error> ClusterLifecycle::restartRolling() {
     const QuitSignals interruption;
-    if (auto error = checkConfig()) return error;
     auto now = report();
     if (!now) return now.error();
-    const NodeSet all = serversWhere(*now, isUp);
+    const NodeSet all = serversWhere(*now, isRunningMember);
+    if (auto error = checkConfig(all)) return error;
     const auto checkQuorum = [&](NodeId without) -> std::optional<Error> {
         NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
         serving.erase(without);
@@ -154,13 +167,13 @@ std::optional<Error> ClusterLifecycle::restartRolling() {
 
 // --- Servers
 
-std::optional<Error> ClusterLifecycle::checkConfig() {
+std::optional<Error> ClusterLifecycle::checkConfig(NodeSet starting) {
     const auto now = report();
     if (!now) return now.error();
     const auto set = m_cluster.servers();
     if (!set) return set.error();
     m_membership = set->membership;
-    if (!now->needsClusterRestart) return std::nullopt;
+    if (!now->needsClusterRestart) return set->firstProblemOf(starting);
     return plainError(tr("the ports, members or timeouts have changed, and all servers must adopt them at once; run "
                          "'quorumscope cluster restart %1'")
                           .arg(m_cluster.name()));
@@ -176,7 +189,7 @@ std::optional<Error> ClusterLifecycle::stopServer(NodeId server) {
 }
 
 std::optional<Error> ClusterLifecycle::restartServer(NodeId server) {
-    if (auto error = checkConfig()) return error;
+    if (auto error = checkConfig(NodeSet::of(server))) return error;
     const auto now = report();
     if (!now) return now.error();
     if (auto error = serversWhere(*now, isUp).contains(server) ? stopServer(server) : std::nullopt) return error;
@@ -220,9 +233,17 @@ std::optional<Error> ClusterLifecycle::removeServer(NodeId server) {
 std::optional<Error> ClusterLifecycle::launchServers(NodeSet servers) {
     auto now = report();
     if (!now) return now.error();
-    for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes())
-        if (auto error = execute(command::Restart{command::selectNode(server)})) return error;
-    if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) return waitUntilServing(servers);
+    std::optional<Error> failure;
+    for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes()) {
+        const auto error = execute(command::Restart{command::selectNode(server)});
+        if (error) servers.erase(server);
+        if (!failure) failure = error;
+    }
+    if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) {
+        const auto error = waitUntilServing(servers);
+        return failure ? failure : error;
+    }
+    if (failure) return failure;
     printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
     return std::nullopt;
 }

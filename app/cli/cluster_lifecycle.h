@@ -14,7 +14,7 @@ public:
     ClusterLifecycle(const Cluster& cluster, FileLock& lock);
 
     /// Starts the daemon, or the servers of a running cluster that are down. If `ownerPid` is not 0, a cluster that
-    /// this call starts stops with that process.
+    /// this call starts stops with that process. A member that cannot start is an error, but the others still start.
     std::optional<Error> start(qint64 ownerPid);
     std::optional<Error> stop();
     std::optional<Error> restart();
@@ -32,8 +32,9 @@ private:
     Result<ServersReport> report();
     std::optional<Error> execute(const command::Command& command);
     std::optional<Error> launchDaemon();
-    /// Returns an error if the configuration files do not allow a server to rejoin the others.
-    std::optional<Error> checkConfig();
+    /// Returns an error if the configuration files do not allow a server to rejoin the others, or do not allow one of
+    /// these servers to start.
+    std::optional<Error> checkConfig(NodeSet starting = {});
     std::optional<Error> launchServers(NodeSet servers);
     /// `isReady`, if set, is a further condition for each server.
     std::optional<Error> waitUntilServing(NodeSet servers,

@@ -33,7 +33,9 @@ void printTable(const QList<QStringList>& rows) {
         QString line;
         for (qsizetype i = 0; i < row.size(); ++i)
             line += row[i].leftJustified(widths[i] + 2);
-        printLine(line.trimmed());
+        while (line.endsWith(u' '))
+            line.chop(1);
+        printLine(line);
     }
 }
 
@@ -88,6 +90,7 @@ QJsonObject summaryJson(const ClusterStatus& status) {
 QJsonObject serverJson(const ServerStatus& server) {
     QJsonObject out{{u"id"_s, server.id.value}, {u"state"_s, stateName(server)}, {u"clientPort"_s, server.clientPort}};
     out.insert(u"member"_s, server.isMember);
+    if (!server.problem.isEmpty()) out.insert(u"problem"_s, server.problem);
     if (server.pid == 0) return out;
     out.insert(u"role"_s, roleName(server));
     out.insert(u"pid"_s, server.pid);
@@ -119,6 +122,8 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
         add(u"Admin:"_s, set->urls(&ServerEntry::adminUrl));
         add(u"Metrics:"_s, set->urls(&ServerEntry::metricsUrl));
     }
+    for (const QString& fault : report.faults)
+        add(&fault == report.faults.constData() ? u"Faults:"_s : QString(), {fault});
     printTable(summary);
     QList<QStringList> rows{u"ID STATE ROLE PORT PID ZXID CONNECTIONS MEMORY UPTIME"_s.split(u' ')};
     for (const ServerStatus& server : report.servers) {
@@ -132,9 +137,12 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     printLine({});
     printTable(rows);
     for (const ServerStatus& server : report.servers) {
-        if (server.isMember) continue;
+        if (server.isMember && server.problem.isEmpty()) continue;
         printLine({});
-        printLine(u"Server %1 is not a member. If it does not join, run 'quorumscope cluster remove-server %2 %1'."_s
+        if (!server.problem.isEmpty())
+            printLine(u"Server %1 cannot start: %2"_s.arg(server.id.value).arg(server.problem));
+        if (server.isMember) continue;
+        printLine(u"Server %1 is not a member. To delete it, run 'quorumscope cluster remove-server %2 %1'."_s
                       .arg(server.id.value)
                       .arg(status.name));
     }
@@ -178,16 +186,18 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
         json.insert(u"servers"_s, servers);
         json.insert(u"directory"_s, cluster.directory());
         json.insert(u"needsClusterRestart"_s, status.report.needsClusterRestart);
+        json.insert(u"faults"_s, QJsonArray::fromStringList(status.report.faults));
         json.insert(u"violations"_s, static_cast<qint64>(status.report.violationCount));
         printJson(QJsonDocument(json));
     } else {
         printStatusText(cluster, status);
     }
-    if (status.state == Cluster::State::Crashed)
+    if (status.state != Cluster::State::Running)
         return failWith(DaemonConnection::checkRunning(cluster).value_or(Error{}).message(), ExitRefused);
-    if (status.report.violationCount == 0) return 0;
-    return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
-                    ExitViolation);
+    if (status.report.violationCount != 0)
+        return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
+                        ExitViolation);
+    return status.lacksQuorum() ? failWith("the cluster has no quorum", ExitRefused) : 0;
 }
 
 int printClusterAddress(const Cluster& cluster, bool asJson) {

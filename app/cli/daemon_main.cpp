@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <QDir>
+#include <QFileSystemWatcher>
 #include <QTimer>
 #include <cerrno>
 
@@ -23,6 +24,7 @@ namespace {
 /// Leaves the caller's session, and closes the descriptors that would keep its pipes open.
 void detachFromCaller(int keptDescriptor) {
     ::setsid();
+    qputenv("QUORUMSCOPE_HOME", QFile::encodeName(QFileInfo(Cluster::rootDirectory()).path()));  // It may be relative.
     QDir::setCurrent(u"/"_s);
     for (const QString& name : QDir(u"/proc/self/fd"_s).entryList(QDir::AllEntries | QDir::System))
         if (const int fd = name.toInt(); fd > STDERR_FILENO && fd != keptDescriptor) ::close(fd);
@@ -38,8 +40,10 @@ void redirect(int descriptor, const QString& path, int flags) {
 class Daemon : public QObject {
 public:
     /// Writes the exit code for the calling process to `readyPipe`.
-    Daemon(const Cluster& cluster, const LocalBackendOptions& options, int readyPipe)
+    Daemon(const Cluster& cluster, const FileLock& lock, const LocalBackendOptions& options, int readyPipe)
         : m_cluster(cluster),
+          m_lock(lock),
+          m_lockWatcher({cluster.daemonLockPath()}),
           m_backend(std::make_unique<LocalBackend>(options)),
           m_dispatcher(m_backend),
           m_server(cluster, settingsOf(options), m_backend, m_dispatcher),
@@ -59,6 +63,8 @@ public:
         });
         connect(&m_quit, &QuitSignals::quitRequested, this, [] { QCoreApplication::exit(0); });
         connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkOwner);
+        connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkLock);
+        connect(&m_lockWatcher, &QFileSystemWatcher::fileChanged, this, &Daemon::checkLock);
     }
 
     int run() {
@@ -99,17 +105,24 @@ private:
             log(LogEntry::Level::Error, "invariant " + each.checkerId + " violated: " + each.text.english);
         m_server.feed(*batch);
     }
+    /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
+    /// so nothing more may be written there. The kernel kills the servers when this process exits.
+    void checkLock() const {
+        if (!m_lock.isAt(m_cluster.daemonLockPath())) ::_exit(ExitRefused);
+    }
     void checkOwner() const {
         const qint64 owner = m_cluster.owner();
         // A process that has exited has no executable, even before its parent has reaped it.
         std::error_code error;
         if (owner != 0) (void)std::filesystem::read_symlink("/proc/" + std::to_string(owner) + "/exe", error);
-        if (error != std::errc::no_such_file_or_directory && QFileInfo::exists(m_cluster.directory())) return;
+        if (error != std::errc::no_such_file_or_directory) return;
         log(LogEntry::Level::Info, "the process that owns the cluster has exited");
         QCoreApplication::exit(0);
     }
 
     const Cluster m_cluster;
+    const FileLock& m_lock;
+    QFileSystemWatcher m_lockWatcher;
     QuitSignals m_quit;
     BackendHandle m_backend;
     CommandDispatcher m_dispatcher;
@@ -143,7 +156,7 @@ int runDaemon(const Cluster& cluster, int argc, char** argv) {
     const auto servers = cluster.servers();
     if (!servers) return failWith(servers.error().message());
     (*lock)->setNote(Cluster::daemonLockNote(servers->membership));
-    return Daemon(cluster, {*servers}, ready[1]).run();
+    return Daemon(cluster, **lock, {*servers}, ready[1]).run();
 }
 
 }  // namespace qs::app

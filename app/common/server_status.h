@@ -13,6 +13,7 @@ struct ServerStatus {
     NodeId id;
     quint16 clientPort = 0;
     bool isMember = true;  ///< false while the server joins or leaves the ensemble
+    QString problem = {};  ///< Why the server could not start with its current files, or empty.
     qint64 pid = 0;        ///< 0 if the server is not running, in which case all later fields have their defaults
     trace::Role role = trace::Role::Down;
     bool isServing = false;
@@ -35,6 +36,9 @@ struct ServersReport {
     /// it.
     bool needsClusterRestart = false;
     quint64 violationCount = 0;  ///< The number of invariant violations since the cluster started.
+    bool hasQuorum = false;      ///< A leader and a quorum of voters are serving.
+    NodeId leader = {};          ///< The serving leader with the highest epoch, even if it is frozen, or null.
+    QStringList faults = {};     ///< The commands that would inject the active faults of links, disks and clients.
 
     /// Returns the connect string, which includes the members that are down.
     QString address() const {

@@ -104,12 +104,20 @@ class Cluster:
         assert done.returncode == 0, "%s: %d %s" % (action, done.returncode, done.stderr)
         return done.stdout.strip()
 
+    def znode(self, action, *arguments, **options):
+        """Runs a `quorumscope znode` command. Its input and output are bytes."""
+        return subprocess.run([PROGRAM, "znode", action, self.name, *map(str, arguments)], env=self.environment,
+                              capture_output=True, timeout=DEADLINE, check=False, **options)
+
     def start(self):
         """Starts the cluster. It stops when this process exits, so a failed test leaves no server behind."""
         return self.ok("start", "--owner", os.getpid())
 
     def servers(self):
-        return json.loads(self.ok("status", "--json"))["servers"]
+        """Returns the status of each server, also if the cluster is stopped or has no quorum."""
+        done = self("status", "--json")
+        assert done.returncode in (0, 1) and done.stdout, "status: %d %s" % (done.returncode, done.stderr)
+        return json.loads(done.stdout)["servers"]
 
     def daemon(self):
         """Returns the PID of the daemon that was started last."""

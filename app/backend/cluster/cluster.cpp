@@ -11,7 +11,6 @@
 #include <algorithm>
 #include <cerrno>
 
-#include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/server_files.h"
 #include "app/backend/net/port_block.h"
 #include "app/common/plain_error.h"
@@ -29,15 +28,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QLatin1String MarkerName("/cluster.json");
+constexpr QLatin1String NewMarkerName("/cluster.new");
+constexpr QLatin1String PendingChangeName("/config.pending");
 constexpr QLatin1String OwnerName("/owner");
-
-/// Creates the directory and its missing parents with mode 0700. Returns 0 on success, or the errno value.
-int makePrivateDirectory(const QString& directory) {
-    if (QFileInfo(directory).isDir()) return 0;
-    if (const int reason = makePrivateDirectory(QFileInfo(directory).absolutePath())) return reason;
-    const int reason = ::mkdir(nativePath(directory).c_str(), S_IRWXU) == 0 ? 0 : errno;
-    return QFileInfo(directory).isDir() ? 0 : reason;
-}
+/// The marker's key for the ID of a server that is not in the cluster, but may have files.
+constexpr QLatin1String IncompleteKey("incompleteServer");
+/// Matches the file that an interrupted io::saveFile() leaves.
+const QString TemporaryFiles = u".quorumscope-*"_s;
 
 Result<QJsonObject> readMarker(const QString& directory) {
     const auto text = io::readFile((directory + MarkerName).toStdString(), io::MaxConfigBytes);
@@ -45,6 +42,16 @@ Result<QJsonObject> readMarker(const QString& directory) {
     const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
     return fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
+}
+
+std::optional<Error> saveJson(const QString& path, const QJsonObject& object) {
+    return io::saveFile(nativePath(path), QJsonDocument(object).toJson().toStdString(), io::FileAccess::OwnerOnly);
+}
+
+QJsonObject markerFor(const QString& directory, const QString& workingDirectory, const QStringList& configPaths) {
+    return {{u"directory"_s, directory},
+            {u"workingDirectory"_s, workingDirectory},
+            {u"configs"_s, QJsonArray::fromStringList(configPaths)}};
 }
 
 QStringList configPathsOf(const QJsonObject& marker) {
@@ -90,7 +97,7 @@ quint16 claimNextPort(int after, PortClaims& claimed) {
 /// Deletes the entries of `directory` that match, and stores the first error in `failure`. Symbolic links are never
 /// followed, so nothing outside the directory is deleted.
 void removeMatching(const QString& directory, const QStringList& patterns, std::optional<Error>& failure) {
-    for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::System)) {
+    for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::Hidden | QDir::System)) {
         std::error_code error;
         std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
         if (error && !failure) failure = fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
@@ -102,11 +109,13 @@ void removeServerFiles(const QString& directory, std::optional<Error>& failure) 
     const QString data = directory + u"/data"_s;
     if (QFileInfo(directory).isSymLink()) return;
     if (!QFileInfo(data).isSymLink())
-        removeMatching(data, {u"myid"_s, u"version-2"_s, QLatin1String(control::ProxyDirectoryName)}, failure);
+        removeMatching(data, {u"myid"_s, u"version-2"_s, TemporaryFiles, QLatin1String(control::ProxyDirectoryName)},
+                       failure);
     QDir().rmdir(data);
-    static const QRegularExpression writtenByServer(uR"(^zoo\.cfg(\.bak|\.dynamic\.(next|[0-9a-f]{9,16}))?$)"_s);
+    static const QRegularExpression writtenByServer(
+        uR"(^zoo\.cfg(\.bak|\.dynamic\.(next|[0-9a-f]{9,16}))?(\.tmp)?$)"_s);
     const QStringList files = QDir(directory).entryList(QDir::Files | QDir::System).filter(writtenByServer);
-    if (!files.isEmpty()) removeMatching(directory, files, failure);
+    removeMatching(directory, files + QStringList{TemporaryFiles}, failure);
 }
 
 Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan) {
@@ -180,43 +189,54 @@ Result<Cluster> Cluster::open(const QString& name) {
 Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, const QString& root) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     if (const auto unsafe = io::checkTrustedPath(nativePath(root))) return *unsafe;
-    if (const int reason = makePrivateDirectory(root)) return fileError(root, qt_error_string(reason));
+    if (auto error = makePrivateDirectory(root)) return *error;
     // Check again, because another user may have created part of the path since the first check.
     if (const auto unsafe = io::checkTrustedPath(nativePath(root))) return *unsafe;
     const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
     if (!lock) return lock.error();
     const Cluster out(root + u'/' + name);
+    const auto discard = [&out] {
+        std::error_code ignored;
+        std::filesystem::remove_all(nativePath(out.directory()), ignored);
+    };
+    // An interrupted create() or remove() leaves a directory without a marker.
+    QStringList leftovers = QDir(out.directory()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
+    leftovers.removeIf([](const QString& entry) { return QDir::match(TemporaryFiles, entry); });
+    const bool isDirectory = QFileInfo(out.directory()).isDir() && !QFileInfo(out.directory()).isSymLink();
+    if (isDirectory && QDir(out.directory()).isReadable() &&
+        (leftovers.isEmpty() || QFileInfo::exists(out.directory() + NewMarkerName)))
+        discard();
     if (::mkdir(nativePath(out.directory()).c_str(), S_IRWXU) != 0) {
         if (errno != EEXIST) return fileError(out.directory(), qt_error_string(errno));
         if (QFileInfo::exists(out.directory() + MarkerName))
             return plainError(tr("a cluster named '%1' already exists").arg(name));
         return fileError(out.directory(), tr("this path exists but is not a cluster; move it or use another name"));
     }
-    const auto error = out.writeFiles(plan);
+    auto error = plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan.existingConfigs);
+    if (QFile marker(out.directory() + NewMarkerName); !error && !marker.rename(out.directory() + MarkerName))
+        error = fileError(out.directory() + MarkerName, marker.errorString());
     if (!error) return out;
-    std::error_code ignored;
-    std::filesystem::remove_all(nativePath(out.directory()), ignored);
+    discard();
     return *error;
 }
 
-/// Writes the marker first, so that remove() can clean up after an interrupted call.
+std::optional<Error> Cluster::adoptFiles(const QString& path) const {
+    const QFileInfo given(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
+    if (!given.exists()) return fileError(path, qt_error_string(ENOENT));
+    const auto set = given.isDir() ? readServerSet(given.filePath(), findConfigFiles(given.filePath()))
+                                   : readServerSet(given.path(), {given.filePath()});
+    if (!set) return set.error();
+    const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
+    for (const auto& [id, server] : set->servers)
+        if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
+            return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
+    auto error = saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths()));
+    for (const auto& [id, server] : set->servers)
+        if (!error) error = makePrivateDirectory(QFileInfo(serverLogPath(id)).path());
+    return error;
+}
+
 std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
-    if (!plan.existingConfigs.isEmpty()) {
-        const QFileInfo given(QDir::cleanPath(QFileInfo(plan.existingConfigs).absoluteFilePath()));
-        if (!given.exists()) return fileError(plan.existingConfigs, qt_error_string(ENOENT));
-        const auto set = given.isDir() ? readServerSet(given.filePath(), findConfigFiles(given.filePath()))
-                                       : readServerSet(given.path(), {given.filePath()});
-        if (!set) return set.error();
-        const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
-        for (const auto& [id, server] : set->servers)
-            if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
-                return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
-        if (auto error = writeMarker(set->directory, set->configPaths(), {})) return error;
-        for (const auto& [id, server] : set->servers)
-            if (!QDir().mkpath(QFileInfo(serverLogPath(id)).path()))
-                return fileError(m_directory, qt_error_string(errno));
-        return std::nullopt;
-    }
     Membership members = Membership::ofSize(plan.voters, plan.observers);
     members.weights = plan.weights;
     members.groups = plan.groups;
@@ -241,21 +261,28 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);
-    if (auto error = writeMarker(m_directory, paths, apacheHome)) return error;
+    QJsonObject marker = markerFor(m_directory, m_directory, paths);
+    if (isApache) marker.insert(u"apache"_s, apacheHome);
+    if (auto error = saveJson(m_directory + NewMarkerName, marker)) return error;
     QStringList settings = plan.settings;
     if (plan.protocol == Protocol::Zab && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
     if (auto error = writeServerFiles(
             m_directory, {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}))
         return error;
-    const auto written = servers();
-    return written ? std::nullopt : std::optional(Error{{}, written.error().text});
+    const auto written = readServerSet(m_directory, paths);
+    if (!written) return written.error();
+    for (const auto& [id, server] : written->servers)
+        if (auto error = plan.restoredTree ? writeInitialSnapshot(server.dataDir, *plan.restoredTree) : std::nullopt)
+            return error;
+    return std::nullopt;
 }
 
 /// The new server gets the settings of the first one, and the ports that follow those of the others. Its server list
 /// has it as an observer, so that it cannot help to form a quorum by mistake.
 Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerList& members) const {
     const auto lock = FileLock::acquire(QFileInfo(m_directory).path() + u"/.lock"_s, true);
-    const auto set = lock ? servers() : lock.error();
+    const auto before = lock ? discardIncompleteServer() : lock.error();
+    const auto set = before ? servers() : before.error();
     if (!set) return set.error();
     const QString configPath = serverConfigPath(m_directory, server);
     const QString directory = QFileInfo(configPath).path();
@@ -265,8 +292,10 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
     for (const auto& [id, each] : set->servers)
         for (const quint16 port : each.usedPorts())
             claimed.emplace(port, name());
-    const auto& [firstId, first] = *set->servers.begin();
-    const ServerEntry& last = set->servers.rbegin()->second;
+    const std::vector<NodeId> usable = set->startableServers().nodes();
+    const NodeId firstId = usable.front();
+    const ServerEntry& first = set->servers.at(firstId);
+    const ServerEntry& last = set->servers.at(usable.back());
     const auto httpPort = [&](const QUrl& url) { return url.isEmpty() ? 0 : claimNextPort(url.port(), claimed); };
     NewServerConfig plan{directory + u"/data"_s, members, httpPort(last.adminUrl), httpPort(last.metricsUrl)};
     plan.clientPort = claimNextPort(first.ports.clientPort + server.value - firstId.value - 1, claimed);
@@ -278,37 +307,67 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
     line.quorumAddress.port = claimNextPort(last.ports.electionPort, claimed);
     line.electionAddress.port = claimNextPort(line.quorumAddress.port, claimed);
     if (line.clientAddress) line.clientAddress->port = plan.clientPort;
+    if (line.clientAddress) plan.clientHost = QString::fromStdString(line.clientAddress->host);
     if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)
         return plainError(tr("there are no free ports"));
     const auto text = configForNewServer(first.configPath, plan);
-    auto error = text ? writeServer(directory, server, *text) : text.error();
-    if (!error) error = writeMarker(set->directory, set->configPaths() << configPath, set->apacheHome);
+    if (!text) return text.error();
+    QJsonObject marker = *before;
+    marker.insert(IncompleteKey, server.value);
+    auto error = saveJson(m_directory + MarkerName, marker);
+    if (!error) error = writeServer(directory, server, *text);
+    marker = *before;
+    marker.insert(u"configs"_s, QJsonArray::fromStringList(configPathsOf(marker) << configPath));
+    if (!error) error = saveJson(m_directory + MarkerName, marker);
     const auto grown = error ? *error : servers();
-    if (grown) return grown->servers.at(server);
+    error = grown ? grown->firstProblemOf(NodeSet::of(server)) : grown.error();
+    if (!error) return grown->servers.at(server);
     (void)removeServer(server);
-    return grown.error();
+    return *error;
 }
 
 std::optional<Error> Cluster::removeServer(NodeId server) const {
-    const auto marker = readMarker(m_directory);
-    if (!marker) return marker.error();
-    const QString configPath = serverConfigPath(marker->value(u"directory").toString(), server);
-    QStringList paths = configPathsOf(*marker);
-    std::optional<Error> failure;
-    if (paths.removeAll(configPath) > 0)
-        failure =
-            writeMarker(marker->value(u"workingDirectory").toString(), paths, marker->value(u"apache").toString());
-    if (!failure) removeServerFiles(QFileInfo(configPath).path(), failure);
-    return failure;
+    const auto before = discardIncompleteServer();
+    if (!before) return before.error();
+    QJsonObject marker = *before;
+    QStringList paths = configPathsOf(marker);
+    if (paths.removeAll(serverConfigPath(marker.value(u"directory").toString(), server)) == 0) return std::nullopt;
+    marker.insert(u"configs"_s, QJsonArray::fromStringList(paths));
+    marker.insert(IncompleteKey, server.value);
+    if (auto error = saveJson(m_directory + MarkerName, marker)) return error;
+    const auto after = discardIncompleteServer();
+    return after ? std::nullopt : std::optional(after.error());
 }
 
-std::optional<Error> Cluster::writeMarker(const QString& workingDirectory, const QStringList& configPaths,
-                                          const QString& apacheHome) const {
-    QJsonObject marker{{u"directory"_s, m_directory},
-                       {u"workingDirectory"_s, workingDirectory},
-                       {u"configs"_s, QJsonArray::fromStringList(configPaths)}};
-    if (!apacheHome.isEmpty()) marker.insert(u"apache"_s, apacheHome);
-    return io::saveFile(nativePath(m_directory + MarkerName), QJsonDocument(marker).toJson().toStdString());
+Result<QJsonObject> Cluster::discardIncompleteServer() const {
+    auto before = readMarker(m_directory);
+    if (!before || !before->contains(IncompleteKey)) return before;
+    QJsonObject marker = *before;
+    std::optional<Error> failure;
+    removeServerFiles(m_directory + u'/' + QString::number(marker.take(IncompleteKey).toInt()), failure);
+    if (!failure) failure = saveJson(m_directory + MarkerName, marker);
+    if (failure) return *failure;
+    return marker;
+}
+
+Result<bool> Cluster::configure(const ConfigChange& change) const {
+    const auto set = servers();
+    if (!set) return set.error();
+    const QJsonObject pending{{u"set"_s, QJsonArray::fromStringList(change.settings)},
+                              {u"unset"_s, QJsonArray::fromStringList(change.removedKeys)}};
+    if (auto error = saveJson(m_directory + PendingChangeName, pending)) return *error;
+    auto changed = changeConfig(*set, change);
+    QFile::remove(m_directory + PendingChangeName);
+    return changed;
+}
+
+void Cluster::finishInterruptedChange() const {
+    const auto text = io::readFile((m_directory + PendingChangeName).toStdString(), io::MaxConfigBytes);
+    if (!text) return;
+    const QJsonObject pending = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
+    // A change that is invalid now was also invalid when it was interrupted, so none of it has been applied.
+    (void)configure(
+        {pending.value(u"set").toVariant().toStringList(), pending.value(u"unset").toVariant().toStringList()});
 }
 
 QString Cluster::serverLogPath(NodeId server) const {
@@ -324,7 +383,7 @@ Result<ServerSet> Cluster::servers() const {
             m_directory + MarkerName,
             tr("the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg")
                 .arg(original));
-    auto read = readServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker));
+    auto read = inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker));
     if (!read) return read.error();
     ServerSet out = std::move(read).value();
     out.apacheHome = marker->value(u"apache").toString();
@@ -382,13 +441,16 @@ std::optional<Error> Cluster::checkEntries() const {
 std::optional<Error> Cluster::remove() const {
     std::optional<Error> failure;
     const auto marker = readMarker(m_directory);
+    const auto isOwnServer = [&marker](const QString& name) {
+        return name == QString::number(marker->value(IncompleteKey).toInt(-1)) ||
+               configPathsOf(*marker).contains(marker->value(u"directory").toString() + u'/' + name + u"/zoo.cfg"_s);
+    };
     const QDir here(m_directory);
     for (const QString& name : here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
         const QString path = here.filePath(name);
         if (path == recordingsDirectory()) {
             removeMatching(path, {u"*.qsrec"_s}, failure);
-        } else if (marker && configPathsOf(*marker).contains(marker->value(u"directory").toString() + u'/' + name +
-                                                             u"/zoo.cfg"_s)) {
+        } else if (marker && isOwnServer(name)) {
             removeServerFiles(path, failure);
             removeMatching(path, {u"log"_s, u"log.1"_s}, failure);
         } else if (name.toUShort() != 0 && !QFileInfo::exists(path + u"/zoo.cfg"_s)) {
@@ -402,8 +464,10 @@ std::optional<Error> Cluster::remove() const {
     if (failure) return failure;
     removeMatching(m_directory,
                    {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
-                    OwnerName.mid(1), MarkerName.mid(1)},
+                    OwnerName.mid(1), PendingChangeName.mid(1), TemporaryFiles},
                    failure);
+    // The marker is deleted last, so that an interrupted call can be repeated.
+    if (!failure) removeMatching(m_directory, {MarkerName.mid(1)}, failure);
     QDir().rmdir(m_directory);
     return failure;
 }

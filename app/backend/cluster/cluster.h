@@ -1,6 +1,8 @@
 // A named local cluster, which is a directory of mode 0700 with these entries:
 //   cluster.json    the paths of the cluster, the servers' working directory and their configuration files,
-//                   and the installation of Apache ZooKeeper if the cluster runs it
+//                   the installation of Apache ZooKeeper if the cluster runs it, and the server whose files are being
+//                   created or deleted. The file is named cluster.new until the cluster is complete
+//   config.pending  the change that is being applied to the configuration files
 //   N/zoo.cfg       the configuration of server N, unless the cluster uses existing files
 //   N/zoo.cfg.*     the server lists and the original zoo.cfg, which server N writes (dynamic reconfiguration)
 //   N/data          the data of server N, unless the cluster uses existing files
@@ -20,8 +22,11 @@
 #include <optional>
 #include <set>
 
+#include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/file_lock.h"
-#include "app/backend/local/server_set.h"
+#include "engine/zookeeper/tree/tree.h"
+
+class QJsonObject;
 
 namespace qs::app {
 
@@ -39,6 +44,7 @@ struct ClusterPlan {
     QString apacheHome = {};  ///< See ServerSet::apacheHome.
     decltype(Membership::weights) weights = {};
     decltype(Membership::groups) groups = {};
+    std::optional<tree::Tree> restoredTree = {};  ///< The data with which every server starts. Requires ZAB.
 };
 
 class Cluster {
@@ -56,7 +62,8 @@ public:
     /// none. The search starts at `from` and uses steps of 10. Ports in `closing` count as free.
     static quint16 suggestPort(int count, quint16 from = 2181, const std::set<quint16>& closing = {});
     static Result<Cluster> open(const QString& name);
-    /// Creates a stopped cluster in `root`. Leaves nothing behind on failure.
+    /// Creates a stopped cluster in `root`. Leaves nothing behind on failure. If the call is interrupted, the
+    /// cluster does not exist, and the next call for that name deletes its files.
     static Result<Cluster> create(const QString& name, const ClusterPlan& plan, const QString& root = rootDirectory());
 
     /// Refers to the cluster in `directory` without checking that it exists.
@@ -71,8 +78,11 @@ public:
     QString commandLockPath() const { return m_directory + QStringLiteral("/command.lock"); }
     static constexpr QLatin1String SocketName{"socket"};
 
-    /// Reads the configuration files.
+    /// Reads the configuration files. See inspectServerSet().
     Result<ServerSet> servers() const;
+    /// Calls changeConfig(), so that finishInterruptedChange() can complete it. Both require the command lock.
+    Result<bool> configure(const ConfigChange& change) const;
+    void finishInterruptedChange() const;
     /// Must not be called by the daemon. See FileLock.
     State state() const;
     /// Returns the voters and observers with which the daemon started, or nullopt if it is not running. The daemon
@@ -90,10 +100,11 @@ public:
 
 private:
     std::optional<Error> writeFiles(const ClusterPlan& plan) const;
+    std::optional<Error> adoptFiles(const QString& path) const;
     Result<ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
     std::optional<Error> removeServer(NodeId server) const;
-    std::optional<Error> writeMarker(const QString& workingDirectory, const QStringList& configPaths,
-                                     const QString& apacheHome) const;
+    /// Deletes the files that an interrupted createServer() or removeServer() has left. Returns the updated marker.
+    Result<QJsonObject> discardIncompleteServer() const;
 
     QString m_directory;
 };

@@ -95,6 +95,9 @@ Result<QString> applyChange(const QString& text, const ConfigChange& change, int
         settings << u"%1=%2"_s.arg(AdminPortKey).arg(config::DefaultAdminPort);
     if (settings.join(u'\n').contains(u"PrometheusMetricsProvider") && !all.contains(u'\n' + MetricsPortKey))
         settings << u"%1=%2"_s.arg(MetricsPortKey).arg(config::DefaultMetricsPort);
+    // A port alone would have no effect, because the generated files disable the admin server.
+    if (!settings.filter(AdminPortKey).isEmpty() && settings.filter(u"admin.enableServer").isEmpty())
+        settings << u"admin.enableServer=true"_s;
     QString out = text;
     for (const QString& key : change.removedKeys) {
         if (!isEditableKey(key)) return fixedKeyError(key);
@@ -148,7 +151,7 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
     const auto read = [&set](const std::string& path) {
         return readServerConfig(QDir(set.directory).filePath(QString::fromStdString(path)));
     };
-    std::list<io::OutputFile> files;
+    std::map<QString, std::string> texts;
     int index = 0;
     for (const auto& [id, server] : set.servers) {
         const auto before = readServerConfig(server.configPath);
@@ -159,13 +162,18 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
         for (QString& setting : bytes.settings)
             setting = QString::fromLatin1(setting.toUtf8());
         const auto after = applyChange(text, bytes, index++, set.isApache(), read);
-        if (!after) return after.error();
+        if (!after) return server.problem ? Error{server.configPath.toStdString(), after.error().text} : after.error();
         if (*after == text) continue;
         if (auto error = checkRestart(set, server, *after, read)) return *error;
-        auto file = io::OutputFile::create(nativePath(server.configPath));
+        texts[server.configPath] = after->toLatin1().toStdString();
+    }
+    const auto edited = inspectServerSet(set.directory, set.configPaths(), texts);
+    if (auto error = edited ? edited->firstProblemOf(set.startableServers()) : edited.error()) return *error;
+    std::list<io::OutputFile> files;
+    for (const auto& [path, text] : texts) {
+        auto file = io::OutputFile::create(nativePath(path));
         if (!file) return file.error();
-        if (auto error = files.emplace_back(std::move(file).value()).write(after->toLatin1().toStdString()))
-            return *error;
+        if (auto error = files.emplace_back(std::move(file).value()).write(text)) return *error;
     }
     for (io::OutputFile& file : files)
         if (auto error = file.commit()) return *error;
@@ -180,8 +188,9 @@ Result<std::string> configForNewServer(const QString& templatePath, const NewSer
     for (const QString& key : {u"peerType"_s, u"dataLogDir"_s})
         out = withLine(out, key, {});
     const auto set = [&out](const QString& key, const QString& value) { out = withLine(out, key, key + u'=' + value); };
-    set(u"dataDir"_s, QString::fromLatin1(escapedProperty(server.dataDir).toUtf8()));
+    set(u"dataDir"_s, QString::fromLatin1(config::escapedProperty(server.dataDir.toStdString()).c_str()));
     set(u"clientPort"_s, QString::number(server.clientPort));
+    if (!server.clientHost.isEmpty()) set(u"clientPortAddress"_s, server.clientHost);
     if (server.adminPort != 0) set(AdminPortKey, QString::number(server.adminPort));
     if (server.metricsPort != 0) set(MetricsPortKey, QString::number(server.metricsPort));
     return out.toLatin1().toStdString() + server.members.lines();
@@ -197,12 +206,8 @@ std::optional<Error> updateServerList(const ServerSet& set, NodeId server) {
     QString problem = saveFile(listPath, list.lines());
     if (problem.isEmpty())
         problem = saveFile(path, config::withoutServerList(*bytes) +
-                                     "dynamicConfigFile=" + escapedProperty(listPath).toStdString() + '\n');
+                                     "dynamicConfigFile=" + config::escapedProperty(listPath.toStdString()) + '\n');
     return problem.isEmpty() ? std::nullopt : std::optional(plainError(problem));
-}
-
-QString escapedProperty(QString value) {
-    return value.replace(u'\\', u"\\\\"_s).replace(u'\n', u"\\n"_s).replace(u'\r', u"\\r"_s);
 }
 
 Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set) {

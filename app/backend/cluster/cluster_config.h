@@ -18,8 +18,8 @@ struct ConfigChange {
 /// gets its own. Fails if a setting is invalid or would be ignored, or if it concerns the members, client ports, data
 /// directories or protocol. For Apache ZooKeeper, a key that quorumscope-replica does not know is valid.
 Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache = false);
-/// Applies the change to the files of all servers. No file is replaced unless all of them have been written. Returns
-/// whether any file has changed.
+/// Applies the change to the files of all servers. No file is replaced unless all of them have been written, and every
+/// server that could start before still can. Returns whether any file has changed.
 Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change);
 
 struct NewServerConfig {
@@ -28,14 +28,13 @@ struct NewServerConfig {
     int adminPort = 0;    ///< 0 if the admin server is disabled
     int metricsPort = 0;  ///< 0 if the Prometheus endpoint is disabled
     quint16 clientPort = 0;
+    QString clientHost = {};  ///< empty to keep the address of the template
 };
 /// Returns the zoo.cfg of a new server, which has all other settings of the file at `templatePath`.
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server);
 /// If the server has missed a membership change, gives it the newest server list of the set. With its old list,
 /// the server might know none of the current members, and could not find the leader.
 std::optional<Error> updateServerList(const ServerSet& set, NodeId server);
-/// Escapes the characters that are special in a Java properties value.
-QString escapedProperty(QString value);
 
 struct ConfigEntry {
     QString key;

@@ -1,6 +1,7 @@
 #include "app/backend/cluster/file_lock.h"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 
 #include <cerrno>
 
@@ -41,6 +42,13 @@ std::optional<FileLock::Holder> FileLock::holderOf(const QString& path) {
     struct flock lock = exclusiveLock();
     if (::fcntl(fd, F_GETLK, &lock) != 0 || lock.l_type == F_UNLCK) return std::nullopt;
     return Holder{std::max<qint64>(lock.l_pid, 0), file.read(MaxNoteBytes)};
+}
+
+bool FileLock::isAt(const QString& path) const {
+    struct stat locked {};
+    struct stat found {};
+    if (::stat(QFile::encodeName(path).constData(), &found) != 0) return errno != ENOENT && errno != ENOTDIR;
+    return ::fstat(m_file.handle(), &locked) != 0 || (locked.st_dev == found.st_dev && locked.st_ino == found.st_ino);
 }
 
 void FileLock::setNote(const QByteArray& note) {

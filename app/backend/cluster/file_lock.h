@@ -23,6 +23,8 @@ public:
     /// Returns the other process that holds the lock, or nullopt if there is none.
     static std::optional<Holder> holderOf(const QString& path);
 
+    /// Returns false if the locked file has been deleted, moved or replaced.
+    bool isAt(const QString& path) const;
     /// Sets the text that holderOf() returns. Write errors are ignored.
     void setNote(const QByteArray& note);
 

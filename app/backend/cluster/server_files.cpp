@@ -1,11 +1,17 @@
 #include "app/backend/cluster/server_files.h"
 
+#include <sys/stat.h>
+
 #include <QDir>
+#include <cerrno>
 
 #include "app/backend/cluster/cluster_config.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
 #include "engine/server/control/apache_installation.h"
+#include "engine/server/storage/names.h"
+#include "engine/zookeeper/codec/snapshot.h"
+#include "engine/zookeeper/config/properties.h"
 
 namespace qs::app {
 
@@ -38,21 +44,37 @@ QString quorumLines(const Membership& members) {
     return out;
 }
 
+QString clientHostOf(const ServerFilesConfig& plan) {
+    return plan.isApache ? u"localhost"_s : plan.clientAddress;
+}
+
+/// Curator follows a membership change by reading the client addresses from /zookeeper/config. It would replace 0.0.0.0
+/// with the loopback address of the quorum port, which is wrong on another computer, so that address is left out.
 QString serverLines(const ServerFilesConfig& plan) {
     QString out;
     for (const NodeId each : plan.membership.allMembers().nodes()) {
         const ServerPorts& at = plan.ports.at(each.value - 1U);
         const std::string host = plan.isApache ? control::ApacheHostPrefix + toString(each) : "127.0.0.1";
-        out += u"server.%1=%2:%3:%4%5\n"_s.arg(each.value)
+        out += u"server.%1=%2:%3:%4%5"_s.arg(each.value)
                    .arg(QString::fromStdString(host))
                    .arg(at.quorumPort)
                    .arg(at.electionPort)
                    .arg(plan.membership.observers.contains(each) ? u":observer"_s : QString());
+        if (plan.clientAddress != u"0.0.0.0") out += u";%1:%2"_s.arg(clientHostOf(plan)).arg(at.clientPort);
+        out += u'\n';
     }
     return out;
 }
 
 }  // namespace
+
+std::optional<Error> makePrivateDirectory(const QString& directory) {
+    if (QFileInfo(directory).isDir()) return std::nullopt;
+    if (auto error = makePrivateDirectory(QFileInfo(directory).absolutePath())) return error;
+    const int reason = ::mkdir(nativePath(directory).c_str(), S_IRWXU) == 0 ? 0 : errno;
+    if (QFileInfo(directory).isDir()) return std::nullopt;
+    return fileError(directory, qt_error_string(reason));
+}
 
 QString serverConfigPath(const QString& directory, NodeId server) {
     return directory + u'/' + QString::number(server.value) + u"/zoo.cfg"_s;
@@ -63,10 +85,10 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
     QString out = u"tickTime=%1\ninitLimit=%2\nsyncLimit=%3\n"_s.arg(plan.limits.tick.ms())
                       .arg(plan.limits.initLimit)
                       .arg(plan.limits.syncLimit);
-    out += u"clientPortAddress=%1\n"_s.arg(plan.isApache ? u"localhost"_s : plan.clientAddress);
+    out += u"clientPortAddress=%1\n"_s.arg(clientHostOf(plan));
     out += QString::fromLatin1(CommonSettings);
     if (plan.protocol == Protocol::MultiPaxos) out += u"consensus=multipaxos\n"_s;
-    out += u"dataDir=%1\nclientPort=%2\n"_s.arg(escapedProperty(dataDir),
+    out += u"dataDir=%1\nclientPort=%2\n"_s.arg(QString::fromStdString(config::escapedProperty(dataDir.toStdString())),
                                                 QString::number(plan.ports.at(server.value - 1U).clientPort));
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
     if (members.allMembers().size() > 1) out += serverLines(plan) + quorumLines(members);
@@ -75,10 +97,21 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
 
 std::optional<Error> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig) {
     const QString data = serverDirectory + u"/data"_s;
-    if (std::error_code error; !std::filesystem::create_directories(nativePath(data), error) && error)
-        return fileError(data, QString::fromStdString(error.message()));
+    if (auto error = makePrivateDirectory(data)) return error;
     if (auto error = io::saveFile(nativePath(data + u"/myid"_s), toString(server) + '\n')) return error;
     return io::saveFile(nativePath(serverDirectory + u"/zoo.cfg"_s), zooConfig, io::FileAccess::OwnerOnly);
+}
+
+std::optional<Error> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree) {
+    const QString directory = dataDir + u"/version-2"_s;
+    if (auto error = makePrivateDirectory(directory)) return error;
+    const std::string name = storage::makeFileName(storage::SnapshotPrefix, tree.lastZxid());
+    auto created = io::OutputFile::create(nativePath(directory) / name, io::FileAccess::OwnerOnly);
+    if (!created) return created.error();
+    io::OutputFile file = std::move(created).value();
+    std::optional<Error> error;
+    codec::writeSnapshot(tree, [&](std::string_view chunk) { return !(error = file.write(chunk)); });
+    return error ? error : file.commit();
 }
 
 std::optional<Error> writeServerFiles(const QString& directory, const ServerFilesConfig& plan) {

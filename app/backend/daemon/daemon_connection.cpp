@@ -1,7 +1,6 @@
 #include "app/backend/daemon/daemon_connection.h"
 
 #include <QThread>
-#include <algorithm>
 
 #include "app/backend/daemon/socket_address.h"
 #include "app/backend/net/listen_address.h"
@@ -81,11 +80,6 @@ RestartProgress RestartProgress::fromNote(const QByteArray& note) {
     return {fields.value(0).toInt(), fields.value(1).toInt(), fields.value(2).toInt()};
 }
 
-bool ClusterStatus::lacksQuorum() const {
-    const auto leads = [](const ServerStatus& s) { return s.isHealthy() && s.role == trace::Role::Leading; };
-    return state == Cluster::State::Running && !error && std::ranges::none_of(report.servers, leads);
-}
-
 QList<ClusterStatus> readAllClusters() {
     constexpr int TimeoutMs = 1'000;
     QList<ClusterStatus> out;
@@ -107,7 +101,8 @@ ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
     if (!set) return {out.name, out.state, {}, set.error()};
     out.report = {set->protocol, advertisedHost(set->listenAddress), {}};
     for (const auto& [id, server] : set->servers)
-        out.report.servers.append({id, server.ports.clientPort, set->membership.allMembers().contains(id)});
+        out.report.servers.append({id, server.ports.clientPort, set->membership.allMembers().contains(id),
+                                   server.problem ? QString::fromStdString(server.problem->message()) : QString()});
     return out;
 }
 

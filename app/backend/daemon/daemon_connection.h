@@ -60,8 +60,8 @@ struct ClusterStatus {
     std::optional<Error> error;  ///< Why the daemon or the configuration files could not be read.
     bool isApache = false;       ///< The servers are Apache ZooKeeper.
 
-    /// Returns true if the cluster is running, but no leader is serving clients.
-    bool lacksQuorum() const;
+    /// Returns true if the cluster is running, but cannot commit writes.
+    bool lacksQuorum() const { return state == Cluster::State::Running && !error && !report.hasQuorum; }
 };
 /// Blocks for at most about `timeoutMs`.
 ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs);

@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 6;
+inline constexpr quint32 Version = 7;
 
 // --- Daemon to client
 

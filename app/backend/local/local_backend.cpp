@@ -81,7 +81,9 @@ void LocalBackend::start() {
     }
     m_servers.createServers(m_options.programPath);
     for (const NodeId server : m_servers.membership().allMembers().nodes()) {
-        if (const Text error = m_servers.start(server); !error.empty()) {
+        if (const auto& problem = m_options.servers.servers.at(server).problem) {
+            emit messageLogged(makeText<Phrase::ServerFailedToStart>(server, problem->message()));
+        } else if (const Text error = m_servers.start(server); !error.empty()) {
             stop();
             emit failed(error);
             return;
@@ -141,6 +143,7 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
     m_servers.readReports();
+    m_servers.detectStopSignals();
     respond(command::formatRedacted(command),
             m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
 }
@@ -162,7 +165,9 @@ void LocalBackend::respond(const std::string& command, const Result<Text>& resul
 
 void LocalBackend::reportServers() {
     m_servers.readReports();
+    m_servers.detectStopSignals();
     ServersReport report = m_servers.report();
+    if (m_target) report.faults = m_target->activeFaults();
     report.violationCount = m_trace.violationCount();
     emit serversReported(report);
 }
@@ -176,6 +181,7 @@ void LocalBackend::setReadTracing(bool on) {
 
 void LocalBackend::reportStatus() {
     m_servers.readReports();
+    m_servers.detectStopSignals();
     m_responses.enqueue([this] {
         emit statusReported(m_servers.empty() ? u"the cluster is not running"_s
                                               : QString::fromStdString(m_servers.statusText()));

@@ -14,6 +14,24 @@ void sendFault(ServerSupervisor& servers, SessionId session, const command::Clie
         servers.send(id, control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
 }
 
+void recordFault(LocalTraceSource& source, const std::string& name, const command::ClientFault& fault) {
+    source.write({}, {trace::ClientLinkChanged{{}, fault.unreachableNodes.bits(), fault.delay}, nullptr, name});
+}
+
+command::DiskFault diskCommandFor(NodeId id, const trace::DiskChanged& change) {
+    using State = trace::DiskState;
+    using Kind = command::DiskFault::Kind;
+    static const std::map<State, Kind> kinds{
+        {State::Full, Kind::Full},       {State::NoFiles, Kind::NoFileDescriptors}, {State::Short, Kind::ShortWrites},
+        {State::Failing, Kind::Failing}, {State::Lying, Kind::IgnoresFsync},        {State::Slow, Kind::Slow},
+        {State::Held, Kind::Hold}};
+    command::DiskFault out;
+    out.nodes = command::selectNode(id);
+    out.kind = kinds.at(change.state);
+    if (change.state == State::Slow) out.numericArgument = change.factor;
+    return out;
+}
+
 }  // namespace
 
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
@@ -31,6 +49,27 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     return response;
 }
 
+QStringList LocalFaultTarget::activeFaults() const {
+    using command::selectNode;
+    QStringList out;
+    const auto add = [&out](const command::Command& each) { out << QString::fromStdString(command::format(each)); };
+    for (const auto& [from, to] : m_cuts)
+        add(command::Cut{selectNode(from), selectNode(to)});
+    for (const auto& [link, delay] : m_delays)
+        add(command::Delay{selectNode(link.first), selectNode(link.second), false, delay});
+    for (const auto& [id, faults] : m_disks)
+        for (const trace::DiskChanged& change : faults.toEvents())
+            add(diskCommandFor(id, change));
+    for (const auto& [name, fault] : m_clientFaults) {
+        command::CutClient cut{name, {}};
+        for (const NodeId id : fault.unreachableNodes.nodes())
+            cut.nodes.set.push_back(command::NodeSelector::of(id));
+        if (!cut.nodes.set.empty()) add(cut);
+        if (fault.delay.us != 0) add(command::DelayClient{name, fault.delay});
+    }
+    return out;
+}
+
 // --- Servers and disks ---------------------------------------------------------------------------------------------
 
 Text LocalFaultTarget::addServer(NodeId id, bool isObserver) {
@@ -44,6 +83,7 @@ Text LocalFaultTarget::addServer(NodeId id, bool isObserver) {
 void LocalFaultTarget::advanceMembership() {
     for (const NodeId removed : m_servers.advanceMembership()) {
         const auto touchesIt = [removed](Link link) { return link.first == removed || link.second == removed; };
+        m_disks.erase(removed);
         std::erase_if(m_cuts, touchesIt);
         std::erase_if(m_delays, [&](const auto& each) { return touchesIt(each.first); });
         m_clients.setServers(m_servers.membership().allMembers().nodes());
@@ -197,8 +237,8 @@ void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& na
     if (!fault) return;
     // Record the fault under the new name before clearing it under the old name. The views recognize a rename by this
     // order, which the simulator also uses.
-    recordFault(name, fault.mapped());
-    recordFault(before, {});
+    recordFault(m_trace, name, fault.mapped());
+    recordFault(m_trace, before, {});
     // These sessions belong to a former client that had the same name.
     for (const SessionId stale : m_clientFaults[name].sessions)
         sendFault(m_servers, stale, {});
@@ -206,17 +246,13 @@ void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& na
 }
 
 void LocalFaultTarget::setClientFault(const std::string& name, const command::ClientFault& fault) {
-    recordFault(name, fault);
+    recordFault(m_trace, name, fault);
     ClientFault& active = m_clientFaults[name];
     active = {fault, active.sessions};
     if (const SessionId session = client(name).session) active.sessions.insert(session);
     for (const SessionId session : active.sessions)
         sendFault(m_servers, session, fault);
     if (!fault.isActive()) m_clientFaults.erase(name);
-}
-
-void LocalFaultTarget::recordFault(const std::string& name, const command::ClientFault& fault) {
-    m_trace.write({}, {trace::ClientLinkChanged{{}, fault.unreachableNodes.bits(), fault.delay}, nullptr, name});
 }
 
 }  // namespace qs::app

@@ -16,6 +16,8 @@ public:
         : m_servers(servers), m_trace(traceSource), m_clients(clients) {}
 
     Result<Text> execute(const command::Command& command, trace::CommandSource source);
+    /// Returns the faults of links, disks and clients, each as the command that injects it.
+    QStringList activeFaults() const;
     /// Takes the next step of the pending membership changes.
     void advanceMembership();
     /// Names each external client that has opened a session, and applies client faults to new sessions.
@@ -76,8 +78,6 @@ private:
     void setClientFault(const std::string& name, const command::ClientFault& fault) override;
     void nameClient(ConnectionId connection, const std::string& name) override;
     void expire(SessionId session) override;
-
-    void recordFault(const std::string& name, const command::ClientFault& fault);
 
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;

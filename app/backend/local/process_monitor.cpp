@@ -17,6 +17,7 @@ std::optional<ProcessCounters> ProcessCounters::parse(std::string_view text) {
     const auto end = text.rfind(')');
     if (end == std::string_view::npos) return std::nullopt;
     text.remove_prefix(end + 1);
+    const bool isStopped = text.starts_with(" T");
     std::array<quint64, Resident + 1> fields{};
     for (std::size_t i = 0; i < fields.size(); ++i) {
         if (text.empty() || text.front() != ' ') return std::nullopt;
@@ -27,13 +28,16 @@ std::optional<ProcessCounters> ProcessCounters::parse(std::string_view text) {
         if (isNeeded && (read.ec != std::errc() || read.ptr != field.data() + field.size())) return std::nullopt;
         text.remove_prefix(field.size());
     }
-    return ProcessCounters{fields[User] + fields[System], fields[Resident]};
+    return ProcessCounters{fields[User] + fields[System], fields[Resident], isStopped};
+}
+
+std::optional<ProcessCounters> ProcessCounters::read(qint64 pid) {
+    QFile stat(u"/proc/%1/stat"_s.arg(pid));
+    return stat.open(QIODevice::ReadOnly) ? parse(stat.readAll().toStdString()) : std::nullopt;
 }
 
 std::optional<ProcessUsage> ProcessMonitor::sample(qint64 pid) {
-    QFile stat(u"/proc/%1/stat"_s.arg(pid));
-    if (!stat.open(QIODevice::ReadOnly)) return std::nullopt;
-    const auto now = ProcessCounters::parse(stat.readAll().toStdString());
+    const auto now = ProcessCounters::read(pid);
     if (!now) return std::nullopt;
     const auto at = std::chrono::steady_clock::now();
     const std::chrono::duration<double> since = at - m_sampledAt;

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <QFile>
@@ -85,6 +86,7 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
     m_process.setChildProcessModifier([childFd = m_channel->childFd(), parent = ::getpid()] {
         platform::exitWithParent(parent);
         ::fcntl(childFd, F_SETFD, 0);
+        ::umask(::umask(0) | S_IWGRP | S_IWOTH);  // Data that others can modify would be refused at the next start.
     });
     m_process.start();
     if (!m_process.waitForStarted(StartTimeoutMs)) return m_process.errorString();

@@ -46,6 +46,8 @@ public:
     /// Suspends the child process, which must be running.
     void freeze();
     void thaw();
+    /// Records that another program has suspended or resumed the child.
+    void setFrozen(bool isFrozen) { m_frozen = isFrozen; }
     /// Sends SIGTERM, unless the child is frozen.
     void terminate();
     /// Waits until the child exits or `deadline` expires. Does not wait for a frozen child.

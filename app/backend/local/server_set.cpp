@@ -5,6 +5,7 @@
 #include <QNetworkInterface>
 #include <QRegularExpression>
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <vector>
 
@@ -59,7 +60,7 @@ QHostAddress localAddress(const std::string& host) {
     const QHostAddress address =
         host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(QString::fromStdString(host));
     if (address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6) return QHostAddress::AnyIPv4;
-    const bool isLocal = address == QHostAddress::LocalHost || QNetworkInterface::allAddresses().contains(address);
+    const bool isLocal = address.isLoopback() || QNetworkInterface::allAddresses().contains(address);
     return isLocal && address.protocol() == QAbstractSocket::IPv4Protocol ? address : QHostAddress();
 }
 
@@ -67,7 +68,6 @@ struct ParsedServer {
     NodeId id;
     config::ZooConfig config;
     ServerEntry entry;
-    QHostAddress listenAddress = {};
 };
 
 QUrl httpUrl(const std::optional<config::HostPort>& address, const QString& path) {
@@ -79,132 +79,213 @@ QUrl httpUrl(const std::optional<config::HostPort>& address, const QString& path
     return out;
 }
 
-Result<ParsedServer> parseServer(const QDir& directory, const QString& path) {
-    const auto absolute = [&](const std::string& other) {
-        return QDir::cleanPath(directory.absoluteFilePath(QString::fromStdString(other)));
-    };
-    const auto text = readConfigFile(path);
+QString resolvedPath(const QDir& directory, const std::string& path) {
+    return QDir::cleanPath(directory.absoluteFilePath(QString::fromStdString(path)));
+}
+
+Result<ParsedServer> parseServer(const QDir& directory, const QString& path, const Result<std::string>& text) {
     if (!text) return text.error();
-    auto config = config::parseZooConfig(*text, path.toStdString(),
-                                         [&](const std::string& other) { return readConfigFile(absolute(other)); });
+    auto config = config::parseZooConfig(*text, path.toStdString(), [&](const std::string& other) {
+        return readConfigFile(resolvedPath(directory, other));
+    });
     if (!config) return config.error();
     ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
-    out.entry.dataDir = absolute(out.config.dataDir);
+    out.entry.dataDir = resolvedPath(directory, out.config.dataDir);
     out.entry.adminUrl = httpUrl(out.config.adminAddress, u"/commands"_s);
     out.entry.metricsUrl = httpUrl(out.config.metricsAddress, u"/metrics"_s);
     // Check who can modify the configuration file and data directories. Another user with write access could make the
     // server overwrite arbitrary files.
-    const QString logDir = out.config.dataLogDir.empty() ? out.entry.dataDir : absolute(out.config.dataLogDir);
+    const QString logDir =
+        out.config.dataLogDir.empty() ? out.entry.dataDir : resolvedPath(directory, out.config.dataLogDir);
     for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.dataDir, logDir,
                                 out.entry.dataDir + u"/version-2"_s, logDir + u"/version-2"_s})
         if (const auto unsafe = io::checkTrustedPath(nativePath(used))) return *unsafe;
-    std::optional<config::HostPort> client = out.config.clientAddress;
-    if (out.config.isEnsemble()) {
-        const QString idFile = out.entry.dataDir + u"/myid"_s;
-        const auto idText = readConfigFile(idFile);
-        if (!idText) return idText.error();
-        const auto own = config::parseMyId(*idText, idFile.toStdString());
-        if (!own) return own.error();
-        out.id = own->id;
-        const auto line = out.config.ensemble.servers.find(out.id);
-        if (line == out.config.ensemble.servers.end())
-            return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
-        out.entry.line = line->second;
-        out.entry.listVersion = out.config.ensemble.version;
-        out.entry.ports = {0, line->second.quorumAddress.port, line->second.electionAddress.port};
-        if (line->second.clientAddress) client = line->second.clientAddress;
-    }
-    if (!client) return fileError(path, u"clientPort is not set"_s);
-    out.listenAddress = localAddress(client->host);
-    if (out.listenAddress.isNull()) {
-        return fileError(path, u"the server listens only on %1, which is not an IPv4 address of this machine"_s.arg(
-                                   QString::fromStdString(client->host)));
-    }
-    out.entry.ports.clientPort = client->port;
+    if (!out.config.isEnsemble()) return out;
+    const QString idFile = out.entry.dataDir + u"/myid"_s;
+    const auto idText = readConfigFile(idFile);
+    const auto own = idText ? config::parseMyId(*idText, idFile.toStdString()) : idText.error();
+    if (!own) return own.error();
+    out.id = own->id;
+    out.entry.listVersion = out.config.ensemble.version;
+    if (out.entry.listVersion == 0 && !out.config.ensemble.servers.contains(out.id))
+        return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
     return out;
 }
 
-/// Returns an error if the two servers cannot belong to the same ensemble.
-std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& other) {
+std::array<quint16, 5> portsOf(const ServerEntry& server) {
+    return {server.ports.clientPort, server.ports.quorumPort, server.ports.electionPort,
+            static_cast<quint16>(server.adminUrl.port(0)), static_cast<quint16>(server.metricsUrl.port(0))};
+}
+
+/// Returns an error about `other` if its settings do not allow it to run together with `one`.
+std::optional<Error> findDifference(const ParsedServer& one, const ParsedServer& other) {
     const config::ZooConfig& a = one.config;
     const config::ZooConfig& b = other.config;
-    if (one.id == other.id)
-        return fileError(other.entry.configPath,
-                         u"server ID %1 is also used by %2"_s.arg(one.id.value).arg(one.entry.configPath));
-    if (a.tickTime != b.tickTime || a.initLimit != b.initLimit || a.syncLimit != b.syncLimit) {
-        return fileError(other.entry.configPath,
-                         u"tickTime, initLimit or syncLimit differs from the value in %1"_s.arg(one.entry.configPath));
+    const auto differs = [&](const QString& what) {
+        return fileError(other.entry.configPath, u"%1 differs from the value in %2"_s.arg(what, one.entry.configPath));
+    };
+    if (a.tickTime != b.tickTime || a.initLimit != b.initLimit || a.syncLimit != b.syncLimit)
+        return differs(u"tickTime, initLimit or syncLimit"_s);
+    if (a.reconfigEnabled != b.reconfigEnabled) return differs(u"reconfigEnabled"_s);
+    if (a.protocol != b.protocol) return differs(u"consensus"_s);
+    // A server that has missed a reconfiguration gets the newer list when it starts.
+    if (a.reconfigEnabled && a.protocol == Protocol::Zab && a.ensemble.version != b.ensemble.version)
+        return std::nullopt;
+    config::ServerList list = b.ensemble;
+    list.version = a.ensemble.version;
+    if (list == a.ensemble) return std::nullopt;
+    return fileError(other.entry.configPath, u"the server list differs from the one in %1"_s.arg(one.entry.configPath));
+}
+
+std::optional<Error> findDuplicate(const std::vector<ParsedServer>& all) {
+    for (auto other = all.begin(); other != all.end(); ++other) {
+        for (auto one = all.begin(); one != other; ++one) {
+            const QString& path = one->entry.configPath;
+            if (one->id == other->id)
+                return fileError(other->entry.configPath,
+                                 u"server ID %1 is also used by %2"_s.arg(one->id.value).arg(path));
+            if (one->entry.dataDir == other->entry.dataDir)
+                return fileError(other->entry.configPath, u"dataDir is also used by %1"_s.arg(path));
+        }
     }
-    if (a.reconfigEnabled != b.reconfigEnabled)
-        return fileError(other.entry.configPath,
-                         u"reconfigEnabled differs from the value in %1"_s.arg(one.entry.configPath));
-    if (a.protocol != b.protocol)
-        return fileError(other.entry.configPath, u"consensus differs from the value in %1"_s.arg(one.entry.configPath));
-    if (localConnectAddress(one.listenAddress) != localConnectAddress(other.listenAddress))
-        return fileError(other.entry.configPath,
-                         u"clientPortAddress differs from the value in %1"_s.arg(one.entry.configPath));
-    if (one.entry.dataDir == other.entry.dataDir)
-        return fileError(other.entry.configPath, u"dataDir is also used by %1"_s.arg(one.entry.configPath));
     return std::nullopt;
 }
 
-std::optional<Error> findPortConflict(const ServerSet& set) {
-    std::map<quint16, NodeId> taken;
-    for (const auto& [id, server] : set.servers) {
-        for (const quint16 port : server.ports.all()) {
-            if (port == 0) continue;
-            const auto [it, first] = taken.emplace(port, id);
-            if (first) continue;
+/// Marks the servers whose settings differ from those of the majority. Returns the configuration with the newest server
+/// list among the others. Requires: some server has no problem.
+const config::ZooConfig& findCommonConfig(std::vector<ParsedServer>& all) {
+    const auto agreeingCount = [&all](const ParsedServer& one) {
+        return std::ranges::count_if(all, [&one](const ParsedServer& other) {
+            return !one.entry.problem && !other.entry.problem && !findDifference(one, other);
+        });
+    };
+    const ParsedServer& typical = *std::ranges::max_element(all, {}, agreeingCount);
+    const config::ZooConfig* newest = &typical.config;
+    for (ParsedServer& each : all) {
+        if (!each.entry.problem) each.entry.problem = findDifference(typical, each);
+        if (!each.entry.problem && each.entry.listVersion > newest->ensemble.version) newest = &each.config;
+    }
+    return *newest;
+}
+
+/// Fills in the server's line and ports, and returns the address on which it listens for clients.
+Result<QHostAddress> locate(ParsedServer& server, const config::ZooConfig& common) {
+    ServerEntry& entry = server.entry;
+    std::optional<config::HostPort> client = server.config.clientAddress;
+    if (common.isEnsemble()) {
+        // Apache ZooKeeper saves a list without the server itself while that server joins, and after it has left.
+        const bool isListed = server.config.ensemble.servers.contains(server.id);
+        const auto& lines = (isListed ? server.config : common).ensemble.servers;
+        if (!lines.contains(server.id))
+            return fileError(entry.configPath, u"server %1 is not in the server list"_s.arg(server.id.value));
+        entry.line = lines.at(server.id);
+        entry.ports = {0, entry.line.quorumAddress.port, entry.line.electionAddress.port};
+        const std::optional<config::HostPort>& listed = entry.line.clientAddress;
+        if (listed && client &&
+            (listed->port != client->port || (listed->host != client->host && client->host != "0.0.0.0" &&
+                                              localAddress(listed->host) != localAddress(client->host))))
+            return fileError(
+                entry.configPath,
+                u"clientPort or clientPortAddress differs from the address in server.%1"_s.arg(server.id.value));
+        if (listed) client = listed;
+    }
+    if (!client) return fileError(entry.configPath, u"clientPort is not set"_s);
+    entry.ports.clientPort = client->port;
+    if (const QHostAddress address = localAddress(client->host); !address.isNull()) return address;
+    return fileError(entry.configPath,
+                     u"the server listens only on %1, which is not an IPv4 address of this machine"_s.arg(
+                         QString::fromStdString(client->host)));
+}
+
+/// Returns an error if `server` uses a port twice, or a port of a server in `set`.
+std::optional<Error> findPortConflict(const ServerSet& set, NodeId id, const ServerEntry& server) {
+    std::set<quint16> own;
+    for (const quint16 port : portsOf(server)) {
+        if (port == 0) continue;
+        if (!own.insert(port).second)
+            return fileError(server.configPath, u"server %1 uses port %2 twice"_s.arg(id.value).arg(port));
+        for (const auto& [otherId, other] : set.servers) {
+            if (other.problem || !other.usedPorts().contains(port)) continue;
             return fileError(
                 server.configPath,
                 u"port %1 is used by both server %2 and server %3, so they cannot run on the same machine"_s.arg(port)
-                    .arg(it->second.value)
+                    .arg(otherId.value)
                     .arg(id.value));
         }
     }
     return std::nullopt;
 }
 
-Result<ServerSet> buildServerSet(const QString& directory, const std::vector<ParsedServer>& all) {
+/// Adds the server to the set, with the first problem that it has.
+void addServer(ServerSet& set, ParsedServer server, const config::ZooConfig& common) {
+    ServerEntry& entry = server.entry;
+    const Result<QHostAddress> address = locate(server, common);
+    if (!entry.problem && !address) entry.problem = address.error();
+    const NodeSet earlier = set.startableServers();
+    if (!entry.problem && !earlier.empty() && localConnectAddress(*address) != localConnectAddress(set.listenAddress))
+        entry.problem = fileError(entry.configPath, u"clientPortAddress differs from the value in %1"_s.arg(
+                                                        set.servers.at(earlier.nodes().front()).configPath));
+    if (!entry.problem) entry.problem = findPortConflict(set, server.id, entry);
+    if (!entry.problem && *address != QHostAddress::LocalHost) set.listenAddress = *address;
+    set.servers.emplace(server.id, entry);
+}
+
+Result<ServerSet> buildServerSet(const QString& directory, std::vector<ParsedServer> all) {
+    if (auto error = findDuplicate(all)) return *std::move(error);
+    const config::ZooConfig& common = findCommonConfig(all);
     ServerSet out;
     out.directory = directory;
-    const ParsedServer& newest =
-        *std::ranges::max_element(all, {}, [](const auto& each) { return each.config.ensemble.version; });
-    const config::ZooConfig& any = newest.config;
-    out.isReconfigEnabled = any.reconfigEnabled && any.isEnsemble() && any.protocol == Protocol::Zab;
-    if (out.isReconfigEnabled) out.newestList = any.ensemble;
-    out.membership = any.isEnsemble() ? any.ensemble.membership() : Membership::ofSize(1, 0);
-    out.protocol = any.protocol;
-    out.limits.tick = any.tickTime;
-    if (any.initLimit != 0) out.limits.initLimit = any.initLimit;
-    if (any.syncLimit != 0) out.limits.syncLimit = any.syncLimit;
-    if (any.finalizeWait) out.limits.finalizeWait = *any.finalizeWait;
-    for (const ParsedServer& each : all) {
-        for (const ParsedServer& before : all) {
-            if (&before == &each) break;
-            if (auto error = findConflict(before, each)) return *std::move(error);
-        }
-        // A server that has missed a reconfiguration gets the newer list when it starts.
-        config::ServerList list = each.config.ensemble;
-        const bool isOutdated = out.isReconfigEnabled && list.version < any.ensemble.version;
-        list.version = any.ensemble.version;
-        if (!isOutdated && list != any.ensemble)
-            return fileError(each.entry.configPath,
-                             u"the server list differs from the one in %1"_s.arg(newest.entry.configPath));
-        out.servers.emplace(each.id, each.entry);
-        if (!each.listenAddress.isLoopback()) out.listenAddress = each.listenAddress;
-    }
-    for (const NodeId id : out.membership.allMembers().nodes()) {
+    out.isReconfigEnabled = common.reconfigEnabled && common.isEnsemble() && common.protocol == Protocol::Zab;
+    if (out.isReconfigEnabled) out.newestList = common.ensemble;
+    out.membership = common.isEnsemble() ? common.ensemble.membership() : Membership::ofSize(1, 0);
+    out.protocol = common.protocol;
+    out.limits.tick = common.tickTime;
+    if (common.initLimit != 0) out.limits.initLimit = common.initLimit;
+    if (common.syncLimit != 0) out.limits.syncLimit = common.syncLimit;
+    if (common.finalizeWait) out.limits.finalizeWait = *common.finalizeWait;
+    std::vector<NodeId> ids = out.membership.allMembers().nodes();
+    for (const ParsedServer& each : all)
+        ids.push_back(each.id);
+    for (const NodeId id : ids) {
         if (!id.canBeTraced()) {
             return fileError(directory,
                              u"cannot display server %1: only IDs from 1 to %2 are supported"_s.arg(id.value).arg(
                                  NodeId::MaxTraceableId));
         }
-        if (!out.servers.contains(id))
+        if (std::ranges::count(all, id, &ParsedServer::id) == 0)
             return fileError(directory, u"no configuration file found for server %1"_s.arg(id.value));
     }
-    if (auto error = findPortConflict(out)) return *std::move(error);
+    for (const ParsedServer& each : all)
+        addServer(out, each, common);
+    if (out.startableServers().empty()) return *out.servers.begin()->second.problem;
     return out;
+}
+
+/// ZooKeeper resolves a relative path against the directory in which it was started, which no file records. Returns an
+/// error if `directory` may be the wrong choice, because the server would then start with an empty tree.
+std::optional<Error> checkRelativeDataDirectories(const QString& directory, const QString& configPath) {
+    const auto text = readConfigFile(configPath);
+    if (!text) return text.error();
+    for (const config::Property& each : config::readProperties(*text)) {
+        const QString path = QString::fromStdString(each.value);
+        if ((each.key != "dataDir" && each.key != "dataLogDir") || path.isEmpty() || QDir::isAbsolutePath(path))
+            continue;
+        const auto hasData = [&each](const QString& base) {
+            return !QDir(resolvedPath(base, each.value) + u"/version-2"_s).isEmpty();
+        };
+        const QString own = QFileInfo(configPath).absolutePath();
+        const QStringList others{own, own + u"/.."_s, own + u"/../bin"_s, QDir::currentPath()};
+        const auto other = std::ranges::find_if(others, hasData);
+        const QString resolved = resolvedPath(directory, each.value);
+        if (hasData(directory) || (other == others.end() && QFileInfo(resolved).isDir())) continue;
+        const QString reason = other == others.end()
+                                   ? u"does not exist; create it to start with an empty tree, or"_s
+                                   : u"has no data, whereas %1 has;"_s.arg(resolvedPath(*other, each.value));
+        return fileError(configPath + u':' + QString::number(each.line),
+                         u"%1 is relative, and %2 %3 use an absolute path"_s.arg(QString::fromStdString(each.key),
+                                                                                 resolved, reason));
+    }
+    return std::nullopt;
 }
 
 }  // namespace
@@ -214,8 +295,8 @@ Error fileError(const QString& path, const QString& what) {
 }
 
 std::set<quint16> ServerEntry::usedPorts() const {
-    std::set<quint16> out{ports.clientPort, ports.quorumPort, ports.electionPort,
-                          static_cast<quint16>(adminUrl.port(0)), static_cast<quint16>(metricsUrl.port(0))};
+    const auto all = portsOf(*this);
+    std::set<quint16> out(all.begin(), all.end());
     out.erase(0);
     return out;
 }
@@ -251,6 +332,19 @@ QStringList ServerSet::configPaths() const {
     return out;
 }
 
+NodeSet ServerSet::startableServers() const {
+    NodeSet out;
+    for (const auto& [id, server] : servers)
+        if (!server.problem) out.insert(id);
+    return out;
+}
+
+std::optional<Error> ServerSet::firstProblemOf(NodeSet ids) const {
+    for (const auto& [id, server] : servers)
+        if (server.problem && ids.contains(id)) return server.problem;
+    return std::nullopt;
+}
+
 QStringList findConfigFiles(const QString& directory) {
     constexpr qsizetype MaxFilesPerDirectory = 200;
     QStringList out;
@@ -272,21 +366,44 @@ QStringList findConfigFiles(const QString& directory) {
     return out;
 }
 
-Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths) {
+Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& configPaths,
+                                   const std::map<QString, std::string>& editedTexts) {
     if (configPaths.isEmpty()) return fileError(directory, u"no ZooKeeper configuration files found"_s);
     std::vector<ParsedServer> all;
+    std::vector<Error> errors;
     for (const QString& path : configPaths) {
-        auto one = parseServer(directory, path);
-        if (!one) return one.error();
-        all.push_back(std::move(one).value());
+        const auto edited = editedTexts.find(path);
+        auto one = parseServer(
+            directory, path, edited == editedTexts.end() ? readConfigFile(path) : Result<std::string>(edited->second));
+        if (one) {
+            all.push_back(std::move(one).value());
+            continue;
+        }
+        const QDir own = QFileInfo(path).dir();
+        const NodeId id{own.dirName().toUShort()};
+        if (id.value == 0 || own != QDir(directory + u'/' + own.dirName())) return one.error();
+        all.push_back({id, {}, {path, own.filePath(u"data"_s), {}, {}}});
+        all.back().entry.problem = errors.emplace_back(one.error());
     }
-    return buildServerSet(QDir(directory).absolutePath(), all);
+    if (errors.size() == all.size()) return errors.front();
+    auto out = buildServerSet(QDir(directory).absolutePath(), std::move(all));
+    if (!out && !errors.empty()) return errors.front();
+    return out;
+}
+
+Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths) {
+    auto out = inspectServerSet(directory, configPaths);
+    if (!out) return out;
+    for (const auto& [id, server] : out->servers)
+        if (auto error = server.problem ? server.problem : checkRelativeDataDirectories(directory, server.configPath))
+            return *error;
+    return out;
 }
 
 Text findBusyPort(const ServerSet& set) {
     for (const auto& [server, entry] : set.servers)
         for (const quint16 port : entry.usedPorts())
-            if (findFreePortBlock(port, 1) != port)
+            if (!entry.problem && findFreePortBlock(port, 1) != port)
                 return makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, server);
     return {};
 }
@@ -297,7 +414,8 @@ bool areCompatible(const ServerSet& one, const ServerSet& other) {
                         set.limits.syncLimit, set.limits.finalizeWait);
     };
     const auto isSameServer = [](const auto& a, const auto& b) {
-        return a.second.ports == b.second.ports && a.second.dataDir == b.second.dataDir;
+        return a.second.problem || b.second.problem ||
+               (a.second.ports == b.second.ports && a.second.dataDir == b.second.dataDir);
     };
     const bool wasReconfigured = one.newestList.version != other.newestList.version;
     return (wasReconfigured || one.membership == other.membership) && shared(one) == shared(other) &&

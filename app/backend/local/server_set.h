@@ -5,7 +5,6 @@
 #include <QHostAddress>
 #include <QStringList>
 #include <QUrl>
-#include <array>
 #include <functional>
 #include <map>
 #include <optional>
@@ -26,7 +25,6 @@ struct ServerPorts {
     quint16 quorumPort = 0;
     quint16 electionPort = 0;
 
-    std::array<quint16, 3> all() const { return {clientPort, quorumPort, electionPort}; }
     bool operator==(const ServerPorts&) const = default;
 };
 
@@ -37,8 +35,10 @@ struct ServerEntry {
     ServerPorts ports;
     QUrl adminUrl = {};             ///< empty if the admin server is disabled
     QUrl metricsUrl = {};           ///< empty if the Prometheus endpoint is disabled
-    config::ServerLine line = {};   ///< the server's entry in its own server list; unset for a standalone server
+    config::ServerLine line = {};   ///< the server's entry in a server list; unset for a standalone server
     std::uint64_t listVersion = 0;  ///< the version of its own server list
+    /// Why the server cannot start. Its ports and its line may then be unknown.
+    std::optional<Error> problem = {};
 
     /// Returns all ports that the server uses.
     std::set<quint16> usedPorts() const;
@@ -78,6 +78,10 @@ struct ServerSet {
     /// Returns the entries of `members`, which must be in `servers`.
     config::ServerList serverListOf(const Membership& members) const;
     QStringList configPaths() const;
+    /// Returns the servers that have no ServerEntry::problem.
+    NodeSet startableServers() const;
+    /// Returns the problem of the first of these servers that has one, or nullopt.
+    std::optional<Error> firstProblemOf(NodeSet ids) const;
     /// Returns the non-empty values of adminUrl or metricsUrl.
     QStringList urls(QUrl ServerEntry::*which) const;
 };
@@ -88,14 +92,21 @@ Error fileError(const QString& path, const QString& what);
 /// content, except that any zoo*.cfg file counts. Samples and backup files are left out. Searches at most 300
 /// directories.
 QStringList findConfigFiles(const QString& directory);
-/// Reads the configuration files of one ensemble, and leaves ServerEntry::logPath empty.
+/// Reads the configuration files of one ensemble, and leaves ServerEntry::logPath empty. `editedTexts` replaces the
+/// contents of some files, by path.
 ///
-/// Returns an error that includes the path if:
-/// - there is no file, or a file is unreadable,
-/// - a server does not have exactly one configuration,
-/// - the configurations conflict or use a port twice,
-/// - the servers are not reachable at one address of this machine, or
-/// - another user can modify a configuration file or data directory.
+/// One bad server must not block the commands that repair it, so a server gets a ServerEntry::problem if:
+/// - its files are unreadable or invalid, or another user can modify them,
+/// - its settings differ from those of most other servers, or it uses a port of another server,
+/// - it is not reachable at the same address of this machine as the others, or
+/// - it has been removed from the ensemble.
+///
+/// Returns an error that includes the path if no server is usable, if two servers have the same ID or data directory,
+/// or if a member has no configuration. A server whose ID cannot be read must have its file at `directory`/ID/zoo.cfg.
+Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& configPaths,
+                                   const std::map<QString, std::string>& editedTexts = {});
+/// Reads files that Quorumscope has not used before. Like inspectServerSet(), but any problem is an error. It is also
+/// an error if a relative data directory may not be the one that the server has used so far.
 Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths);
 /// Returns an error message if a port of a server is in use, or an empty text otherwise.
 Text findBusyPort(const ServerSet& set);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/backend/net/listen_address.h"
+#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
@@ -27,6 +28,7 @@ ServerSupervisor::ServerSupervisor(ServerSet servers, LocalTraceSource& traceSou
       m_trace(traceSource),
       m_responses(responses) {
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
+    connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::detectStopSignals);
 }
 
 void ServerSupervisor::createServers(const QString& program) {
@@ -74,8 +76,17 @@ void ServerSupervisor::recordAdded(NodeId server, bool isObserver) {
     m_trace.write(server, {trace::ServerAdded{isObserver}});
 }
 
+Result<config::ServerList> ServerSupervisor::serverListOf(const Membership& members) {
+    if (m_set.firstProblemOf(members.allMembers())) (void)rereadFiles();
+    for (const NodeId server : members.allMembers().nodes())
+        if (const ServerEntry& entry = m_set.servers.at(server); entry.problem && entry.line.id != server)
+            return *entry.problem;
+    return m_set.serverListOf(members);
+}
+
 Text ServerSupervisor::add(NodeId server, bool isObserver) {
-    const auto entry = m_set.provisioner.create(server, m_set.serverListOf(m_membership.tracker().committed()));
+    const auto members = serverListOf(m_membership.tracker().committed());
+    const auto entry = members ? m_set.provisioner.create(server, *members) : members.error();
     if (!entry) return entry.error().message();
     m_set.servers[server] = *entry;
     createServer(server);
@@ -101,7 +112,9 @@ std::vector<NodeId> ServerSupervisor::advanceMembership() {
         if (s.process->isAlive() && !s.process->isFrozen() && !s.pausedFor.isValid()) running.insert(server);
     const auto next = m_membership.nextConfiguration(running);
     if (!next || !leader() || !running.contains(leader())) return removed;
-    std::string members = m_set.serverListOf(*next).text();
+    const auto list = serverListOf(*next);
+    if (!list) return removed;
+    std::string members = list->text();
     std::ranges::replace(members, '\n', ',');
     m_servers.at(leader()).process->sendCommand(
         control::Reconfigure{m_membership.tracker().committedVersion().value, members});
@@ -166,9 +179,13 @@ std::string ServerSupervisor::statusText() const {
 ServersReport ServerSupervisor::report() const {
     constexpr qint64 MaxNormalPauseMs = 1'000;  // A longer pause means that the trigger's owner has been suspended.
     ServersReport out{m_set.protocol, advertisedHost(m_set.listenAddress), {}};
+    const auto edited = inspectServerSet(m_set.directory, m_set.configPaths());
+    NodeSet healthy;
     for (const auto& [server, s] : m_servers) {
         ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
         status.isMember = m_membership.tracker().committed().allMembers().contains(server);
+        if (const auto problem = edited ? edited->firstProblemOf(NodeSet::of(server)) : std::nullopt)
+            status.problem = QString::fromStdString(problem->message());
         if (!s.process->isAlive()) continue;
         status.pid = s.process->pid();
         status.role = s.process->status().role;
@@ -179,8 +196,11 @@ ServersReport ServerSupervisor::report() const {
         status.connectionCount = m_trace.connectionCount(server);
         status.residentBytes = ProcessMonitor().sample(status.pid).value_or(ProcessUsage{}).residentBytes;
         status.uptimeMs = s.uptime.elapsed();
+        if (status.isHealthy()) healthy.insert(server);
     }
-    const auto edited = readServerSet(m_set.directory, m_set.configPaths());
+    out.leader = leader();
+    // A leader notices the loss of its followers only after syncLimit.
+    out.hasQuorum = out.leader && healthy.contains(out.leader) && m_membership.tracker().committed().isQuorum(healthy);
     out.needsClusterRestart = edited && !areCompatible(m_set, *edited);
     return out;
 }
@@ -188,28 +208,38 @@ ServersReport ServerSupervisor::report() const {
 std::map<std::string, std::string> ServerSupervisor::readConfig(NodeId server) const {
     const auto text = io::readFile(m_set.servers.at(server).configPath.toStdString(), io::MaxConfigBytes);
     std::map<std::string, std::string> out;
-    for (const config::Property& each : config::readProperties(text ? *text : std::string()))
-        if (!config::ServerList::isServerListKey(each.key) && each.key != "dynamicConfigFile" && each.key != "peerType")
-            out[each.key] = each.value;
+    for (const config::Property& each : config::readProperties(config::withoutServerList(text ? *text : "", true)))
+        if (each.key != "peerType") out[each.key] = each.value;
     return out;
 }
 
-Text ServerSupervisor::checkConfig() const {
-    const auto edited = readServerSet(m_set.directory, m_set.configPaths());
-    if (!edited) return edited.error().message();
-    if (areCompatible(m_set, *edited)) return {};
-    return tr("the ports, members or timeouts have changed, so the whole cluster must be restarted").toStdString();
+Result<ServerSet> ServerSupervisor::rereadFiles() {
+    auto edited = inspectServerSet(m_set.directory, m_set.configPaths());
+    if (!edited) return edited;
+    if (!areCompatible(m_set, *edited))
+        return plainError(tr("the ports, members or timeouts have changed, so the whole cluster must be restarted"));
+    for (auto& [server, entry] : m_set.servers) {
+        if (!entry.problem || !edited->servers.contains(server)) continue;
+        const QString logPath = entry.logPath;
+        entry = edited->servers.at(server);
+        entry.logPath = logPath;
+    }
+    return edited;
 }
 
 Text ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand> faults) {
     Server& s = m_servers.at(server);
-    if (const Text problem = s.uptime.isValid() ? checkConfig() : Text(); !problem.empty())
-        return makeText<Phrase::ServerFailedToStart>(server, problem);
+    if (s.uptime.isValid() || m_set.servers.at(server).problem) {
+        const auto edited = rereadFiles();
+        if (const auto problem = edited ? edited->firstProblemOf(NodeSet::of(server)) : edited.error())
+            return makeText<Phrase::ServerFailedToStart>(server, problem->message());
+    }
     if (const auto error = m_set.ownsData ? m_set.provisioner.prepare(server) : std::nullopt)
         return makeText<Phrase::ServerFailedToStart>(server, error->message());
     s.config = readConfig(server);
     s.uptime.start();
     s.pausedFor.invalidate();
+    s.isStoppedExternally = false;
     if (!m_trigger.events.empty()) faults.emplace_back(m_trigger);
     if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
     s.ports.release();
@@ -251,13 +281,29 @@ Text ServerSupervisor::wipe(NodeId server) const {
 
 void ServerSupervisor::freeze(NodeId server) {
     m_servers.at(server).process->freeze();
+    recordFrozen(server);
+}
+
+void ServerSupervisor::recordFrozen(NodeId server) {
     m_responses.stopWaitingFor(server);
     m_trace.write(server, {trace::NodeFrozen{}});
 }
 
 void ServerSupervisor::thaw(NodeId server) {
+    m_servers.at(server).isStoppedExternally = false;
     m_servers.at(server).process->thaw();
     m_trace.write(server, {trace::NodeThawed{}});
+}
+
+/// Leaves out the servers that freeze() has stopped, because that signal takes effect only after a while.
+void ServerSupervisor::detectStopSignals() {
+    for (auto& [server, s] : m_servers) {
+        if (!s.process->isAlive() || (s.process->isFrozen() && !s.isStoppedExternally)) continue;
+        const bool isStopped = ProcessCounters::read(s.process->pid()).value_or(ProcessCounters{}).isStopped;
+        if (std::exchange(s.isStoppedExternally, isStopped) == isStopped) continue;
+        s.process->setFrozen(isStopped);
+        isStopped ? recordFrozen(server) : void(m_trace.write(server, {trace::NodeThawed{}}));
+    }
 }
 
 void ServerSupervisor::send(NodeId server, const control::ControlCommand& controlCommand) {

@@ -60,6 +60,8 @@ public:
     Text wipe(NodeId server) const;
     void freeze(NodeId server);
     void thaw(NodeId server);
+    /// Treats a server as frozen while another program has stopped it with a signal. Also runs once per second.
+    void detectStopSignals();
     /// Does nothing if the server is dead or has been removed.
     void send(NodeId server, const control::ControlCommand& controlCommand);
     /// Also applies to servers that start later.
@@ -91,14 +93,19 @@ private:
         std::map<std::string, std::string> config;  ///< The result of readConfig() when the server started.
         QElapsedTimer pausedFor;                    ///< valid while a trigger has paused the server
         QElapsedTimer uptime;
+        bool isStoppedExternally = false;
     };
 
     void createServer(NodeId server);
     void recordAdded(NodeId server, bool isObserver);
-    /// Returns the settings in the server's configuration file, without the server list, which the server rewrites.
+    void recordFrozen(NodeId server);
+    /// Fails if the addresses of a member are unknown.
+    Result<config::ServerList> serverListOf(const Membership& members);
+    /// Returns the settings in the server's configuration file, without the addresses, which the server rewrites.
     std::map<std::string, std::string> readConfig(NodeId server) const;
-    /// Returns an error message if the configuration files no longer allow a server to join the others.
-    Text checkConfig() const;
+    /// Returns the servers as the files now describe them, and updates the entries that had a problem. Fails if the
+    /// files no longer allow a server to join the others.
+    Result<ServerSet> rereadFiles();
     void onStatus(NodeId server);
     void onExited(NodeId server);
     void measureUsage();

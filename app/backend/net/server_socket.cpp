@@ -1,10 +1,23 @@
 #include "app/backend/net/server_socket.h"
 
+#include <QCoreApplication>
+#include <QNetworkProxyFactory>
 #include <QSslError>
 #include <QSslSocket>
 #include <algorithm>
 
 namespace qs::app {
+
+namespace {
+
+/// By default, Qt routes every socket through the proxy in $http_proxy or $all_proxy. No ZooKeeper client does that.
+void ignoreSystemProxy() {
+    QNetworkProxyFactory::setUseSystemConfiguration(false);
+}
+
+}  // namespace
+
+Q_COREAPP_STARTUP_FUNCTION(ignoreSystemProxy)
 
 QTcpSocket* makeSocket(const std::optional<TlsOptions>& tls, QObject* parent) {
     if (!tls) return new QTcpSocket(parent);

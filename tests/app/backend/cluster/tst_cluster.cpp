@@ -52,7 +52,7 @@ private slots:
         for (const QString& name : {u"a"_s, u"b"_s, u"c"_s}) {
             const ServerSet set = *Cluster::create(name, {9, 2})->servers();
             for (const auto& [id, server] : set.servers)
-                for (const quint16 port : server.ports.all())
+                for (const quint16 port : server.usedPorts())
                     QVERIFY(ports.insert(port).second);
         }
     }

@@ -40,8 +40,14 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::ClientResponse{"a", 3, tree::ErrorCode::NoNode, true, false, "/p", std::string("\0d", 2), "x"},
         daemon_protocol::ServerPaused{NodeId{2}, VirtualTime{9}},
         daemon_protocol::ReportRequest{},
-        ServersReport{
-            Protocol::MultiPaxos, QStringLiteral("h"), {{NodeId{1}, 2181, true, 77, trace::Role::Leading}}, true, 1},
+        ServersReport{Protocol::MultiPaxos,
+                      QStringLiteral("h"),
+                      {{NodeId{1}, 2181, true, QStringLiteral("p"), 77, trace::Role::Leading}},
+                      true,
+                      1,
+                      true,
+                      NodeId{1},
+                      {QStringLiteral("cut 1->2")}},
         control::SetTrigger{"Applied", "ACK", "/a", true},
         daemon_protocol::ResumeServer{NodeId{1}},
     };

@@ -93,6 +93,7 @@ private slots:
         file(u"config/zookeeper.properties"_s, config);
         file(u"config/zookeeper.properties.bak"_s, config);
         file(u"config/server.properties"_s, "broker.id=0\nzookeeper.connect=localhost:2181\n");
+        file(u"data/version-2/snapshot.0"_s, "");
         file(u"instructions"_s, "Create a file like this one:\n" + config);
         const auto found = findServerSet(m_home->path());
         QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
