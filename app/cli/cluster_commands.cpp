@@ -8,13 +8,16 @@
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/cluster/cluster_config.h"
 #include "app/backend/daemon/daemon_backend.h"
+#include "app/backend/data_directory/backup.h"
 #include "app/backend/net/listen_address.h"
 #include "app/backend/recording/recording_files.h"
 #include "app/cli/cluster_lifecycle.h"
 #include "app/cli/cluster_queries.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/statement_reader.h"
+#include "app/common/plain_error.h"
 #include "app/model/store/text.h"
+#include "app/model/store/znode_text.h"
 #include "engine/base/io/read_file.h"
 #include "engine/trace/recording/recorder.h"
 
@@ -29,11 +32,14 @@ int report(const Error& error, int exitCode) {
 }
 
 /// Replaces "-" with the lines of standard input, without comments.
-QStringList withStandardInput(QStringList settings) {
-    QFile in;
-    if (settings.removeAll(u"-") == 0 || !in.open(stdin, QIODevice::ReadOnly)) return settings;
-    for (const QString& line : QString::fromUtf8(in.read(io::MaxConfigBytes)).split(u'\n'))
+Result<QStringList> withStandardInput(QStringList settings) {
+    if (settings.removeAll(u"-") == 0) return settings;
+    const auto text = io::readStandardInput(io::MaxConfigBytes);
+    if (!text) return text.error();
+    const qsizetype given = settings.size();
+    for (const QString& line : QString::fromStdString(*text).split(u'\n'))
         if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) settings << line.trimmed();
+    if (settings.size() == given) return Error{"standard input", "expected KEY=VALUE, found no settings"};
     return settings;
 }
 
@@ -42,7 +48,9 @@ class ClusterCommand {
     Q_DECLARE_TR_FUNCTIONS(ClusterCommand)
 public:
     ClusterCommand(Cluster cluster, const CommandLineOptions& options)
-        : m_cluster(std::move(cluster)), m_options(options), m_server{static_cast<quint16>(options.server)} {}
+        : m_cluster(std::move(cluster)),
+          m_options(options),
+          m_server(options.server == 0 ? NodeId() : NodeId{static_cast<quint16>(options.server)}) {}
 
     int run() {
         using enum ClusterAction;
@@ -63,6 +71,9 @@ public:
         const auto lock = FileLock::acquire(m_cluster.commandLockPath());
         if (!lock) return report(lock.error(), ExitRefused);
         if (!*lock) return refuse(tr("cluster '%1' is busy with another command; try again").arg(m_cluster.name()));
+        m_cluster.finishInterruptedChange();
+        if (const auto error = m_options.selectsLeader ? selectLeader() : std::nullopt)
+            return report(*error, ExitRefused);
         ClusterLifecycle lifecycle(m_cluster, **lock);
         if (action == Config) return configure();
         if (action == Remove) return remove(lifecycle);
@@ -81,12 +92,20 @@ private:
         return failWith(tr("cluster '%1' has no server %2").arg(m_cluster.name()).arg(m_options.server).toStdString());
     }
 
+    std::optional<Error> selectLeader() {
+        const auto daemon = DaemonConnection::open(m_cluster);
+        const auto now = daemon ? (*daemon)->report() : daemon.error();
+        if (!now) return now.error();
+        m_server = now->leader;
+        if (m_server) return std::nullopt;
+        return plainError(tr("cluster '%1' has no leader").arg(m_cluster.name()));
+    }
+
     /// Handles `create --start`, `start` and `restart`, and prints the connect string.
     int start(ClusterLifecycle& lifecycle) const {
         const bool restarts = m_options.clusterAction == ClusterAction::Restart;
         const auto error = m_options.isRolling ? lifecycle.restartRolling()
-                           : m_options.server != 0
-                               ? (restarts ? lifecycle.restartServer(m_server) : lifecycle.startServer(m_server))
+                           : m_server ? (restarts ? lifecycle.restartServer(m_server) : lifecycle.startServer(m_server))
                            : restarts ? lifecycle.restart()
                                       : lifecycle.start(m_options.ownerPid);
         if (error) {
@@ -96,17 +115,17 @@ private:
         if (const auto set = m_cluster.servers(); set && !exposureWarning(set->listenAddress).isEmpty()) {
             printDiagnostic(exposureWarning(set->listenAddress));
             printDiagnostic(tr("To accept only local connections, set the client address to 127.0.0.1 "
-                               "(clientPortAddress) in %1.")
+                               "(clientPortAddress and the server lines) in %1.")
                                 .arg(set->configPaths().join(u", ")));
         }
         return printClusterAddress(m_cluster, false);
     }
 
     int stop(ClusterLifecycle& lifecycle) const {
-        if (const auto error = m_options.server != 0 ? lifecycle.stopServer(m_server) : lifecycle.stop())
+        if (const auto error = m_server ? lifecycle.stopServer(m_server) : lifecycle.stop())
             return report(*error, ExitRefused);
-        return succeed(m_options.server != 0 ? tr("Stopped server %1.").arg(m_options.server)
-                                             : tr("Stopped cluster '%1'.").arg(m_cluster.name()));
+        return succeed(m_server ? tr("Stopped server %1.").arg(m_server.value)
+                                : tr("Stopped cluster '%1'.").arg(m_cluster.name()));
     }
 
     int resize(ClusterLifecycle& lifecycle) const {
@@ -116,7 +135,7 @@ private:
             printLine(tr("Added server %1.").arg(added->value));
         } else {
             if (const auto error = lifecycle.removeServer(m_server)) return report(*error, ExitRefused);
-            printLine(tr("Removed server %1.").arg(m_options.server));
+            printLine(tr("Removed server %1.").arg(m_server.value));
         }
         return printClusterAddress(m_cluster, false);
     }
@@ -139,7 +158,7 @@ private:
     int configure() const {
         if (m_options.printsJson) return failWith("--json cannot be used with a change");
         const auto set = m_cluster.servers();
-        const auto changed = set ? changeConfig(*set, {m_options.settings, m_options.removedKeys}) : set.error();
+        const auto changed = set ? m_cluster.configure({m_options.settings, m_options.removedKeys}) : set.error();
         if (!changed) return report(changed.error(), ExitBadInput);
         if (!*changed) return succeed(tr("The configuration is unchanged."));
         if (!set->ownsData) printLine(tr("Changed %1.").arg(set->configPaths().join(u", ")));
@@ -205,8 +224,27 @@ private:
 
     const Cluster m_cluster;
     const CommandLineOptions& m_options;
-    const NodeId m_server;  ///< Valid only if the options name a server.
+    NodeId m_server;  ///< Null if the command applies to the whole cluster.
 };
+
+/// Creates the cluster, with the data of a backup if the options name one.
+Result<Cluster> createCluster(const CommandLineOptions& options) {
+    ClusterPlan plan = clusterPlanOf(options);
+    if (options.restorePaths.isEmpty()) return Cluster::create(options.clusterName, plan);
+    const auto backup = readBackup(options.restorePaths, options.restoreZxid);
+    if (!backup) return backup.error();
+    plan.restoredTree = backup->tree;
+    auto out = Cluster::create(options.clusterName, plan);
+    if (!out) return out;
+    for (const Error& warning : backup->warnings)
+        printDiagnostic(translated(warning));
+    const QString summary =
+        ClusterCommand::tr("Restored %n znode(s) as of zxid %1.", nullptr, static_cast<int>(backup->tree.size()))
+            .arg(longZxidText(backup->tree.lastZxid()));
+    printDiagnostic(summary);
+    logToCluster(*out, LogEntry::Level::Info, summary);
+    return out;
+}
 
 }  // namespace
 
@@ -225,10 +263,13 @@ ClusterPlan clusterPlanOf(const CommandLineOptions& options) {
 
 int runClusterCommand(CommandLineOptions options) {
     if (options.clusterAction == ClusterAction::List) return printClusterList(options.printsJson);
-    options.settings = withStandardInput(options.settings);
-    const auto cluster = options.clusterAction == ClusterAction::Create
-                             ? Cluster::create(options.clusterName, clusterPlanOf(options))
-                             : Cluster::open(options.clusterName);
+    const auto settings = withStandardInput(options.settings);
+    if (!settings) return report(settings.error(), ExitBadInput);
+    options.settings = *settings;
+    const bool isValidName = Cluster::nameError(options.clusterName).isEmpty();
+    if (options.ignoresMissing && isValidName && !Cluster::names().contains(options.clusterName)) return 0;
+    const auto cluster =
+        options.clusterAction == ClusterAction::Create ? createCluster(options) : Cluster::open(options.clusterName);
     return cluster ? ClusterCommand(*cluster, options).run() : report(cluster.error(), ExitBadInput);
 }
 

@@ -15,6 +15,8 @@
 #include "engine/server/control/apache_installation.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 #include "engine/trace/command/tokens.h"
+#include "engine/zookeeper/tree/acl_text.h"
+#include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
 
@@ -109,6 +111,8 @@ private:
     /// Adds a subcommand of `cluster`. All except `list` take the cluster's name.
     cli::Command addAction(ClusterAction action, const char* name, const char* group, const char* description,
                            const char* examples);
+    OptionValue serverId() { return integer(m_options.server, sim::Bounds<int>{1, NodeId::MaxTraceableId}); }
+    OptionValue serverIdOrLeader();
     void addEnsembleOptions(cli::Command app, bool includesSimulator);
     void addSettingOptions(cli::Command app);
     void addAppearanceOptions(cli::Command app, bool includesTheme);
@@ -117,6 +121,7 @@ private:
     void addExport();
     void addLifecycleActions();
     void addOtherActions();
+    void addZnodeActions();
 
     bool given(const char* name) const { return m_line.selected().valueOf(name).has_value(); }
     /// Rejects each of the options. `context` completes the sentence "--seed cannot be used with ...".
@@ -125,6 +130,7 @@ private:
     void checkSubcommand();
     void checkEnsemble();
     void checkRun() const;
+    void checkZnode();
     void checkFiles();
     std::string complete(const QStringList& words) const;
 
@@ -147,6 +153,7 @@ private:
                                "~/.local/share/quorumscope/clusters.") +
                        ExitCodesHelp);
     std::map<cli::Command, ClusterAction> m_actions;
+    std::map<cli::Command, ZnodeAction> m_znodeActions;
     CommandLineOptions m_options;
     QString m_backend = u"sim"_s;
     QString m_protocol = u"zab"_s;
@@ -157,6 +164,7 @@ ArgumentParser::ArgumentParser() {
     addWindowOptions();
     addLifecycleActions();
     addOtherActions();
+    addZnodeActions();
     addRun();
     addExport();
     const cli::Command connect = addCommand("connect", "Inspect a running ZooKeeper ensemble in a window",
@@ -188,11 +196,18 @@ cli::Command ArgumentParser::addAction(ClusterAction action, const char* name, c
     if (action == ClusterAction::Create || action == ClusterAction::Start)
         app.addOption("--owner", "PID", "If this command starts the cluster, stop it when process PID exits",
                       integer(m_options.ownerPid, sim::Bounds<qint64>{1, std::numeric_limits<int>::max()}));
-    if (action == ClusterAction::Start || action == ClusterAction::Stop || action == ClusterAction::Restart ||
-        action == ClusterAction::Logs)
-        app.addOption("SERVER", "", "ID of one server (default: all)",
-                      integer(m_options.server, sim::Bounds<int>{1, NodeId::MaxTraceableId}));
+    if (action == ClusterAction::Start || action == ClusterAction::Logs)
+        app.addOption("SERVER", "", "ID of one server (default: all)", serverId());
+    if (action == ClusterAction::Stop || action == ClusterAction::Restart)
+        app.addOption("SERVER", "", "ID of one server, or leader (default: all)", serverIdOrLeader());
     return app;
+}
+
+OptionValue ArgumentParser::serverIdOrLeader() {
+    const OptionValue id = serverId();
+    return {
+        [this, id](const std::string& text) { return (m_options.selectsLeader = text == "leader") || id.store(text); },
+        id.expected + ", or leader"};
 }
 
 void ArgumentParser::addEnsembleOptions(cli::Command app, bool includesSimulator) {
@@ -344,13 +359,28 @@ void ArgumentParser::addLifecycleActions() {
                   "  quorumscope cluster create demo --start\n"
                   "  quorumscope cluster create big --servers 5 --observers 2 --set tickTime=500\n"
                   "  quorumscope cluster create real --apache /opt/apache-zookeeper-3.8.0-bin\n"
-                  "  quorumscope cluster create kafka --from-configs ~/kafka/config\n\n"
+                  "  quorumscope cluster create kafka --from-configs ~/kafka/config\n"
+                  "  quorumscope cluster create copy --restore backup/data --zxid 0x100000005\n\n"
                   "Without --port, the cluster gets the first free ports from 2181 on that no other\n"
                   "cluster has. \"--set -\" reads settings from standard input, which keeps secrets\n"
                   "off the command line.");
     create.addFlag("--start", "Start the cluster and print its connect string", m_options.startsCluster);
     create.addOption("--from-configs", "DIR", "Use the existing ZooKeeper configuration files in DIR, or one file",
                      fileName(m_options.existingConfigs));
+    const cli::Option restore =
+        create
+            .addOption("--restore", "PATH",
+                       "Start from a snapshot file or a server's data directory, which is only read. Repeat the option "
+                       "to add a separate dataLogDir",
+                       appendedTo(m_options.restorePaths))
+            .repeatable();
+    const auto zxid = [this](const QString& text) {
+        return (m_options.restoreZxid = parseZxid(text.toStdString())).has_value();
+    };
+    create
+        .addOption("--zxid", "ZXID", "With --restore: the last transaction to restore (default: the newest)",
+                   storedBy(zxid, u"a zxid such as 1:5 or 0x100000005"_s))
+        .needs(restore);
     create.addFlag("--skip-port-check", "Create the cluster even if its client ports are in use",
                    m_options.skipsPortCheck);
     addEnsembleOptions(create, false);
@@ -361,7 +391,7 @@ void ArgumentParser::addLifecycleActions() {
               "  quorumscope cluster stop demo\n  quorumscope cluster stop demo 2");
     const cli::Command restart =
         addAction(Restart, "restart", Group, "Restart a running cluster or one server",
-                  "  quorumscope cluster restart demo --rolling\n  quorumscope cluster restart demo 2");
+                  "  quorumscope cluster restart demo --rolling\n  quorumscope cluster restart demo leader");
     restart.addFlag("--rolling", "Restart one server at a time, the leader last, without losing the quorum",
                     m_options.isRolling);
     const cli::Command add =
@@ -375,10 +405,7 @@ void ArgumentParser::addLifecycleActions() {
         addAction(RemoveServer, "remove-server", Group, "Remove a server from a running cluster, and delete its data",
                   "  quorumscope cluster remove-server demo 4\n\n"
                   "At least two voters must remain. Removing the leader causes an election.");
-    remove
-        .addOption("SERVER", "", "ID of the server",
-                   integer(m_options.server, sim::Bounds<int>{1, NodeId::MaxTraceableId}))
-        .required();
+    remove.addOption("SERVER", "", "ID of the server, or leader", serverIdOrLeader()).required();
     const cli::Command config =
         addAction(Config, "config", Group, "Show or change the settings in the zoo.cfg files",
                   "  quorumscope cluster config demo\n"
@@ -394,7 +421,8 @@ void ArgumentParser::addLifecycleActions() {
     config.addOption("--unset", "KEY", "Remove a setting; may be repeated", appendedTo(m_options.removedKeys))
         .repeatable();
     config.addFlag("--json", "Print JSON", m_options.printsJson);
-    addAction(Remove, "remove", Group, "Stop a cluster and delete its data", "  quorumscope cluster remove demo");
+    addAction(Remove, "remove", Group, "Stop a cluster and delete its data", "  quorumscope cluster remove demo")
+        .addFlag("--if-exists", "Succeed if there is no such cluster", m_options.ignoresMissing);
     addAction(Daemon, "daemon", "", "Start the daemon of a cluster", "");
 }
 
@@ -407,7 +435,10 @@ void ArgumentParser::addOtherActions() {
         return app;
     };
     addQuery(List, "list", "List all clusters", "  quorumscope cluster list --json");
-    addQuery(Status, "status", "Show the state of a cluster's servers", "  quorumscope cluster status demo");
+    addQuery(Status, "status", "Show the state of a cluster's servers",
+             "  quorumscope cluster status demo\n\n"
+             "The exit code is 0 if a leader and a quorum are serving, 1 if the cluster is\n"
+             "stopped or has no quorum, and 3 if an invariant was violated.");
     addQuery(Address, "address", "Print the connect string of a running cluster",
              "  zkCli.sh -server \"$(quorumscope cluster address demo)\"");
     const cli::Command logs = addQuery(Logs, "logs", "Print the logs of all servers, merged by time",
@@ -428,6 +459,76 @@ void ArgumentParser::addOtherActions() {
     const cli::Command open =
         addAction(Open, "open", Group, "Show a running cluster in the window", "  quorumscope cluster open demo");
     open.addOption("--theme", "THEME", "light or dark", oneOf(m_options.theme, {u"light"_s, u"dark"_s}));
+}
+
+void ArgumentParser::addZnodeActions() {
+    using enum ZnodeAction;
+    ZnodeOptions& out = m_options.znode;
+    const cli::Command znode = addCommand("znode", "Read and write the znodes of a cluster or any other ensemble",
+                                          std::string("  quorumscope znode create demo /app hello\n"
+                                                      "  quorumscope znode ls demo / --recursive\n"
+                                                      "  quorumscope znode get 127.0.0.1:2181 /app") +
+                                              ExitCodesHelp);
+    const auto add = [&](ZnodeAction action, const char* name, const char* help, const char* examples) {
+        const cli::Command app = znode.addCommand(name, help, std::string("Examples:\n") + examples);
+        m_znodeActions[app] = action;
+        app.addOption("ENSEMBLE", "", "Name of a running cluster, or HOST:PORT[,...][/CHROOT]", anyText(out.ensemble))
+            .required();
+        if (action != Import) app.addOption("PATH", "", "Path of the znode", anyText(out.path)).required();
+        app.addOption("--auth", "FILE", "Authenticate with the digest credentials USER:PASSWORD in FILE",
+                      fileName(out.authFile));
+        if (action != Export) app.addFlag("--json", "Print JSON", m_options.printsJson);
+        return app;
+    };
+    const auto addData = [&out](cli::Command app) {
+        const cli::Option data = app.addOption("DATA", "", "The data, as text",
+                                               storedBy([&out](const QString& text) { return out.data = text, true; }));
+        app.addOption("--file", "FILE", "Read the data from FILE, or - for standard input", fileName(out.file))
+            .excludes(data);
+    };
+    const auto addVersion = [&out](cli::Command app) {
+        return app.addOption("--if-version", "N", "Fail unless the znode has this data version",
+                             integer(out.version, sim::Bounds<int>{0, std::numeric_limits<int>::max()}));
+    };
+    add(List, "ls", "List the children of a znode",
+        "  quorumscope znode ls demo /\n  quorumscope znode ls demo /app -R")
+        .addFlag("-R,--recursive", "List the paths of the znode and its descendants, except /zookeeper",
+                 out.isRecursive);
+    add(Get, "get", "Write the exact data of a znode to standard output",
+        "  quorumscope znode get demo /app > app.bin");
+    const cli::Command set = add(Set, "set", "Replace the data of a znode",
+                                 "  quorumscope znode set demo /app hello\n"
+                                 "  quorumscope znode set demo /app --file app.bin --if-version 1");
+    addData(set);
+    addVersion(set);
+    const cli::Command create = add(Create, "create", "Create a znode, and print its path",
+                                    "  quorumscope znode create demo /app/jobs/job- first --parents --sequential");
+    addData(create);
+    create.addFlag("-p,--parents", "Also create the missing ancestors", out.createsParents);
+    const cli::Option sequential =
+        create.addFlag("-s,--sequential", "Append a sequence number to the name", out.isSequential);
+    const cli::Option ttl =
+        create.addOption("--ttl", "MS", "Delete the znode after it has been unchanged and childless for MS ms",
+                         integer(out.ttlMs, sim::Bounds<qint64>{1, tree::MaxTtlMs}));
+    create.addFlag("--container", "Delete the znode after its last child", out.isContainer)
+        .excludes(sequential)
+        .excludes(ttl);
+    const auto acl = [&out](const QString& text) { return tree::parseAcl((out.acl = text).toStdString()).has_value(); };
+    create.addOption("--acl", "ACL", "SCHEME:ID:PERMS[,...] (default: world:anyone:cdrwa)",
+                     storedBy(acl, u"an ACL such as world:anyone:r"_s));
+    const cli::Command remove =
+        add(Delete, "delete", "Delete a znode", "  quorumscope znode delete demo /app --recursive");
+    remove.addFlag("-R,--recursive", "Also delete all its descendants", out.isRecursive).excludes(addVersion(remove));
+    add(Stat, "stat", "Show the metadata of a znode", "  quorumscope znode stat demo /app --json");
+    add(Export, "export", "Save a subtree as JSON", "  quorumscope znode export demo /app app.json")
+        .addOption("FILE", "", "The file to write (default: standard output)", fileName(out.file));
+    const cli::Command load =
+        add(Import, "import", "Create the znodes of an exported subtree",
+            "  quorumscope znode import demo app.json /copy\n\n"
+            "Ephemeral znodes are skipped. A large import is not atomic, but it can be repeated.");
+    load.addOption("FILE", "", "The exported subtree, or - for standard input", fileName(out.file)).required();
+    load.addOption("PATH", "", "The new root of the subtree (default: the exported path)", anyText(out.path));
+    load.addFlag("--overwrite", "Replace the data of existing znodes instead of skipping them", out.overwrites);
 }
 
 /// Removes the arguments that CLI11 must not interpret: the program of `run` and the command of `cluster exec`.
@@ -457,6 +558,7 @@ ParsedArguments ArgumentParser::parse(QStringList arguments) try {
     checkSubcommand();
     checkEnsemble();
     checkRun();
+    checkZnode();
     checkFiles();
     return m_options;
 } catch (const UsageError& error) {
@@ -486,6 +588,7 @@ void ArgumentParser::checkSubcommand() {
     }
     out.subcommand = name == "run"       ? Subcommand::Run
                      : name == "cluster" ? Subcommand::Cluster
+                     : name == "znode"   ? Subcommand::Znode
                      : name == "connect" ? Subcommand::Connect
                      : name == "export"  ? Subcommand::Export
                                          : Subcommand::Compare;
@@ -508,7 +611,7 @@ void ArgumentParser::checkSubcommand() {
                 u"--owner requires --start"_s);
     if (given("--from-configs")) {
         forbid({"--servers", "--observers", "--protocol", "--port", "--listen", "--set", "--production-times",
-                "--skip-port-check", "--apache"},
+                "--skip-port-check", "--apache", "--restore"},
                u"--from-configs, whose files define the ensemble"_s);
     }
 }
@@ -520,6 +623,7 @@ void ArgumentParser::checkEnsemble() {
         requireThat(!out.usesTemporaryCluster, u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
         forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
     }
+    requireThat(out.protocol == Protocol::Zab || !given("--restore"), u"--restore requires --protocol zab"_s);
     if (given("--apache")) {
         requireThat(out.protocol == Protocol::Zab, u"--apache requires --protocol zab"_s);
         requireThat(out.listenAddress == QHostAddress::LocalHost,
@@ -546,6 +650,18 @@ void ArgumentParser::checkRun() const {
         forbid({"--set", "--production-times", "--apache"}, u"the simulator; add --backend local"_s);
     }
     if (m_options.scenarioPath == u"-") forbid({"--junit"}, u"standard input; use a scenario file"_s);
+}
+
+void ArgumentParser::checkZnode() {
+    if (m_options.subcommand != Subcommand::Znode) return;
+    ZnodeOptions& out = m_options.znode;
+    requireThat(m_znodeActions.contains(m_line.selected()), u"expected a subcommand; see 'quorumscope znode --help'"_s);
+    out.action = m_znodeActions.at(m_line.selected());
+    requireThat(out.action != ZnodeAction::Set || out.data || given("--file"), u"expected DATA or --file"_s);
+    if (!given("PATH")) return;
+    // The server appends the sequence number, so the name may be empty.
+    if (const char* problem = tree::validatePath(out.path.toStdString() + (out.isSequential ? "0" : "")))
+        throw UsageError{u"'%1' is not a valid path: %2"_s.arg(out.path, QLatin1String(problem))};
 }
 
 void ArgumentParser::checkFiles() {
@@ -578,8 +694,10 @@ std::string ArgumentParser::complete(const QStringList& words) const {
         for (const cli::Command each : app.visibleCommands())
             if (each.name() == word.toStdString()) app = each;
     const auto action = m_actions.find(app);
-    const bool needsCluster = action != m_actions.end() && action->second != ClusterAction::Create &&
-                              action->second != ClusterAction::List && previous.toStdString() == app.name();
+    const bool takesCluster =
+        m_znodeActions.contains(app) ||
+        (action != m_actions.end() && action->second != ClusterAction::Create && action->second != ClusterAction::List);
+    const bool needsCluster = takesCluster && previous.toStdString() == app.name();
     QStringList out;
     if (partial.startsWith(u'-')) {
         for (const std::string& option : app.visibleOptions())

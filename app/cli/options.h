@@ -9,12 +9,13 @@
 #include <string>
 #include <variant>
 
+#include "engine/base/ids.h"
 #include "engine/base/protocol.h"
 #include "engine/base/virtual_time.h"
 
 namespace qs::app {
 
-enum class Subcommand { None, Run, Cluster, Connect, Compare, Export };
+enum class Subcommand { None, Run, Cluster, Znode, Connect, Compare, Export };
 enum class ClusterAction {
     Create,
     List,
@@ -32,6 +33,25 @@ enum class ClusterAction {
     Open,
     Remove,
     Daemon
+};
+
+enum class ZnodeAction { List, Get, Set, Create, Delete, Stat, Export, Import };
+
+struct ZnodeOptions {
+    ZnodeAction action = ZnodeAction::List;
+    QString ensemble;  ///< the name of a cluster, or a connect string
+    QString path;      ///< for Import, empty selects the path that was exported
+    std::optional<QString> data;
+    QString file;      ///< the data, or the exported subtree; "-" is the standard input or output
+    QString authFile;  ///< optional file with digest credentials
+    QString acl;
+    int version = -1;  ///< the version that the znode must have, or -1 for any
+    qint64 ttlMs = 0;
+    bool isRecursive = false;
+    bool createsParents = false;
+    bool isSequential = false;
+    bool isContainer = false;
+    bool overwrites = false;
 };
 
 struct CommandLineOptions {
@@ -78,10 +98,12 @@ struct CommandLineOptions {
     QStringList settings;     ///< KEY=VALUE lines for zoo.cfg, keys to show, or "-" for the lines of standard input
     QStringList removedKeys;  ///< keys to remove from zoo.cfg
     QString existingConfigs;
-    QString apacheHome;     ///< the installation of Apache ZooKeeper, or empty for our own servers
-    QString command;        ///< the scenario command of `cluster exec`
-    QString recordingPath;  ///< the output of `cluster record`
-    qint64 ownerPid = 0;    ///< the cluster stops when this process exits
+    QStringList restorePaths;         ///< a snapshot, or the data directories of one server
+    std::optional<Zxid> restoreZxid;  ///< the last transaction to restore; defaults to the newest
+    QString apacheHome;               ///< the installation of Apache ZooKeeper, or empty for our own servers
+    QString command;                  ///< the scenario command of `cluster exec`
+    QString recordingPath;            ///< the output of `cluster record`
+    qint64 ownerPid = 0;              ///< the cluster stops when this process exits
     bool usesProductionTimeouts = false;
     bool skipsPortCheck = false;
     bool startsCluster = false;
@@ -89,6 +111,10 @@ struct CommandLineOptions {
     bool isRolling = false;
     bool follows = false;
     bool printsJson = false;
+    bool selectsLeader = false;   ///< the action applies to the current leader
+    bool ignoresMissing = false;  ///< `cluster remove --if-exists`
+
+    ZnodeOptions znode;
 };
 
 /// Help, the version or shell completions.

@@ -16,6 +16,7 @@
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
 #include "app/cli/options.h"
+#include "app/cli/znode_commands.h"
 #include "app/common/save_file.h"
 #include "app/shell/export_command.h"
 #include "app/shell/language_manager.h"
@@ -72,7 +73,8 @@ int runInTerminal(int argc, char** argv, const CommandLineOptions& options, Juni
     const QCoreApplication application(argc, argv);
     if (options.subcommand == Subcommand::Run) return runHeadless(options, junit);
     const LanguageManager language(options.language.isEmpty() ? u"en"_s : options.language);
-    return runClusterCommand(options);
+    return options.subcommand == Subcommand::Znode ? runZnodeCommand(options.znode, options.printsJson)
+                                                   : runClusterCommand(options);
 }
 
 /// Runs a comparison and writes its report.
@@ -142,12 +144,22 @@ int window(int argc, char** argv, const CommandLineOptions& options) {
     return runGuiApplication(options);
 }
 
+/// A parent may have blocked or ignored signals. That would keep this process and its children from stopping, or hide
+/// how a child has exited.
+void resetSignals() {
+    sigset_t none;
+    ::sigemptyset(&none);
+    ::sigprocmask(SIG_SETMASK, &none, nullptr);
+    std::signal(SIGCHLD, SIG_DFL);
+    std::signal(SIGPIPE, SIG_IGN);  // Writing to a closed pipe returns an error instead of killing the process.
+}
+
 int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
-    // Ignore SIGPIPE so that writing to a closed pipe returns an error instead of killing the process.
-    std::signal(SIGPIPE, SIG_IGN);
-    if (!options.reportPath.isEmpty()) return render(argc, argv, options);
-    const bool isTerminal = options.subcommand == Subcommand::Run ||
+    resetSignals();
+    const bool isTerminal = options.subcommand == Subcommand::Run || options.subcommand == Subcommand::Znode ||
                             (options.subcommand == Subcommand::Cluster && options.clusterAction != ClusterAction::Open);
+    if (!isTerminal) useBundledFonts();  // The program that `run` starts must not inherit them.
+    if (!options.reportPath.isEmpty()) return render(argc, argv, options);
     const bool opensWindow = !isTerminal && options.exportPath.isEmpty() && options.worksheetPath.isEmpty() &&
                              options.screenshotPath.isEmpty();
     if (!opensWindow && isRecordedTrace(options.scenarioPath))
@@ -175,7 +187,6 @@ int main(int argc, char** argv) {
     qs::io::prepareStandardStreams();
     escapeQtMessages();
     setApplicationInfo();
-    useBundledFonts();
     useJsonSettings();
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "app/common/plain_error.h"
+#include "engine/server/storage/names.h"
 
 namespace qs::app {
 
@@ -17,6 +18,14 @@ bool hasFile(const QDir& directory, bool (*isMatch)(std::string_view)) {
                                [isMatch](const QString& name) { return isMatch(name.toStdString()); });
 }
 
+constexpr QByteArrayView SnapshotMagic("ZKSN");
+constexpr QByteArrayView GzipMagic("\x1f\x8b");
+
+bool startsWith(const QString& path, QByteArrayView magic) {
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) && file.read(magic.size()).startsWith(magic);
+}
+
 class DataFileReader : public storage::DirectoryReader {
 public:
     explicit DataFileReader(const DirectoryContents& contents) {
@@ -24,6 +33,23 @@ public:
             if (!directory.isEmpty())
                 for (const QFileInfo& file : QDir(directory).entryInfoList(QDir::Files, QDir::Unsorted))
                     m_paths[file.fileName().toStdString()] = file.filePath();
+    }
+
+    /// Makes a snapshot with any name readable under one of ZooKeeper's names.
+    std::optional<Error> addSnapshot(const QString& path, const storage::HistoryReadOptions& options) {
+        std::string name = QFileInfo(path).fileName().toStdString();
+        if (!storage::isSnapshotName(name)) {
+            const auto nameFor = [suffix = startsWith(path, GzipMagic) ? ".gz" : ""](Zxid zxid) {
+                return storage::makeFileName(storage::SnapshotPrefix, zxid) + suffix;
+            };
+            DataFileReader alone{DirectoryContents()};
+            alone.m_paths[nameFor({})] = path;
+            const auto history = storage::readHistory(alone, options);
+            if (!history) return Error{path.toStdString(), history.error().text};
+            name = nameFor(history->keyframes.begin()->second.exactFrom);
+        }
+        m_paths[name] = path;
+        return std::nullopt;
     }
 
     Result<std::vector<std::string>> fileNames() const override {
@@ -51,7 +77,9 @@ private:
 bool isDataDirectoryPath(const QString& path) {
     const QFileInfo info(path);
     const std::string name = info.fileName().toStdString();
-    return info.isDir() || (info.isFile() && (storage::isSnapshotName(name) || storage::isLogName(name)));
+    if (!info.isFile()) return info.isDir();
+    return storage::isSnapshotName(name) || storage::isLogName(name) || startsWith(path, SnapshotMagic) ||
+           startsWith(path, GzipMagic);
 }
 
 /// Searches level by level, and stops at the first level that has data files.
@@ -86,11 +114,24 @@ std::optional<Error> DirectoryContents::search(const QString& path) {
 }
 
 Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
-                                                     const storage::HistoryReadOptions& options) {
+                                                     const storage::HistoryReadOptions& options, bool readsSiblings) {
     const auto out = std::make_shared<DirectoryContents>();
-    for (const QString& path : paths)
-        if (const auto error = out->search(path)) return *error;
-    auto history = storage::readHistory(DataFileReader(*out), options);
+    for (const QString& path : paths) {
+        const QFileInfo file(path);
+        const std::string name = file.fileName().toStdString();
+        if (!file.exists()) return plainError(tr("Cannot read %1.").arg(path));
+        const bool isAlone =
+            file.isFile() && !storage::isLogName(name) && !(readsSiblings && storage::isSnapshotName(name));
+        if (isAlone && !out->snapshotDirectory.isEmpty())
+            return plainError(tr("%1 and %2 hold the files of different servers. Open one of them.")
+                                  .arg(out->snapshotDirectory, path));
+        if (isAlone) out->snapshotDirectory = file.absoluteFilePath();
+        if (const auto error = isAlone ? std::nullopt : out->search(path)) return *error;
+    }
+    DataFileReader files(*out);
+    if (QFileInfo(out->snapshotDirectory).isFile())
+        if (const auto error = files.addSnapshot(out->snapshotDirectory, options)) return *error;
+    auto history = storage::readHistory(files, options);
     if (!history) return history.error();
     out->history = std::move(history).value();
     std::vector<trace::TxnEntry> entries;

@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-/// Returns whether the path names a directory, a snapshot or a transaction log.
+/// Returns whether the path names a directory, a transaction log, or a snapshot with any file name.
 bool isDataDirectoryPath(const QString& path);
 
 class DirectoryContents {
@@ -17,10 +17,14 @@ class DirectoryContents {
 public:
     /// Reads the files in or below `paths`, which are usually a server's dataDir and dataLogDir. Fails if they hold the
     /// files of no server or of several. This can take minutes, so do not call it on the GUI thread.
+    ///
+    /// A file with one of ZooKeeper's names stands for its directory, unless it is a snapshot and `readsSiblings` is
+    /// false. Any other file is read as a snapshot, whose zxid is that of its latest change.
     static Result<std::shared_ptr<const DirectoryContents>> read(const QStringList& paths,
-                                                                 const storage::HistoryReadOptions& options);
+                                                                 const storage::HistoryReadOptions& options,
+                                                                 bool readsSiblings = true);
 
-    QString snapshotDirectory;  ///< Empty if no snapshot was found.
+    QString snapshotDirectory;  ///< Empty if no snapshot was found. The file itself if only one snapshot was read.
     QString logDirectory;       ///< Empty if no transaction log was found.
     storage::DirectoryHistory history;
     trace::Tables tables;  ///< Entry i + 1 is history.txns[i].

@@ -19,16 +19,8 @@ constexpr std::pair<tree::ZnodeKind, const char*> Kinds[] = {{tree::ZnodeKind::P
                                                              {tree::ZnodeKind::Container, "container"},
                                                              {tree::ZnodeKind::Ttl, "ttl"}};
 
-QJsonValue dataValue(const tree::Data& data) {
-    if (!data) return QJsonValue::Null;
-    const QByteArray bytes((*data).data(), static_cast<qsizetype>(data.size()));
-    const QString text = QString::fromUtf8(bytes);
-    const bool isText = text.toUtf8() == bytes && !text.contains(QChar::Null);
-    return isText ? QJsonObject{{u"text"_s, text}} : QJsonObject{{u"base64"_s, QString::fromLatin1(bytes.toBase64())}};
-}
-
 QJsonObject znodeValue(const SubtreeZnode& znode) {
-    QJsonObject out{{u"path"_s, QString::fromStdString(znode.path)}, {u"data"_s, dataValue(znode.data)}};
+    QJsonObject out{{u"path"_s, QString::fromStdString(znode.path)}, {u"data"_s, dataJson(znode.data)}};
     if (*znode.acl != *tree::openAcl()) out[u"acl"_s] = QString::fromStdString(tree::formatAcl(*znode.acl));
     for (const auto& [kind, name] : Kinds) {
         if (kind == znode.kind && kind != tree::ZnodeKind::Persistent) out[u"kind"_s] = QString::fromLatin1(name);
@@ -130,6 +122,14 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
 }
 
 }  // namespace
+
+QJsonValue dataJson(const tree::Data& data) {
+    if (!data) return QJsonValue::Null;
+    const QByteArray bytes((*data).data(), static_cast<qsizetype>(data.size()));
+    const QString text = QString::fromUtf8(bytes);
+    const bool isText = text.toUtf8() == bytes && !text.contains(QChar::Null);
+    return isText ? QJsonObject{{u"text"_s, text}} : QJsonObject{{u"base64"_s, QString::fromLatin1(bytes.toBase64())}};
+}
 
 QByteArray serializeSubtree(const SubtreeFile& file) {
     QJsonArray znodes;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QJsonValue>
 #include <vector>
 
 #include "app/model/znodes/subtree.h"
@@ -17,6 +18,8 @@ struct SubtreeFile {
     std::vector<SubtreeZnode> znodes;  ///< Parents before children. Never empty.
 };
 
+/// Returns the value of a znode's field "data".
+QJsonValue dataJson(const tree::Data& data);
 QByteArray serializeSubtree(const SubtreeFile& file);
 /// Parses an exported subtree. On failure, the error location is "line N" for malformed JSON and "line 1" for an
 /// unsupported format or version. For other errors, the location is the invalid field, such as "root" or "znodes[3]".

@@ -1,0 +1,11 @@
+// Implements the subcommands of `quorumscope znode`.
+#pragma once
+
+#include "app/cli/options.h"
+
+namespace qs::app {
+
+/// Returns the exit code. Requires a QCoreApplication whose event loop is not running.
+int runZnodeCommand(const ZnodeOptions& options, bool printsJson);
+
+}  // namespace qs::app
