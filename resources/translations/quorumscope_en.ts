@@ -273,6 +273,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>ClusterCommand</name>
+    <message numerus="yes">
+        <source>Restored %n znode(s) as of zxid %1.</source>
+        <translation>
+            <numerusform>Restored %n znode as of zxid %1.</numerusform>
+            <numerusform>Restored %n znodes as of zxid %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ClusterList</name>
     <message numerus="yes">
         <source>%1, %n server(s)</source>

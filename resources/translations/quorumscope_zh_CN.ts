@@ -620,6 +620,37 @@
     </message>
 </context>
 <context>
+    <name>BackupText</name>
+    <message>
+        <source>the files do not contain this zxid; the nearest one is %1</source>
+        <translation>这些文件不包含该 zxid；最接近的是 %1</translation>
+    </message>
+    <message>
+        <source>to restore what is readable, add --zxid %1</source>
+        <translation>要恢复可读的部分，请加上 --zxid %1</translation>
+    </message>
+    <message>
+        <source>the tree after zxid %1 is unknown, because no snapshot precedes it</source>
+        <translation>zxid %1 之后的树未知，因为它之前没有快照</translation>
+    </message>
+    <message>
+        <source>transactions before zxid %1 are missing</source>
+        <translation>zxid %1 之前的部分事务缺失</translation>
+    </message>
+    <message>
+        <source>the tree after zxid %1 does not match the digest that the server logged</source>
+        <translation>zxid %1 之后的树与服务器记录的摘要不一致</translation>
+    </message>
+    <message>
+        <source>the snapshot also contains some changes after zxid %1</source>
+        <translation>该快照还包含 zxid %1 之后的部分变更</translation>
+    </message>
+    <message>
+        <source>there are no transaction logs, so any writes after zxid %1 are missing; add the server&apos;s dataLogDir with another --restore</source>
+        <translation>没有事务日志，因此不包含 zxid %1 之后的任何写入；请再用一个 --restore 添加该服务器的 dataLogDir</translation>
+    </message>
+</context>
+<context>
     <name>BallotGrid</name>
     <message>
         <source>Acceptor votes by ballot</source>
@@ -3628,10 +3659,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>已保存 %1。</translation>
     </message>
     <message>
-        <source>To accept only local connections, set the client address to 127.0.0.1 (clientPortAddress) in %1.</source>
-        <translation>若只接受本机连接，请在 %1 中将客户端地址（clientPortAddress）设为 127.0.0.1。</translation>
-    </message>
-    <message>
         <source>Removed cluster &apos;%1&apos;. Your own files were kept: %2</source>
         <translation>已删除集群“%1”。已保留你自己的文件：%2</translation>
     </message>
@@ -3646,6 +3673,18 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Removed server %1.</source>
         <translation>已移除服务器 %1。</translation>
+    </message>
+    <message>
+        <source>cluster &apos;%1&apos; has no leader</source>
+        <translation>集群“%1”没有 Leader</translation>
+    </message>
+    <message>
+        <source>To accept only local connections, set the client address to 127.0.0.1 (clientPortAddress and the server lines) in %1.</source>
+        <translation>要只接受本机连接，请在 %1 中将客户端地址（clientPortAddress 和各 server 行）设为 127.0.0.1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %n znode(s) as of zxid %1.</source>
+        <translation><numerusform>已恢复 %n 个 znode，截至 zxid %1。</numerusform></translation>
     </message>
 </context>
 <context>
@@ -3771,6 +3810,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>another command has removed server %1</source>
         <translation>服务器 %1 已被另一条命令移除</translation>
+    </message>
+    <message>
+        <source>%1; the cluster is serving without this server</source>
+        <translation>%1；集群正在提供服务，但不含该服务器</translation>
     </message>
 </context>
 <context>
@@ -7622,6 +7665,30 @@ Select one of the last two items in the Partition menu.</source>
         <source>It may be wrong, because earlier transactions are missing.</source>
         <translation>它可能有误，因为缺少更早的事务。</translation>
     </message>
+    <message>
+        <source>E&amp;xport subtree...</source>
+        <translation>导出子树(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>Export %1</source>
+        <translation>导出 %1</translation>
+    </message>
+    <message>
+        <source>Exported znodes (*.json)</source>
+        <translation>导出的 znode (*.json)</translation>
+    </message>
+    <message>
+        <source>Export failed</source>
+        <translation>导出失败</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Writing %1</source>
+        <translation>正在写入 %1</translation>
+    </message>
 </context>
 <context>
     <name>HistoryBar</name>
@@ -9204,6 +9271,30 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Apache ZooKeeper folder</source>
         <translation>Apache ZooKeeper 文件夹(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Optional snapshot or data directory</source>
+        <translation>快照或数据目录（可选）</translation>
+    </message>
+    <message>
+        <source>The newest transaction</source>
+        <translation>最新的事务</translation>
+    </message>
+    <message>
+        <source>Choose &amp;file...</source>
+        <translation>选择文件(&amp;F)...</translation>
+    </message>
+    <message>
+        <source>Snapshot or transaction log</source>
+        <translation>快照或事务日志</translation>
+    </message>
+    <message>
+        <source>Res&amp;tore from</source>
+        <translation>恢复来源(&amp;T)</translation>
+    </message>
+    <message>
+        <source>As of z&amp;xid</source>
+        <translation>截至 zxid(&amp;X)</translation>
     </message>
 </context>
 <context>
@@ -13314,6 +13405,17 @@ token (czxid) %4</source>
     <message>
         <source>Was notified of a change. Its later reads were not recorded.</source>
         <translation>已收到变更通知。其后的读取未被记录。</translation>
+    </message>
+</context>
+<context>
+    <name>Rejection</name>
+    <message>
+        <source>another client has modified the znode</source>
+        <translation>该 znode 已被其他客户端修改</translation>
+    </message>
+    <message>
+        <source>the parent %1 does not exist</source>
+        <translation>父节点 %1 不存在</translation>
     </message>
 </context>
 <context>
@@ -18463,14 +18565,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 </context>
 <context>
     <name>WriteBatch</name>
-    <message>
-        <source>another client has modified the znode</source>
-        <translation>该 znode 已被其他客户端修改</translation>
-    </message>
-    <message>
-        <source>the parent %1 does not exist</source>
-        <translation>父节点 %1 不存在</translation>
-    </message>
     <message>
         <source>the rest of &quot;%1&quot;</source>
         <translation>“%1”的剩余部分</translation>

@@ -60,6 +60,8 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
                            std::max(preferredPort, Cluster::suggestPort(m_voters->value(), preferredPort, m_closing)))),
       m_settings(named(new QPlainTextEdit, u"clusterSettings"_s)),
       m_production(named(new QCheckBox(tr("Production t&imeouts")), u"clusterProduction"_s)),
+      m_backup(named(new QLineEdit, u"clusterBackup"_s)),
+      m_backupZxid(named(new QLineEdit, u"clusterBackupZxid"_s)),
       m_existing(named(new QLineEdit, u"clusterExisting"_s)),
       m_background(named(new QCheckBox(tr("&Keep running when this window closes")), u"clusterKeep"_s)),
       m_command(named(new CodeSnippetBox, u"newClusterCommand"_s)),
@@ -79,6 +81,8 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     m_production->setToolTip(tr(
         "Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable "
         "for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
+    m_backup->setPlaceholderText(tr("Optional snapshot or data directory"));
+    m_backupZxid->setPlaceholderText(tr("The newest transaction"));
     m_existing->setPlaceholderText(tr("Optional folder with your own files"));
     m_background->setChecked(keepsClustersRunning());
     m_name->setMaxLength(MaxTypedLength);
@@ -87,7 +91,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     colors.setColor(QPalette::WindowText, themeOf(colors).statusError);
     m_error->setPalette(colors);
     createForm();
-    for (QLineEdit* field : {m_name, m_apacheHome, m_existing})
+    for (QLineEdit* field : {m_name, m_apacheHome, m_backup, m_backupZxid, m_existing})
         connect(field, &QLineEdit::textChanged, this, &NewClusterDialog::refresh);
     for (QSpinBox* box : {m_voters, m_observers, m_port})
         connect(box, &QSpinBox::valueChanged, this, &NewClusterDialog::refresh);
@@ -100,6 +104,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
 
 void NewClusterDialog::createForm() {
     QLayout* existing = withBrowseButton(m_existing, tr("&Browse..."), tr("Configuration folder"));
+    QLayout* backup = withBrowseButton(m_backup, tr("Choose &file..."), tr("Snapshot or transaction log"), true);
     m_apacheRow = withBrowseButton(m_apacheHome, tr("Bro&wse..."), m_apacheHome->accessibleName());
     QFormLayout* form = m_form = new QFormLayout;
     form->addRow(tr("&Name"), m_name);
@@ -110,13 +115,17 @@ void NewClusterDialog::createForm() {
     form->addRow(tr("First client &port"), m_port);
     form->addRow(tr("Extra &zoo.cfg lines"), m_settings);
     form->addRow({}, m_production);
+    form->addRow(tr("Res&tore from"), backup);
+    form->addRow(tr("As of z&xid"), m_backupZxid);
     form->addRow(tr("&Existing zoo.cfg files"), existing);
     form->addRow({}, m_background);
     qobject_cast<QLabel*>(form->labelForField(existing))->setBuddy(m_existing);
     qobject_cast<QLabel*>(form->labelForField(m_apacheRow))->setBuddy(m_apacheHome);
+    qobject_cast<QLabel*>(form->labelForField(backup))->setBuddy(m_backup);
+    m_backup->setAccessibleName(m_backup->placeholderText());
     m_existing->setAccessibleName(m_existing->placeholderText());
     for (QWidget* field :
-         std::initializer_list<QWidget*>{m_name, m_protocol, m_voters, m_observers, m_port, m_settings})
+         std::initializer_list<QWidget*>{m_name, m_protocol, m_voters, m_observers, m_port, m_settings, m_backupZxid})
         field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
     QDialogButtonBox* buttons = makeDialogButtons(this);
     m_create = named(buttons->addButton(tr("Create and &start"), QDialogButtonBox::AcceptRole), u"createCluster"_s);
@@ -124,16 +133,17 @@ void NewClusterDialog::createForm() {
     vbox(this, {form, m_command, m_error, buttons});
 }
 
-QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title) {
+QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title,
+                                            bool picksFile) {
     auto* browse = new QPushButton(buttonText);
     browse->setAutoDefault(false);
-    connect(browse, &QPushButton::clicked, this, [this, field, title] {
+    connect(browse, &QPushButton::clicked, this, [this, field, title, picksFile] {
         // QFileDialog::getExistingDirectory() is unsafe here. It creates its dialog on the stack, and the parent may be
         // deleted while that dialog is open.
         auto* dialog = new QFileDialog(this, title, field->text());
         dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setFileMode(QFileDialog::Directory);
-        dialog->setOption(QFileDialog::ShowDirsOnly);
+        dialog->setFileMode(picksFile ? QFileDialog::ExistingFile : QFileDialog::Directory);
+        dialog->setOption(QFileDialog::ShowDirsOnly, !picksFile);
         connect(dialog, &QFileDialog::fileSelected, field, &QLineEdit::setText);
         dialog->open();
     });
@@ -157,6 +167,10 @@ QStringList NewClusterDialog::arguments() const {
     if (m_observers->value() != 0) out << u"--observers"_s << QString::number(m_observers->value());
     out << u"--port"_s << QString::number(m_port->value());
     if (m_production->isChecked()) out << u"--production-times"_s;
+    if (const QString backup = folderIn(*m_backup); !backup.isEmpty() && m_protocol->currentIndex() != OwnMultiPaxos) {
+        out << u"--restore"_s << backup;
+        if (const QString zxid = m_backupZxid->text().trimmed(); !zxid.isEmpty()) out << u"--zxid"_s << zxid;
+    }
     for (const QString& line : m_settings->toPlainText().split(u'\n'))
         if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) out << u"--set"_s << line.trimmed();
     return out;
@@ -180,6 +194,8 @@ void NewClusterDialog::refresh() {
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_protocol, m_voters, m_observers, m_port, m_settings, m_production})
         field->setEnabled(m_existing->text().trimmed().isEmpty());
+    m_backup->setEnabled(m_existing->text().trimmed().isEmpty() && m_protocol->currentIndex() != OwnMultiPaxos);
+    m_form->setRowVisible(m_backupZxid, m_backup->isEnabledTo(this) && !folderIn(*m_backup).isEmpty());
     const QString problem = validationError();
     m_error->setWrappedText(problem);
     m_create->setEnabled(problem.isEmpty() && !m_isCreating);

@@ -31,8 +31,9 @@ public:
 
 private:
     void createForm();
-    /// Returns a row with `field` and a button that fills it with a folder.
-    QLayout* withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title);
+    /// Returns a row with `field` and a button that fills it with a folder, or with a file if `picksFile` is true.
+    QLayout* withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title,
+                              bool picksFile = false);
     bool usesApache() const;
     QString validationError() const;
     void refresh();
@@ -46,6 +47,8 @@ private:
     QSpinBox* m_port;
     QPlainTextEdit* m_settings;
     QCheckBox* m_production;
+    QLineEdit* m_backup;
+    QLineEdit* m_backupZxid;
     QLineEdit* m_existing;
     QCheckBox* m_background;
     CodeSnippetBox* m_command;

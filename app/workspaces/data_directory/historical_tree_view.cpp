@@ -2,15 +2,22 @@
 
 #include <QCheckBox>
 #include <QHeaderView>
+#include <QMessageBox>
+#include <QPushButton>
 #include <QShortcut>
 #include <QSplitter>
 #include <QTabWidget>
 #include <QToolButton>
 #include <QTreeView>
 
+#include "app/common/plain_text.h"
+#include "app/common/save_file.h"
 #include "app/model/store/znode_text.h"
+#include "app/model/znodes/subtree_file.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/widgets/background_task.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/file_dialog.h"
 #include "app/views/znodes/browser/history_model.h"
 #include "app/views/znodes/browser/path_bar.h"
 #include "app/views/znodes/browser/stat_view.h"
@@ -32,7 +39,8 @@ HistoricalTreeView::HistoricalTreeView(DirectoryContentsPtr contents, QWidget* p
       m_details(named(new QTabWidget(this), u"znodeDetails"_s)),
       m_data(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
-      m_history(new HistoryModel(m_contents->tables, this)) {
+      m_history(new HistoryModel(m_contents->tables, this)),
+      m_export(named(new QPushButton(tr("E&xport subtree..."), this), u"exportSubtree"_s)) {
     m_data->setReadOnly(tr("A data directory is opened read-only."));
     m_details->setDocumentMode(true);
     m_details->addTab(m_data, tr("&Data"));
@@ -50,8 +58,9 @@ HistoricalTreeView::HistoricalTreeView(DirectoryContentsPtr contents, QWidget* p
     splitter->setChildrenCollapsible(false);
     splitter->setHandleWidth(8);
     splitter->setSizes({2000, 4000});
-    vbox(this, NoMargins, {m_position, {splitter, 1}});
+    vbox(this, NoMargins, {hbox({{m_position, 1}, m_export}), {splitter, 1}});
 
+    connect(m_export, &QPushButton::clicked, this, &HistoricalTreeView::promptForExport);
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
     connect(new QShortcut(QKeySequence(u"Ctrl+L"_s), this), &QShortcut::activated, this, [this] {
         m_pathBar->selectAll();
@@ -135,10 +144,29 @@ void HistoricalTreeView::selectPath(const std::string& path) {
     showDetails();
 }
 
+void HistoricalTreeView::promptForExport() {
+    const QString path = QString::fromStdString(m_path);
+    const QString name = path == u"/" ? u"znodes"_s : path.section(u'/', -1);
+    const QString file =
+        FileDialog(this, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s).getFileName();
+    if (!file.isEmpty()) exportTo(file);
+}
+
+void HistoricalTreeView::exportTo(const QString& file) {
+    const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const BackgroundTask::Progress&) {
+        const QString problem = saveFile(file, serializeSubtree({path, tree.lastZxid(), subtreeOf(tree, path)}));
+        return [this, problem] {
+            if (!problem.isEmpty()) QMessageBox::warning(this, tr("Export failed"), problem);
+        };
+    };
+    (new BackgroundTask(tr("Export"), tr("Writing %1").arg(abbreviated(file)), *this, save))->setParent(this);
+}
+
 void HistoricalTreeView::showDetails() {
     const bool isKnown = m_result.result() && m_result.result()->state;
     const tree::Znode* znode = isKnown ? m_tree->source().find(m_path) : nullptr;
     m_pathBar->showPath(QString::fromStdString(m_path));
+    m_export->setEnabled(znode && !isReservedPath(m_path));
     m_data->setHistoricalZnode(m_path, znode);
     m_details->setTabEnabled(m_details->indexOf(m_data), isKnown || !m_result.result());
     m_stat->setZnode(isKnown ? m_path : std::string(), znode);

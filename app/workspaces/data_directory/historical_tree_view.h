@@ -7,6 +7,7 @@
 #include "app/views/znodes/editor/latest_async_result.h"
 
 class QLabel;
+class QPushButton;
 class QTabWidget;
 
 namespace qs::app {
@@ -27,6 +28,8 @@ public:
     /// Selects a znode. Its history is shown even if it does not exist in this tree.
     void selectPath(const std::string& path);
     const std::string& selectedPath() const { return m_path; }
+    /// Saves the selected znode and its descendants, as they are in the shown tree. See subtree_file.md.
+    void exportTo(const QString& file);
 
 signals:
     void zxidActivated(qs::Zxid zxid);
@@ -39,6 +42,7 @@ private:
     };
 
     QWidget* createHistoryPage();
+    void promptForExport();
     void showResult();
     void showDetails();
 
@@ -52,6 +56,7 @@ private:
     ZnodeEditor* m_data;
     StatView* m_stat;
     HistoryModel* m_history;
+    QPushButton* m_export;
 };
 
 }  // namespace qs::app

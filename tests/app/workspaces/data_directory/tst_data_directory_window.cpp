@@ -8,9 +8,11 @@
 #include <QTreeView>
 
 #include "app/common/save_file.h"
+#include "app/model/znodes/subtree_file.h"
 #include "app/views/znodes/browser/history_model.h"
 #include "app/views/znodes/browser/path_bar.h"
 #include "app/workspaces/data_directory/data_directory_window.h"
+#include "app/workspaces/data_directory/historical_tree_view.h"
 #include "tests/support/data_files.h"
 #include "tests/support/temporary_settings.h"
 
@@ -59,6 +61,26 @@ private slots:
         QVERIFY(part<QTableView>("directoryTxns")->model()->rowCount() < 2000);
         QTest::keyClicks(part<QLineEdit>("goToZxid"), u"0x100000007\r"_s);
         QTRY_VERIFY(position().contains(u"1:7 "));
+    }
+
+    void exportsASubtreeAsOfAZxid() {
+        test::DataFiles server;
+        server.writeUpTo(9);
+        server.add(tree::DeleteTxn{"/a"});
+        save(server, {}, {});
+        open();
+        QTRY_VERIFY(position().contains(u"1:10"));
+        m_window->goToZxid(Zxid::of(Epoch{1}, 9));
+        QTRY_VERIFY(position().contains(u"1:9 "));
+        auto* view = m_window->findChild<HistoricalTreeView*>();
+        view->selectPath("/a");
+        QFile file(m_directory->filePath(u"a.json"_s));
+        view->exportTo(file.fileName());
+        QTRY_VERIFY(file.exists());
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const SubtreeFile exported = parseSubtree(file.readAll()).value();
+        QCOMPARE(exported.rootPath, "/a");
+        QCOMPARE(exported.zxid.counter(), 9U);
     }
 
     void explainsWhatIsMissing() {
