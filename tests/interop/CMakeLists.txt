@@ -64,9 +64,14 @@ qs_interop_tests("interop;zookeeper" quorumscope apache)
 qs_interop_tests("interop;full" quorumscope apache_faults apache_scenarios)
 qs_interop_tests("interop;full" quorumscope-replica burst burst_multipaxos)
 
-# These tests use only the subcommands "run" and "cluster".
+qs_interop_tests(interop quorumscope znode cluster_repair cluster_environment interrupted_changes)
+qs_interop_tests("interop;zookeeper" quorumscope cluster_restore)
+qs_interop_tests("interop;full" quorumscope apache_interrupted_changes cluster_environment_multipaxos examples)
+
+# These tests use only the subcommands "run", "cluster" and "znode".
 set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
-             external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios)
+             external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
+             cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes)
 get_property(tests DIRECTORY PROPERTY TESTS)
 list(JOIN headless "|" headless)
 list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos)?$")
@@ -79,6 +84,7 @@ qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}
 # main thread misses the moment between two lock holders.
 set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients interop_kazoo_suite
                      interop_kazoo_suite_multipaxos PROPERTIES RUN_SERIAL ON)
+set_tests_properties(interop_examples PROPERTIES RUN_SERIAL ON)  # The examples use fixed ports.
 
 # qs_release_tests(NAME RELEASE...) runs test_NAME.py against a minimal system of each Debian release. Requires root.
 function(qs_release_tests name)

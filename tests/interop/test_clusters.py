@@ -10,17 +10,15 @@ import signal
 import socket
 import subprocess
 import sys
-import tempfile
 import textwrap
 import threading
-import unittest
 
 from kazoo.exceptions import ConnectionLoss, OperationTimeoutError
 
-from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, free_block, main, require, servers_of
+from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, main, require, servers_of
 from kazoo_clients import client, stop
+from named_cluster import ClusterCase
 from window import Window
-
 
 
 def needs_zab(test):
@@ -28,25 +26,7 @@ def needs_zab(test):
     return test if PROTOCOL == "zab" else None
 
 
-class Case(unittest.TestCase):
-    def setUp(self):
-        self.home = self.enterContext(tempfile.TemporaryDirectory(prefix="clusters-"))
-        self.cluster = Cluster(self.home, "demo")
-        self.addCleanup(self.cluster, "stop")
-        self.port = free_block(7)
-
-    def create(self, *arguments):
-        return self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, "--start", "--owner", os.getpid(),
-                               *arguments)
-
-    def refused(self, status, reason, *arguments, cluster=None):
-        done = (cluster or self.cluster)(*arguments)
-        self.assertEqual((done.returncode, done.stdout), (status, ""), (arguments, done.stderr))
-        self.assertIn(reason, done.stderr)
-
-    def states(self):
-        return [server["state"] for server in self.cluster.servers()]
-
+class Case(ClusterCase):
     def play(self, text, *arguments):
         scenario = pathlib.Path(self.home, "test.scenario")
         scenario.write_text("ensemble %s replicas=3\n%s" % (PROTOCOL, text))
@@ -177,6 +157,20 @@ class Subcommands(Case):
         window.shows("endServers", "The servers of demo will stop")
         window.process.kill()
         require(lambda: not servers_of(self.home), "the cluster stops with the GUI")
+
+    @needs_zab
+    def test_gui_restores_a_backup(self):
+        self.create()
+        self.znode("create", "/kept", "value")
+        leader = next(server["id"] for server in self.cluster.servers() if server["role"] == "leading")
+        self.cluster.ok("stop")
+        copy = Cluster(self.home, "copy")
+        self.addCleanup(copy, "stop")
+        window = Window(self, self.cluster.environment, "--port", str(self.port + 20))
+        window.send("@tab clusters", "@click newCluster", "@type clusterName copy",
+                    "@type clusterBackup %s/%d/data" % (self.cluster.directory, leader), "@click createCluster")
+        window.shows("clusterSummary", "3 of 3 serving")
+        self.assertEqual(self.znode("get", "/kept", cluster=copy), b"value")
 
     def test_background_cluster_outlives_gui(self):
         self.cluster.ok("create", "--port", self.port)

@@ -1,6 +1,7 @@
 """Tests a local cluster through `quorumscope run - --cluster`: injects faults, clears them, restarts the cluster,
 and checks that no process is left behind."""
 
+import ctypes
 import os
 import re
 import shutil
@@ -200,14 +201,17 @@ class Local(unittest.TestCase):
         with self.ensemble() as local:
             local.serving()
             hung = servers_of(self.folder)[0]
-            os.kill(hung, signal.SIGSTOP)  # quorumscope does not know that this server is frozen
+            # Unlike SIGSTOP, a debugger suspends the server without quorumscope knowing.
+            ptrace, attach, detach = ctypes.CDLL(None).ptrace, 16, 17
+            self.assertEqual(ptrace(attach, hung, None, None), 0)
+            os.waitpid(hung, 0)
             begin = time.monotonic()
             local.send("delay all<->all 1ms")
             local.send("status")
             self.assertRegex(local.line(), "error [123] has not executed the command yet")
             self.assertRegex(local.line(), "ok 1 ", "responses arrive in command order")
             self.assertGreater(time.monotonic() - begin, 2)
-            os.kill(hung, signal.SIGCONT)
+            ptrace(detach, hung, None, None)
             self.assertEqual(local.execute("delay all<->all 2ms"), "ok delayed")
             local.ok("freeze 2")
             # A command that waited for server 2 would fail with the error above, because the server stays frozen.

@@ -1,0 +1,136 @@
+"""Runs the examples of `quorumscope cluster` and `quorumscope znode` in --help and in the guide, as a shell would, and
+checks their effects. An example without an entry in EFFECTS fails the test."""
+
+import os
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+
+from harness import DEADLINE, PROGRAM, main
+from kazoo_clients import client, stop
+
+GUIDE = pathlib.Path(__file__).resolve().parents[2] / "resources" / "guide"
+# These examples open a window, which test_clusters.py covers.
+WINDOWS = re.compile(r"quorumscope cluster open ")
+
+# The shell functions that the table uses. Every example except `cluster create` starts with the running cluster "demo",
+# which has the znode /app with the data "old".
+PRELUDE = r"""
+q() { quorumscope "$@"; }
+status() { q cluster status "${1:-demo}" 2>&1 || true; }
+shows() { status "${2:-demo}" | grep -Eq "$1"; }
+serving() { [ "$(status "${2:-demo}" | grep -c ' serving ')" = "$1" ]; }
+pids() { status | awk '/ serving / { print $5 }'; }
+restarted() { serving 3 && [ "$(pids | grep -cvxFf before)" = "$1" ]; }
+has() { [ "$(q znode get "${3:-demo}" "$1")" = "$2" ]; }
+http() { python3 -c 'import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read())' "http://127.0.0.1:$1" | grep -q "$2"; }
+old() {
+    q cluster create old --start && q znode create old /app old
+    for value in 1 2 3; do q znode set old /app new; done
+    q cluster stop old && mkdir backup && cp -r "$QUORUMSCOPE_HOME/clusters/old/1/data" backup && q cluster remove old
+}
+"""
+# A pattern for the example after "quorumscope ", the commands that prepare for it, and those that check its effect.
+# The file "out" holds its output.
+EFFECTS = [
+    (r"cluster create (demo|multipaxos --protocol multipaxos|class --listen 0.0.0.0) --start", "",
+     "serving 3 $(ls $QUORUMSCOPE_HOME/clusters)"),
+    (r"cluster create demo --set admin.enableServer=true --set metricsProvider.httpPort=7000 --start", "",
+     "http 8080/commands/monitor znode_count && http 7000/metrics znode_count"),
+    (r"cluster create big .*", "", "q cluster start big && serving 7 big && q cluster config big | grep -qx tickTime=500"),
+    (r"cluster create (real|other) .*--apache.*", "",
+     "name=$(ls $QUORUMSCOPE_HOME/clusters) && q cluster start $name && shows 'Apache ZooKeeper 3' $name"),
+    (r"cluster create kafka .*",
+     "mkdir -p kafka/config && printf 'dataDir=%s/data\\nclientPort=2181\\n' $PWD > kafka/config/zookeeper.properties",
+     "q cluster start kafka && serving 1 kafka"),
+    (r"cluster create copy --restore backup/data --start", "old", "has /app new copy"),
+    (r"cluster create \w+ --restore backup/data --zxid 0x100000005", "old",
+     "name=$(ls $QUORUMSCOPE_HOME/clusters) && q cluster start $name && q znode stat $name /app | grep -x 'version = 1'"),
+    (r"cluster start \w+", "q cluster stop demo", "serving 3"),
+    (r"cluster start demo 2", "q cluster stop demo 2", "serving 3"),
+    (r"cluster stop demo", "", "shows 'State: +stopped'"),
+    (r"cluster stop demo 2", "", "shows '^2 +stopped'"),
+    (r"cluster restart demo --rolling", "pids > before", "restarted 3"),
+    (r"cluster restart demo leader", "pids > before", "q cluster start demo && restarted 1"),
+    (r"cluster add-server demo", "", "shows '^4 +serving +following'"),
+    (r"cluster add-server demo --observer", "", "shows '^4 +serving +observing'"),
+    (r"cluster remove-server demo 4", "q cluster add-server demo", "! shows '^4 '"),
+    (r"cluster remove demo", "", "shows 'no cluster is named'"),
+    (r"cluster config demo( tickTime)?", "", "grep -x tickTime=500 out"),
+    (r"cluster config demo maxSessionTimeout=60000", "", "q cluster config demo | grep -x maxSessionTimeout=60000"),
+    (r"cluster config demo metricsProvider.httpPort=7000 .*", "", "q cluster restart demo && http 7002/metrics znode_count"),
+    (r"cluster config demo admin.serverPort=8080 .*", "", "q cluster restart demo && http 8082/commands/ruok ruok"),
+    (r"cluster list --json", "", "grep '\"name\": \"demo\"' out"),
+    (r"cluster status demo", "", "grep leading out"),
+    (r"cluster logs demo (2|--follow)", "", "grep 'server 2' out"),
+    (r"cluster exec \w+ kill leader", "", "shows ' stopped '"),
+    (r"cluster exec demo freeze 2", "", "shows '^2 +frozen'"),
+    (r"cluster exec demo 'cut 1<->2'", "", "shows 'cut 1->2' && shows 'cut 2->1'"),
+    (r"cluster exec demo heal all", "q cluster exec demo 'cut 1->2'", "! shows Faults"),
+    (r"cluster exec demo expire client python3", "", "grep -i expir out"),
+    (r"cluster exec demo help", "", "grep freeze out"),
+    (r"cluster record demo failover.qsrec", "", "test -s failover.qsrec"),
+    (r"znode create demo /app hello", "q znode delete demo /app", "has /app hello"),
+    (r"znode create demo /app/jobs/job- .*", "", "has /app/jobs/job-0000000000 first"),
+    (r"znode ls demo .*", "", "grep app out"),
+    (r"znode get 127.0.0.1:2181 /app", "", "grep -x old out"),
+    (r"znode get demo /app > app.bin", "", "printf old | cmp - app.bin"),
+    (r"znode set demo /app hello", "", "has /app hello"),
+    (r"znode set demo /app --file app.bin --if-version 1", "q znode set demo /app x && printf new > app.bin", "has /app new"),
+    (r"znode delete demo /app --recursive", "q znode create demo /app/child", "! q znode stat demo /app"),
+    (r"znode stat demo /app --json", "", "grep '\"dataLength\": 3' out"),
+    (r"znode export demo /app app.json", "", "grep '\"text\": \"old\"' app.json"),
+    (r"znode import demo app.json /copy", "q znode export demo /app app.json", "has /copy old"),
+]
+
+
+def examples():
+    texts = [file.read_text() for file in GUIDE.glob("*/*.md")]
+    pending = [[], ["cluster"], ["znode"]]
+    while pending:
+        words = pending.pop()
+        texts.append(subprocess.check_output([PROGRAM, *words, "--help"], text=True))
+        if len(words) == 1:
+            pending += [[*words, name] for name in subprocess.check_output([PROGRAM, "--complete", *words, ""], text=True).split()]
+    found = set(re.findall(r"^ *(quorumscope (?:cluster|znode) .*)", "\n".join(texts), re.MULTILINE))
+    return sorted(line for line in found if not WINDOWS.match(line))
+
+
+class Examples(unittest.TestCase):
+    def shell(self, script):
+        done = subprocess.run(["bash", "-ec", PRELUDE + script], cwd=self.home, env=self.environment, text=True, check=False,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=DEADLINE)
+        self.assertEqual(done.returncode, 0, script + "\n" + done.stdout)
+
+    def check(self, example):
+        entries = [entry for entry in EFFECTS if re.fullmatch("quorumscope " + entry[0], example)]
+        self.assertTrue(entries, "add this example to EFFECTS")
+        _, preparation, effect = entries[0]
+        example = example.replace("/opt/apache-zookeeper-3.8.0-bin", "/usr/share/zookeeper").replace(" exec ci ", " exec demo ")
+        if not example.startswith("quorumscope cluster create "):
+            self.shell("q cluster create demo --port 2181 --start && q znode create demo /app old")
+        self.shell(preparation)
+        zk = client("127.0.0.1:2181") if "python3" in example else None
+        if "--follow" in example:
+            example = "timeout 1 %s || [ $? = 124 ]" % example
+        self.shell("{ %s\n} > out" % example)
+        self.shell(effect)
+        if zk:
+            stop(zk)
+
+    def test_examples(self):
+        self.assertGreater(len(examples()), len(EFFECTS))
+        for example in examples():
+            with self.subTest(example), tempfile.TemporaryDirectory(prefix="examples-") as self.home:
+                self.environment = dict(os.environ, HOME=self.home, QUORUMSCOPE_HOME=self.home, no_proxy="*",
+                                        PATH=os.path.dirname(os.path.abspath(PROGRAM)) + os.pathsep + os.environ["PATH"])
+                try:
+                    self.check(example)
+                finally:
+                    self.shell("for name in $(ls clusters); do q cluster remove $name; done")
+
+
+if __name__ == "__main__":
+    main()
