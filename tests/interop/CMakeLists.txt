@@ -20,7 +20,9 @@ target_link_libraries(drive_gui PRIVATE app_shell Qt6::Test)
 
 set(QS_INTEROP_PYTHON /usr/bin/python3 CACHE FILEPATH "A Python interpreter that can import kazoo")
 set(python ${QS_INTEROP_PYTHON} -B -W ignore)
-set(port 23100)
+# All ports must stay below 32768. Linux uses higher ones for outgoing connections, which could take the port of a server
+# that is restarting. The unit tests use ports from 20000.
+set(port 5100)
 
 # qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 200 ports for it. A
 # NAME that ends in "_multipaxos" runs the script of the shorter name against Multi-Paxos.
