@@ -106,6 +106,11 @@ class Repair(ClusterCase):
         self.cluster.ok("restart")
         self.assertEqual(self.states(), ["serving"] * 3)
 
+    def test_create_never_deletes_a_complete_cluster(self):
+        self.cluster.ok("create", "--port", self.port)
+        shutil.copy(self.cluster.directory + "/cluster.json", self.cluster.directory + "/cluster.new")
+        self.refused(2, "already exists", "create")
+
     def test_replaces_a_server_without_files(self):
         self.damage(shutil.rmtree)
         self.cluster.ok("remove-server", 2)

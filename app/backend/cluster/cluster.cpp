@@ -203,7 +203,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     QStringList leftovers = QDir(out.directory()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
     leftovers.removeIf([](const QString& entry) { return QDir::match(TemporaryFiles, entry); });
     const bool isDirectory = QFileInfo(out.directory()).isDir() && !QFileInfo(out.directory()).isSymLink();
-    if (isDirectory && QDir(out.directory()).isReadable() &&
+    if (isDirectory && QDir(out.directory()).isReadable() && !leftovers.contains(MarkerName.mid(1)) &&
         (leftovers.isEmpty() || QFileInfo::exists(out.directory() + NewMarkerName)))
         discard();
     if (::mkdir(nativePath(out.directory()).c_str(), S_IRWXU) != 0) {
@@ -365,7 +365,7 @@ void Cluster::finishInterruptedChange() const {
     const auto text = io::readFile((m_directory + PendingChangeName).toStdString(), io::MaxConfigBytes);
     if (!text) return;
     const QJsonObject pending = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
-    // A change that is invalid now was also invalid when it was interrupted, so none of it has been applied.
+    // If this fails and the files differ, inspectServerSet() reports the servers that are in the minority.
     (void)configure(
         {pending.value(u"set").toVariant().toStringList(), pending.value(u"unset").toVariant().toStringList()});
 }
