@@ -170,6 +170,11 @@ tree::MultiTxn readMultiTxn(JuteReader& r) {
         tree::TxnPart part;
         if (type == TxnType::Check) {
             part = tree::CheckTxn{.path = readPath(inner), .version = inner.readInt32()};
+        } else if (type == TxnType::Error && inner.remaining() > sizeof(std::int32_t)) {
+            // When Apache ZooKeeper applies a failed multi, it changes the type of the other operations but keeps their
+            // records (DataTree.processTxn). A later DIFF carries that form.
+            b.parts.emplace_back(tree::ErrorTxn{});
+            continue;
         } else if (!readPart(inner, type, part)) {
             r.setError("unknown operation type in multi");
         }

@@ -171,7 +171,13 @@ std::uint64_t contentHash(const Txn& txn) {
 
 std::uint64_t fingerprint(const Txn& txn) {
     constexpr std::size_t MinChecksummedBytes = 256;
-    return Hasher(MinChecksummedBytes).hash(txn);
+    const auto* multi = std::get_if<MultiTxn>(&txn.body);
+    if (!multi || !multi->hasFailed()) return Hasher(MinChecksummedBytes).hash(txn);
+    // Apache ZooKeeper sends a failed multi with or without the operations that were rolled back.
+    Txn rolledBack = txn;
+    for (TxnPart& part : std::get<MultiTxn>(rolledBack.body).parts)
+        if (!std::holds_alternative<ErrorTxn>(part)) part = ErrorTxn{};
+    return Hasher(MinChecksummedBytes).hash(rolledBack);
 }
 
 std::size_t heapSize(const TxnBody& body) {
