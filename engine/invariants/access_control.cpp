@@ -146,7 +146,7 @@ private:
 
     void checkRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path) {
         const bool refused = response.error == ErrorCode::NoAuth;
-        if (response.error != ErrorCode::Ok && !refused) return;
+        if ((response.error != ErrorCode::Ok && !refused) || !m_tree->knows(response.zxid)) return;
         const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(path, response.zxid);
         if (!node) return;
         const IdentityHashes& identities = m_identities.identitiesOf(response.connection);
@@ -175,7 +175,7 @@ private:
         }
         tree::ContentHash h;
         h.addAcl(shown);
-        h.addStat(tree::statOf(node.znode));
+        h.addStat(node.stat());
         return h.value();
     }
 

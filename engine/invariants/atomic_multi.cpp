@@ -19,7 +19,7 @@ public:
         m_tree->advance(r, tables);
         const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
-        if (found == ReplicaDigestComparator::Comparison::Skipped) return;
+        if (found == ReplicaDigestComparator::Comparison::Skipped || !tables.txn(step->txn)) return;
         const auto* multi = std::get_if<tree::MultiTxn>(&tables.txn(step->txn)->body);
         if (!multi) return;
         recordEvaluation(multi->parts.size() > 1);

@@ -170,7 +170,8 @@ std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol) {
     return CheckerSuite(settings).statuses();
 }
 
-CheckerSuite::CheckerSuite(const trace::EnsembleSettings& settings) : m_shared(settings) {
+CheckerSuite::CheckerSuite(const trace::EnsembleSettings& settings)
+    : m_shared(settings), m_comparesHistories(settings.protocol == Protocol::Zab) {
     for (auto& check : makeCheckers(settings, m_shared))
         add(std::move(check));
 }
@@ -178,6 +179,10 @@ CheckerSuite::CheckerSuite(const trace::EnsembleSettings& settings) : m_shared(s
 CheckerSuite::CheckerSuite(const CheckerSuite& other)
     : m_shared(other.m_shared.copy()),
       m_served(other.m_served),
+      m_comparesHistories(other.m_comparesHistories),
+      m_snapshots(other.m_snapshots),
+      m_firstTrees(other.m_firstTrees),
+      m_firstTxn(other.m_firstTxn),
       m_partial(other.m_partial),
       m_outOfModelFault(other.m_outOfModelFault),
       m_outOfModelSeq(other.m_outOfModelSeq) {
@@ -206,11 +211,33 @@ void CheckerSuite::trackOutOfModelFault(const trace::Record& r, const trace::Tab
     m_outOfModelSeq = r.seq;
 }
 
+bool CheckerSuite::joinsUnrelatedHistories(const trace::Record& record, const trace::Tables& tables) {
+    if (const auto* reset = trace::as<trace::TreeReset>(record))
+        m_firstTrees.try_emplace(record.node, tables.zxid(reset->txn));
+    if (const auto* applied = trace::as<trace::Applied>(record)) {
+        const auto first = m_firstTrees.find(record.node);
+        return first != m_firstTrees.end() && first->second != Zxid{} && applied->zxid <= first->second;
+    }
+    if (m_snapshots.empty()) return false;
+    if (const auto* logged = trace::as<trace::TxnLogged>(record)) return m_snapshots.contains(logged->zxid);
+    if (const auto* durable = trace::as<trace::Persisted>(record))
+        return durable->what == trace::PersistedKind::Txn && m_snapshots.contains(durable->zxid);
+    trace::TxnRef first;
+    if (const auto* established = trace::as<trace::EpochEstablished>(record)) first = established->txn;
+    if (const auto* serving = trace::as<trace::ServingStarted>(record)) first = serving->txn;
+    if (!first) return false;
+    while (const trace::TxnRef previous = tables.previous(first))
+        first = previous;
+    if (!m_firstTxn) m_firstTxn = first;
+    return first != m_firstTxn;
+}
+
 void CheckerSuite::observe(trace::Batch& batch, const trace::Tables& tables) {
     static const trace::EventTypeSet servingKinds = OldestServedZxid::eventTypes();
     for (const trace::TxnEntry& entry : batch.txns)
-        m_partial = m_partial || entry.treeAfterTxn;
+        if (entry.treeAfterTxn && m_comparesHistories) m_snapshots.insert(entry.txn->zxid);
     for (const trace::Record& record : batch.records) {
+        m_partial = m_partial || (m_comparesHistories && joinsUnrelatedHistories(record, tables));
         if (m_partial) break;
         trackOutOfModelFault(record, tables);
         if (servingKinds.contains(record.event.index())) m_served.observe(record);

@@ -4,7 +4,9 @@
 #pragma once
 
 #include <array>
+#include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -100,22 +102,29 @@ public:
     /// Returns the status of every checker. If isTracePartial() is true, the evaluation counts are 0, and a
     /// checker is observable only if it has found a violation before.
     std::vector<trace::CheckerStatus> statuses() const;
-    /// Returns true if the trace is missing the beginning of the ensemble's history. This happens if a node starts from
-    /// a snapshot that predates the trace.
+    /// Returns true if the trace lacks a part of the history that the checkers need. They start from the snapshot of an
+    /// ensemble that is older than its trace. That fails if two ZAB servers use snapshots that no known log connects.
     bool isTracePartial() const { return m_partial; }
     std::uint64_t violationCount() const;
 
 private:
     void add(std::unique_ptr<Checker> check);
     void trackOutOfModelFault(const trace::Record& record, const trace::Tables& tables);
+    /// Returns true if the record relates two histories that begin with different snapshots, or reaches back
+    /// before the snapshot of its node.
+    bool joinsUnrelatedHistories(const trace::Record& record, const trace::Tables& tables);
 
     SharedGhostState m_shared;
     OldestServedZxid m_served;
     std::vector<std::unique_ptr<Checker>> m_checkers;
     /// For each event type in trace::Event, the indices of the checkers that observe it.
     std::array<std::vector<std::size_t>, trace::EventTypeSet::EventTypeCount> m_observers;
-    bool m_partial = false;  ///< the trace is missing the beginning of the ensemble's history
-    Text m_outOfModelFault;  ///< describes the first fault outside the fault model, if any
+    bool m_comparesHistories;    ///< the checkers compare the servers' histories from their first transaction on
+    std::set<Zxid> m_snapshots;  ///< the zxids of the snapshots from which histories begin
+    std::map<NodeId, Zxid> m_firstTrees;  ///< the zxid of the tree with which each node first started
+    trace::TxnRef m_firstTxn;  ///< the beginning of the history that the ensemble serves, if there are snapshots
+    bool m_partial = false;    ///< see isTracePartial()
+    Text m_outOfModelFault;    ///< describes the first fault outside the fault model, if any
     /// Sequence number of the record of the first fault outside the fault model.
     std::uint64_t m_outOfModelSeq = 0;
 };

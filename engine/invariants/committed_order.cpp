@@ -17,6 +17,7 @@ const std::vector<trace::TxnRef>& CommittedOrder::advance(const trace::Record& r
             return m_newlyCommitted;
         }
         m_newlyCommitted.push_back(at);
+        if (tables.treeAfter(at)) break;
     }
     std::reverse(m_newlyCommitted.begin(), m_newlyCommitted.end());
     m_tail = end;

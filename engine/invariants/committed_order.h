@@ -15,7 +15,11 @@ public:
     static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::Committed, trace::EpochEstablished>();
     }
-    /// Returns the transactions that `record` commits for the first time, oldest first. Empty for most records.
+    /// `tail` is the last transaction that is already known to be committed.
+    explicit CommittedOrder(trace::TxnRef tail = {}) : m_tail(tail) {}
+
+    /// Returns the transactions that `record` commits for the first time, oldest first. Empty for most records. If the
+    /// first one has a Tables::treeAfter(), it ends a snapshot that replaces the transactions before it.
     const std::vector<trace::TxnRef>& advance(const trace::Record& record, const trace::Tables& tables);
 
 private:

@@ -1,15 +1,17 @@
 #include "engine/invariants/committed_tree.h"
 
 #include <algorithm>
+#include <map>
 
 #include "engine/base/overload.h"
 #include "engine/invariants/partition_point.h"
 #include "engine/zookeeper/tree/acl.h"
-#include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::check {
 
 namespace {
+
+constexpr std::int32_t MaxVersionedDataBytes = 1024;
 
 std::int32_t increment(std::int32_t counter) {
     return static_cast<std::int32_t>(static_cast<std::uint32_t>(counter) + 1U);
@@ -32,48 +34,95 @@ SessionId ownerOf(const tree::Txn& txn, const tree::CreateTxn& b) {
 
 }  // namespace
 
+tree::Stat CommittedTree::CommittedZnodeState::stat() const {
+    tree::Stat out = tree::statOf(znode);
+    if (largeData) out.dataLength = largeData->length;
+    return out;
+}
+
+tree::ContentHash CommittedTree::CommittedZnodeState::dataHash() const {
+    if (largeData) return largeData->hash;
+    tree::ContentHash out;
+    out.addData(znode.data);
+    return out;
+}
+
 CommittedTree::CommittedTree(std::int32_t firstSequence) {
     CommittedZnodeState fresh;
     fresh.exists = true;
     fresh.znode.data = tree::Data("");
     fresh.znode.acl = tree::openAcl();
-    storeVersion("/zookeeper/quota", {}, fresh);
+    put("/zookeeper/quota", {}, fresh);
     CommittedZnodeState config = fresh;
     config.znode.acl = tree::readOnlyAcl();
     config.znode.aversion = -1;
-    storeVersion("/zookeeper/config", {}, config);
+    put("/zookeeper/config", {}, config);
     CommittedZnodeState system = fresh;
     system.znode.childCount = 2;
     system.childNamesHash = tree::nameHash("config") + tree::nameHash("quota");
-    storeVersion("/zookeeper", {}, system);
+    put("/zookeeper", {}, system);
     CommittedZnodeState root = fresh;
     root.znode.childCount = 1;
     root.znode.cversion = firstSequence;
     root.childNamesHash = tree::nameHash("zookeeper");
-    storeVersion("/", {}, root);
+    put("/", {}, root);
 }
 
 void CommittedTree::advance(const trace::Record& record, const trace::Tables& tables) {
     if (record.seq <= m_seen) return;
     m_seen = record.seq;
-    for (const trace::TxnRef ref : m_order.advance(record, tables))
-        if (const tree::TxnPtr& txn = tables.txn(ref)) commit(ref, *txn, record.seq);
+    const std::vector<trace::TxnRef>& committed = m_order.advance(record, tables);
+    // A snapshot of Apache ZooKeeper can already have some of the changes that its log repeats.
+    const bool isRecovered = !committed.empty() && tables.treeAfter(committed.front());
+    for (const trace::TxnRef ref : committed)
+        if (tables.txn(ref)) commit(ref, tables, record.seq, isRecovered);
 }
 
-void CommittedTree::commit(trace::TxnRef ref, const tree::Txn& txn, std::uint64_t record) {
+void CommittedTree::commit(trace::TxnRef ref, const trace::Tables& tables, std::uint64_t record, bool isRecovered) {
+    const tree::Txn& txn = *tables.txn(ref);
     CommittedTxn step;
     step.txn = ref;
     step.zxid = txn.zxid;
     step.recordSeq = record;
-    apply(txn, txn.body, step);
+    if (const trace::TreePtr& snapshot = tables.treeAfter(ref)) {
+        load(*snapshot, txn.zxid);
+    } else {
+        apply(txn, txn.body, step);
+    }
+    step.versionsValid = step.versionsValid || isRecovered;
     step.treeDigest = m_digest;
     m_steps.push_back(step);
+}
+
+/// Replaces all states with those of a snapshot from before the trace, which is taken to be correct.
+void CommittedTree::load(const tree::Tree& snapshot, Zxid zxid) {
+    m_oldest = precedingZxid(zxid);
+    m_paths = {};
+    m_largeData = {};
+    m_ephemerals = {};
+    m_digest = 0;
+    std::map<std::string, std::uint64_t, std::less<>> childNames;
+    snapshot.forEach([&](std::string_view path, const tree::Znode&) {
+        if (path != "/") childNames[std::string(tree::parentPath(path))] += tree::nameHash(tree::baseName(path));
+    });
+    snapshot.forEach([&](std::string_view path, const tree::Znode& znode) {
+        CommittedZnodeState node;
+        node.exists = true;
+        node.znode = znode;
+        if (znode.childCount > 0) node.childNamesHash = childNames[std::string(path)];
+        if (znode.kind == tree::ZnodeKind::Ephemeral)
+            m_ephemerals.insertOrAssign({znode.owner, std::string(path)}, true);
+        put(std::string(path), {}, std::move(node));
+    });
 }
 
 // --- History queries
 
 /// Returns the number of transactions in m_steps with a lower zxid.
 std::size_t CommittedTree::stepsBefore(Zxid zxid) const {
+    // The newest transactions usually have consecutive zxids.
+    const std::uint64_t age = m_steps.empty() ? 0 : m_steps.back().zxid.value - zxid.value;
+    if (age < m_steps.size() && m_steps[m_steps.size() - 1 - age].zxid == zxid) return m_steps.size() - 1 - age;
     return partitionPoint(m_steps.size(), [&](std::size_t i) { return m_steps[i].zxid < zxid; });
 }
 
@@ -90,15 +139,26 @@ const CommittedTree::CommittedTxn* CommittedTree::findTxn(trace::TxnRef txn, con
 void CommittedTree::pruneBefore(Zxid oldestServed) {
     constexpr std::size_t PruneBatchSize = 1'024;
     if (m_steps.size() < MinRetainedTxns + PruneBatchSize) return;
-    const std::size_t count = std::min(m_steps.size() - MinRetainedTxns, stepsBefore(oldestServed));
+    const std::size_t count =
+        std::clamp(stepsBefore(oldestServed), m_steps.size() - std::min(m_steps.size(), MaxRetainedTxns),
+                   m_steps.size() - MinRetainedTxns);
     if (count < PruneBatchSize) return;
-    m_oldest = m_steps[count - 1].zxid;
+    m_oldest = std::max(m_oldest, m_steps[count - 1].zxid);
     m_prunedSteps += count;
     m_steps.dropFront(count);
-    for (; !m_removed.empty() && m_removed[0].first <= m_oldest; m_removed.dropFront(1)) {
-        const std::string& path = m_removed[0].second;
-        const Versions* versions = m_paths.find(path);
-        if (versions && versions->back().zxid <= m_oldest && !versions->back().node.exists) m_paths.erase(path);
+    for (; !m_changed.empty() && m_changed[0].first <= m_oldest; m_changed.dropFront(1))
+        pruneVersions(std::string(m_changed[0].second));
+}
+
+void CommittedTree::pruneVersions(const std::string& path) {
+    Versions* versions = m_paths.findForWrite(path);
+    if (!versions) return;
+    versions->dropFront(std::max<std::size_t>(countUpTo(*versions, m_oldest), 1) - 1);
+    const Version& last = versions->back();
+    if (versions->size() > 1 || (last.zxid > m_oldest && !last.node.exists)) {
+        m_changed.push_back({m_steps.back().zxid, path});
+    } else if (!last.node.exists) {
+        m_paths.erase(path);
     }
 }
 
@@ -134,16 +194,19 @@ const CommittedTree::CommittedZnodeState* CommittedTree::current(std::string_vie
 }
 
 void CommittedTree::put(const std::string& path, Zxid zxid, CommittedZnodeState node) {
-    if (const CommittedZnodeState* earlier = current(path)) m_digest -= tree::digestOf(path, earlier->znode);
-    storeVersion(path, zxid, std::move(node));
-}
-
-void CommittedTree::storeVersion(const std::string& path, Zxid zxid, CommittedZnodeState node) {
-    if (node.exists) m_digest += tree::digestOf(path, node.znode);
+    if (node.largeData) node.znode.data = *m_largeData.find(path);
+    node.digest = node.exists ? tree::digestOf(path, node.znode) : 0;
+    m_digest += node.digest;
+    if (const std::int32_t length = tree::statOf(node.znode).dataLength; length > MaxVersionedDataBytes) {
+        node.largeData = {length, node.dataHash()};
+        m_largeData.insertOrAssign(path, std::exchange(node.znode.data, {}));
+    } else {
+        m_largeData.erase(path);
+    }
     if (Versions* versions = m_paths.findForWrite(path)) {
+        m_digest -= versions->back().node.digest;
+        if (versions->size() == 1) m_changed.push_back({zxid, path});
         if (versions->back().zxid == zxid) versions->truncate(versions->size() - 1);
-        while (versions->size() > 1 && (*versions)[1].zxid <= m_oldest)
-            versions->dropFront(1);
         versions->push_back({zxid, std::move(node)});
         return;
     }
@@ -202,7 +265,6 @@ void CommittedTree::remove(const tree::Txn& txn, const std::string& path) {
     if (!node) return;
     if (node->znode.kind == tree::ZnodeKind::Ephemeral) m_ephemerals.erase(std::make_pair(node->znode.owner, path));
     put(path, txn.zxid, CommittedZnodeState{});
-    m_removed.push_back({txn.zxid, path});
     const std::string parentPath(tree::parentPath(path));
     const CommittedZnodeState* parent = current(parentPath);
     if (!parent) return;
@@ -220,6 +282,7 @@ void CommittedTree::setData(const tree::Txn& txn, const tree::SetDataTxn& b, Com
     if (b.version != increment(next.znode.version)) step.versionsValid = false;
     next.znode.version = b.version;
     next.znode.data = b.data;
+    next.largeData.reset();
     next.znode.mzxid = txn.zxid;
     next.znode.mtimeMs = txn.timeMs;
     put(b.path, txn.zxid, std::move(next));
@@ -248,8 +311,7 @@ void CommittedTree::multi(const tree::Txn& txn, const tree::MultiTxn& b, Committ
         const auto* create = std::get_if<tree::CreateTxn>(&part);
         const auto* set = std::get_if<tree::SetDataTxn>(&part);
         tree::Stat stat;
-        if (const CommittedZnodeState* node = set && !failed ? current(set->path) : nullptr)
-            stat = tree::statOf(node->znode);
+        if (const CommittedZnodeState* node = set && !failed ? current(set->path) : nullptr) stat = node->stat();
         results.addMultiResult(tree::ErrorCode::Ok, failed,
                                create ? std::string_view(create->path) : std::string_view(), set ? &stat : nullptr);
     }

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "engine/base/persistent_map.h"
 #include "engine/base/persistent_vector.h"
 #include "engine/invariants/committed_order.h"
+#include "engine/zookeeper/tree/content_hash.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::check {
@@ -21,8 +23,19 @@ class CommittedTree {
 public:
     struct CommittedZnodeState {
         bool exists = false;
-        tree::Znode znode;
+        tree::Znode znode;                 ///< has no data if `largeData` is set
         std::uint64_t childNamesHash = 0;  ///< sum of the hashes of the children's names
+        std::uint64_t digest = 0;          ///< see tree::digestOf()
+        /// What the checkers need to know about data that is too large to keep for every version.
+        struct DataSummary {
+            std::int32_t length = 0;
+            tree::ContentHash hash;
+        };
+        std::optional<DataSummary> largeData;
+
+        tree::Stat stat() const;
+        /// Returns a hash to which only the data has been added.
+        tree::ContentHash dataHash() const;
     };
     /// One committed transaction.
     struct CommittedTxn {
@@ -43,9 +56,13 @@ public:
     void advance(const trace::Record& record, const trace::Tables& tables);
 
     /// Discards the znode states that are older than `oldestServed`, the lowest last-applied zxid of any serving
-    /// server. Always keeps the latest MinRetainedTxns transactions.
+    /// server. Keeps at least the latest MinRetainedTxns transactions. A frozen server can hold back at most
+    /// MaxRetainedTxns.
     void pruneBefore(Zxid oldestServed);
     static constexpr std::size_t MinRetainedTxns = 4'096;
+    static constexpr std::size_t MaxRetainedTxns = 65'536;
+    /// Returns false if the state as of `zxid` has been discarded or precedes the trace, so that it cannot be checked.
+    bool knows(Zxid zxid) const { return zxid > m_oldest || m_oldest == Zxid{}; }
 
     /// Calls f(step) for each committed transaction in order, starting at index `from`, until f returns false. Returns
     /// the index at which it stopped. Indices start at 0 with the very first transaction, and pruned transactions are
@@ -75,7 +92,8 @@ private:
     };
     using Versions = PersistentVector<Version>;
 
-    void commit(trace::TxnRef ref, const tree::Txn& txn, std::uint64_t record);
+    void commit(trace::TxnRef ref, const trace::Tables& tables, std::uint64_t record, bool isRecovered);
+    void load(const tree::Tree& snapshot, Zxid zxid);
     void apply(const tree::Txn& txn, const tree::TxnBody& body, CommittedTxn& step);
     void create(const tree::Txn& txn, const tree::CreateTxn& b, CommittedTxn& step);
     void remove(const tree::Txn& txn, const std::string& path);
@@ -85,7 +103,7 @@ private:
     void closeSession(const tree::Txn& txn, const tree::CloseSessionTxn& b);
     const CommittedZnodeState* current(std::string_view path) const;
     void put(const std::string& path, Zxid zxid, CommittedZnodeState node);
-    void storeVersion(const std::string& path, Zxid zxid, CommittedZnodeState node);
+    void pruneVersions(const std::string& path);
     static std::size_t countUpTo(const Versions& versions, Zxid zxid);
     std::size_t stepsBefore(Zxid zxid) const;
 
@@ -94,9 +112,10 @@ private:
     PersistentVector<CommittedTxn> m_steps;
     std::size_t m_prunedSteps = 0;
     Zxid m_oldest;  ///< zxid of the last pruned transaction; all later states are known
-    /// Deleted znodes whose versions are still stored, with the zxid of each deletion.
-    PersistentVector<std::pair<Zxid, std::string>> m_removed;
+    /// Each znode that has a version to discard, with a zxid by which it had one.
+    PersistentVector<std::pair<Zxid, std::string>> m_changed;
     PersistentMap<std::string, Versions> m_paths;
+    PersistentMap<std::string, tree::Data> m_largeData;  ///< the current data that m_paths omits
     PersistentMap<std::pair<SessionId, std::string>, bool> m_ephemerals;
     std::uint64_t m_digest = 0;
 };

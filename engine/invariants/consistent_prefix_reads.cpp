@@ -66,7 +66,8 @@ private:
             // A server may reject an invalid path before it reads any znode.
             const bool refused = tree::validatePath(*path) && response.error != tree::ErrorCode::Ok;
             const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;
-            if (readsZnode && !isSystemPath(*path)) checkRead(r, response, *path, c.last);
+            if (readsZnode && !isSystemPath(*path) && m_tree->knows(response.zxid))
+                checkRead(r, response, *path, c.last);
         }
         if (committed && response.error == tree::ErrorCode::Ok) checkSync(r, response.zxid, *committed);
         c.last = std::max(c.last, response.zxid);
@@ -100,11 +101,10 @@ private:
     }
 
     static std::uint64_t contentOf(std::int32_t code, const CommittedTree::CommittedZnodeState& node) {
-        tree::ContentHash h;
-        if (code == opcode::GetData) h.addData(node.znode.data);
+        tree::ContentHash h = code == opcode::GetData ? node.dataHash() : tree::ContentHash();
         if (code == opcode::GetChildren || code == opcode::GetChildren2)
             h.addChildNames(node.childNamesHash, static_cast<std::size_t>(node.znode.childCount));
-        if (code != opcode::GetChildren) h.addStat(tree::statOf(node.znode));
+        if (code != opcode::GetChildren) h.addStat(node.stat());
         return h.value();
     }
 

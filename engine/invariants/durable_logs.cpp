@@ -51,6 +51,11 @@ const DurableLogs::Log& DurableLogs::logOf(NodeId node) const {
 
 trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tables) const {
     const Log& log = logOf(node);
+    if (log.validLength == 0) return {};
+    // The newest transactions usually have consecutive zxids.
+    const std::size_t last = log.validLength - 1;
+    const std::uint64_t age = tables.zxid(log.txns[last]).value - zxid.value;
+    if (age <= last && tables.zxid(log.txns[last - age]) == zxid) return log.txns[last - age];
     const std::size_t index =
         log.txns.countWhile(log.validLength, [&](trace::TxnRef each) { return tables.zxid(each) < zxid; });
     if (index == log.validLength) return {};

@@ -23,7 +23,9 @@ public:
         m_tree->advance(r, tables);
         forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) {
             const tree::Txn& txn = *tables.txn(step.txn);
-            if (const auto* close = std::get_if<tree::CloseSessionTxn>(&txn.body)) {
+            if (const trace::TreePtr& snapshot = tables.treeAfter(step.txn)) {
+                load(*snapshot);
+            } else if (const auto* close = std::get_if<tree::CloseSessionTxn>(&txn.body)) {
                 verify(r, txn, *close);
             } else {
                 trackEphemerals(txn);
@@ -31,7 +33,7 @@ public:
         });
         const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
-        if (found != ReplicaDigestComparator::Comparison::Diverged) return;
+        if (found != ReplicaDigestComparator::Comparison::Diverged || !tables.txn(step->txn)) return;
         const tree::Txn& txn = *tables.txn(step->txn);
         if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
         reportViolation(r, makeText<Phrase::WrongTreeAfterClose>(txn.session, txn.zxid, r.node));
@@ -40,6 +42,12 @@ public:
 private:
     using Paths = std::set<std::string>;
 
+    void load(const tree::Tree& snapshot) {
+        m_owned.clear();
+        snapshot.forEach([this](std::string_view path, const tree::Znode& znode) {
+            if (znode.kind == tree::ZnodeKind::Ephemeral) m_owned[znode.owner].emplace(path);
+        });
+    }
     void onCreated(const tree::Txn& txn, const tree::CreateTxn& b) {
         if (b.kind == tree::ZnodeKind::Ephemeral) m_owned[txn.session].insert(b.path);
     }

@@ -40,6 +40,7 @@ public:
 private:
     void verify(const trace::Record& r, const trace::WatchFired& fired, const std::string& path) {
         const Zxid at = m_lastApplied[r.node];
+        if (!m_tree->knows(at)) return;
         std::vector<const CommittedTree::CommittedZnodeState*> states =
             m_tree->statesBetween(path, CommittedTree::precedingZxid(at), at);
         states.push_back(m_tree->findZnode(path, CommittedTree::precedingZxid(at)));

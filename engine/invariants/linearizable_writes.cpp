@@ -63,11 +63,13 @@ private:
         if (response.zxid <= before.proposed && response.zxid.epoch() == before.proposed.epoch())
             reportViolation(r, makeText<Phrase::WriteProposedBeforeInvoked>(what, response.session, response.zxid));
         m_completed = std::max(m_completed, response.zxid);
+        if (!m_tree->knows(response.zxid)) return;
         const CommittedTree::CommittedTxn* step = m_tree->findTxn(response.zxid);
         if (!step || step->recordSeq > r.seq) {
             reportViolation(r, makeText<Phrase::WriteNotCommitted>(what, response.session, response.zxid));
             return;
         }
+        if (!tables.txn(step->txn)) return;  // The server is so far behind that the content has been evicted.
         const tree::Txn& txn = *tables.txn(step->txn);
         if (txn.session != response.session || txn.cxid != response.xid) {
             reportViolation(r, makeText<Phrase::WriteZxidMismatch>(what, response.session, response.zxid));
@@ -91,7 +93,7 @@ private:
         if (hasStat) {
             const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(path, txn.zxid);
             if (!node) return false;
-            expected.addStat(tree::statOf(node->znode));
+            expected.addStat(node->stat());
         }
         return response.content == expected.value();
     }

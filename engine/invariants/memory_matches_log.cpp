@@ -55,6 +55,7 @@ private:
         for (; at; at = tables.previous(at)) {
             const tree::TxnPtr& txn = tables.txn(at);
             if (!txn) return std::nullopt;
+            if (const trace::TreePtr& snapshot = tables.treeAfter(at)) return snapshot->digest();
             if (!std::holds_alternative<tree::ErrorTxn>(txn->body)) return txn->treeDigest;
         }
         return tree::Tree().digest();

@@ -188,13 +188,16 @@ public:
     ExactlyOnce()
         : Checker("P-11", "Forwarded requests",
                   "The requests that a server forwards take effect at most once, in order and without gaps.",
-                  trace::EventTypeSet::of<trace::RequestExecuted>()) {}
+                  trace::EventTypeSet::of<trace::RequestExecuted, trace::DiskRead>()) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
+        if (const auto* read = trace::as<trace::DiskRead>(r)) onDiskRead(r.node, read->snapshot.value);
         const auto* e = trace::as<trace::RequestExecuted>(r);
         if (!e || e->slot <= m_lastSlot) return;
         m_lastSlot = e->slot;
+        const bool isLastKnown = !m_startsLate || m_lastRequests.contains(e->server);
         const trace::RequestExecuted last = std::exchange(m_lastRequests[e->server], *e);
+        if (!isLastKnown) return;
         recordEvaluation(true);
         if (e->boot < last.boot || e->number != (e->boot == last.boot ? last.number + 1 : 1))
             reportViolation(
@@ -202,8 +205,20 @@ public:
     }
 
 private:
+    /// The first snapshot of a node can hold requests that were executed before the trace began.
+    void onDiskRead(NodeId node, std::uint64_t snapshotSlot) {
+        const bool isFirst = !m_started.contains(node);
+        m_started.insert(node);
+        if (!isFirst || snapshotSlot <= m_lastSlot) return;
+        m_lastSlot = snapshotSlot;
+        m_lastRequests.clear();
+        m_startsLate = true;
+    }
+
     std::uint64_t m_lastSlot = 0;
     std::map<NodeId, trace::RequestExecuted> m_lastRequests;
+    NodeSet m_started;
+    bool m_startsLate = false;
 };
 
 class NoOldDecisions : public Checker {

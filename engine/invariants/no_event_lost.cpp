@@ -83,9 +83,9 @@ private:
 
     void checkOne(const trace::Record& r, const trace::ClientReturn& response, const RestoredWatch& restored,
                   const std::string& path) {
-        if (isSystemPath(path)) return;
-        const CommittedTree::CommittedZnodeState* node =
-            m_tree->findZnode(path, restored.restoredAt.value_or(response.zxid));
+        const Zxid restoredAt = restored.restoredAt.value_or(response.zxid);
+        if (isSystemPath(path) || !m_tree->knows(restoredAt)) return;
+        const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(path, restoredAt);
         const bool due = mustFire(restored.watch, node);
         recordEvaluation(due);
         if (!restored.outcome) {

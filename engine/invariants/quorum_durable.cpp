@@ -46,13 +46,12 @@ private:
         recordEvaluation(static_cast<bool>(txn));
         if (!txn) return;  // An empty history is trivially durable.
         NodeSet durable;
-        std::string where;
-        for (const NodeId n : membership.voters.nodes()) {
-            if (!m_disks->contains(n, txn, tables)) continue;
-            durable.insert(n);
-            where += (where.empty() ? "" : ",") + toString(n);
-        }
+        for (const NodeId n : membership.voters.nodes())
+            if (m_disks->contains(n, txn, tables)) durable.insert(n);
         if (membership.isQuorum(durable)) return;
+        std::string where;
+        for (const NodeId n : durable.nodes())
+            where += (where.empty() ? "" : ",") + toString(n);
         const Zxid zxid = tables.zxid(txn);
         const std::string what = txnName(txn, tables);
         const int voters = membership.voters.size();

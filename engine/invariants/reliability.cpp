@@ -83,6 +83,7 @@ private:
         if (response.error != tree::ErrorCode::Ok) {
             request.rejected = true;
             if (request.effect) reportRejectedButApplied(r, key, response.zxid);
+            if (request.txn) m_requests.erase(it);
         } else if (!request.txn) {
             reportViolation(r, makeText<Phrase::AckedWriteNotCommitted>(key.second, key.first));
         } else {

@@ -1,5 +1,7 @@
 #include "engine/invariants/watches.h"
 
+#include <algorithm>
+
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/opcodes.h"
@@ -9,6 +11,13 @@ namespace qs::check {
 
 using tree::WatchEventType;
 
+namespace {
+
+/// Locks and queues use each path only once, so a long run has any number of them.
+constexpr std::size_t MaxRememberedPaths = 1024;
+
+}  // namespace
+
 WatchTracker::Classification WatchTracker::update(const trace::Record& r, const trace::Tables& tables,
                                                   std::string& path) {
     if (const auto* set = trace::as<trace::WatchSet>(r)) {
@@ -16,7 +25,15 @@ WatchTracker::Classification WatchTracker::update(const trace::Record& r, const 
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(r)) {
         disarm(*removed, tables.text(removed->path));
     } else if (const auto* change = trace::as<trace::Applied>(r)) {
-        if (const tree::TxnPtr& txn = tables.txn(change->txn)) applied(r.node, *txn);
+        if (const tree::TxnPtr& txn = tables.txn(change->txn)) {
+            applied(r.node, *txn);
+        } else {
+            for (auto& [id, c] : m_connections)
+                c.isUnchecked = c.isUnchecked || c.node == r.node;
+        }
+    } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
+        if (!m_recovered.contains(r.node)) noteRecoveredAcls(reset->txn, tables);
+        m_recovered.insert(r.node);
     } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
         if (opcode::isSetWatches(call->opcode)) ++m_connections[call->connection].setWatchesCalls;
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
@@ -34,6 +51,7 @@ WatchTracker::Classification WatchTracker::update(const trace::Record& r, const 
 
 WatchTracker::Classification WatchTracker::classifyEvent(const trace::WatchFired& e, const std::string& path) {
     Connection& c = m_connections[e.connection];
+    if (c.isUnchecked) return Classification::Replay;
     const auto due = c.due.lower_bound({e.type, path, {}});
     if (due != c.due.end() && due->type == e.type && due->path == path) {
         const Zxid zxid = due->zxid;
@@ -48,7 +66,7 @@ WatchTracker::Classification WatchTracker::classifyEvent(const trace::WatchFired
 
 WatchTracker::Classification WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
     const auto it = m_connections.find(e.connection);
-    if (it == m_connections.end()) return Classification::Irrelevant;
+    if (it == m_connections.end() || it->second.isUnchecked) return Classification::Irrelevant;
     Connection& c = it->second;
     if (opcode::isSetWatches(e.opcode) && c.setWatchesCalls > 0) --c.setWatchesCalls;
     if (!c.due.empty()) {
@@ -86,12 +104,41 @@ void WatchTracker::disarm(const trace::WatchRemoved& e, const std::string& path)
     if (e.type != tree::WatcherType::DataWatches) c.child.erase(path);
 }
 
+/// No record applies the transactions that were on disk before the trace began.
+void WatchTracker::noteRecoveredAcls(trace::TxnRef last, const trace::Tables& tables) {
+    for (trace::TxnRef at = last; tables.txn(at); at = tables.previous(at)) {
+        applied({}, *tables.txn(at));
+        if (!tables.treeAfter(at)) continue;
+        tables.treeAfter(at)->forEach(
+            [this](std::string_view path, const tree::Znode& znode) { noteAcl(std::string(path), znode.acl, {}); });
+    }
+}
+
+void WatchTracker::noteAcl(const std::string& path, const tree::AclList& acl, Zxid zxid) {
+    if (*acl == *tree::openAcl()) return;
+    Zxid& changed = m_restricted[path];
+    changed = std::max(changed, zxid);
+}
+
+void WatchTracker::noteDeletion(const std::string& path, Zxid zxid) {
+    const auto restricted = m_restricted.find(path);
+    if (restricted == m_restricted.end() || restricted->second >= zxid) return;
+    m_deletedRestricted.emplace_back(restricted->second = zxid, path);
+    if (m_deletedRestricted.size() <= MaxRememberedPaths) return;
+    const auto oldest = m_restricted.find(m_deletedRestricted.front().second);
+    if (oldest != m_restricted.end() && oldest->second == m_deletedRestricted.front().first) m_restricted.erase(oldest);
+    m_deletedRestricted.pop_front();
+}
+
 void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
     const auto created = [&](const tree::CreateTxn& b) {
-        if (*b.acl != *tree::openAcl()) m_restricted.insert(b.path);
+        noteAcl(b.path, b.acl, txn.zxid);
         change(node, txn.zxid, WatchEventType::NodeCreated, b.path);
     };
-    const auto deleted = [&](const std::string& path) { change(node, txn.zxid, WatchEventType::NodeDeleted, path); };
+    const auto deleted = [&](const std::string& path) {
+        change(node, txn.zxid, WatchEventType::NodeDeleted, path);
+        noteDeletion(path, txn.zxid);
+    };
     const auto set = [&](const tree::SetDataTxn& b) {
         change(node, txn.zxid, WatchEventType::NodeDataChanged, b.path);
     };
@@ -99,9 +146,7 @@ void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
                    [&](const tree::CreateTxn& b) { created(b); },
                    [&](const tree::DeleteTxn& b) { deleted(b.path); },
                    [&](const tree::SetDataTxn& b) { set(b); },
-                   [&](const tree::SetAclTxn& b) {
-                       if (*b.acl != *tree::openAcl()) m_restricted.insert(b.path);
-                   },
+                   [&](const tree::SetAclTxn& b) { noteAcl(b.path, b.acl, txn.zxid); },
                    [&](const tree::MultiTxn& b) {
                        if (b.hasFailed()) return;
                        for (const tree::TxnPart& part : b.parts) {
@@ -134,7 +179,7 @@ void WatchTracker::change(NodeId node, Zxid zxid, WatchEventType type, const std
         c.dueZxids.insert(zxid);
     };
     for (auto& [id, c] : m_connections) {
-        if (c.node != node) continue;
+        if (c.node != node || c.isUnchecked) continue;
         bool notified = trigger(c, c.data, path) || hasRecursiveWatch(c.data, path);
         if (type == WatchEventType::NodeDeleted) {
             const bool child = trigger(c, c.child, path) || hasRecursiveWatch(c.child, path);
@@ -153,6 +198,7 @@ bool WatchTracker::trigger(Connection& c, Table& table, const std::string& path)
     if (it == table.end() || it->second == Mode::Recursive) return false;
     if (it->second == Mode::Once) {
         table.erase(it);
+        if (c.spent.size() == MaxRememberedPaths) c.spent.erase(c.spent.begin());
         c.spent.insert(path);
     }
     return true;

@@ -5,6 +5,7 @@
 // watch mode per path and table).
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -29,7 +30,7 @@ public:
     static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::WatchSet, trace::WatchRemoved, trace::Applied, trace::ClientCall,
                                        trace::ClientDisconnected, trace::NodeKilled, trace::WatchFired,
-                                       trace::ClientReturn>();
+                                       trace::ClientReturn, trace::TreeReset>();
     }
     /// Classifies one record. Sets `path` to the event's path, or for EarlyResponse to the path of the due event.
     Classification update(const trace::Record& record, const trace::Tables& tables, std::string& path);
@@ -49,14 +50,18 @@ private:
         Table child;
         std::multiset<Event> due;
         std::multiset<Zxid> dueZxids;  ///< the zxid of each event in `due`
-        std::set<std::string> spent;   ///< paths whose one-shot watches have fired and were not set again
+        std::set<std::string> spent;   ///< some paths whose one-shot watches have fired and were not set again
         std::uint64_t setWatchesCalls = 0;
+        bool isUnchecked = false;  ///< the server has applied a transaction whose content is no longer known
     };
 
     void arm(const trace::WatchSet& e, NodeId node, const std::string& path);
     void disarm(const trace::WatchRemoved& e, const std::string& path);
     Classification classifyEvent(const trace::WatchFired& e, const std::string& path);
     Classification classifyResponse(const trace::ClientReturn& e, std::string& path);
+    void noteRecoveredAcls(trace::TxnRef last, const trace::Tables& tables);
+    void noteAcl(const std::string& path, const tree::AclList& acl, Zxid zxid);
+    void noteDeletion(const std::string& path, Zxid zxid);
     void applied(NodeId node, const tree::Txn& txn);
     void change(NodeId node, Zxid zxid, tree::WatchEventType type, const std::string& path);
     static bool trigger(Connection& c, Table& table, const std::string& path);
@@ -64,7 +69,11 @@ private:
     bool wasRestricted(const std::string& path) const { return m_restricted.contains(path); }
 
     std::map<ConnectionId, Connection> m_connections;
-    std::set<std::string> m_restricted;  ///< paths that ever had an ACL other than the open one
+    /// The paths that have had an ACL other than the open one, with the zxid of their last creation, ACL change or
+    /// deletion. A path is forgotten long after its deletion.
+    std::map<std::string, Zxid> m_restricted;
+    std::deque<std::pair<Zxid, std::string>> m_deletedRestricted;  ///< oldest first
+    NodeSet m_recovered;  ///< the nodes that have loaded their disk at least once
 };
 
 }  // namespace qs::check

@@ -32,8 +32,7 @@ public:
         if (found == ReplicaDigestComparator::Comparison::Skipped) return;
         recordEvaluation(true);
         if (found == ReplicaDigestComparator::Comparison::Diverged) {
-            reportViolation(r,
-                            makeText<Phrase::ZnodesDiffer>(step->zxid, txnName(tables.txn(step->txn)->body), r.node));
+            reportViolation(r, makeText<Phrase::ZnodesDiffer>(step->zxid, txnName(step->txn, tables), r.node));
         }
     }
 

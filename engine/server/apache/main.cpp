@@ -39,7 +39,12 @@ int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::Recov
     const auto link = host::ControlLink::open(loop, [&loop] { loop.stop(); });
     const auto commands = link ? host::ControlLink::initialCommands() : link.error();
     if (!commands) return failStartup(commands.error());
-    apache::Proxy proxy(loop, **link, config, self, storage::RecoveryResult(std::move(found).value()));
+    const auto takeState = [&found] {
+        storage::RecoveryResult out = std::move(found).value();
+        host::shortenLogForTracing(out.state);
+        return out;
+    };
+    apache::Proxy proxy(loop, **link, config, self, takeState());
     for (const control::ControlCommand& command : *commands)
         proxy.execute(command);
     (*link)->setCommandHandler(std::bind_front(&apache::Proxy::execute, &proxy));

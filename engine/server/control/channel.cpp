@@ -30,11 +30,13 @@ std::string formatTraceLine(std::string_view sections) {
 }
 
 Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
+    constexpr std::size_t MaxIdleBufferBytes = std::size_t{4} << 20U;
     const std::string_view in = std::string_view(m_in).substr(m_offset);
     const std::size_t end = in.find('\n');
     if (end == std::string_view::npos) {
         if (in.size() > MaxLineBytes) return Error{{}, "line too long"};
         m_in.erase(0, std::exchange(m_offset, 0));
+        if (m_in.capacity() > MaxIdleBufferBytes) m_in.shrink_to_fit();
         return std::optional<Message>();
     }
     const std::string_view line = in.substr(0, end);

@@ -53,7 +53,7 @@ public:
 
 private:
     static constexpr std::size_t MaxLineBytes = 1024;
-    static constexpr std::size_t MaxFrameBytes = std::size_t{256} << 20U;
+    static constexpr std::size_t MaxFrameBytes = std::size_t{3} << 30U;  ///< The first frame has the whole tree.
 
     std::string m_in;
     std::size_t m_offset = 0;  ///< number of bytes of m_in that have been read

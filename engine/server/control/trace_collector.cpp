@@ -24,11 +24,13 @@ constexpr int MaxStartupWaits = 600;
 /// Transit time assumed for a message whose arrival has not been reported yet.
 constexpr VirtualTime DefaultTransitTime = VirtualTime::ofMs(1);
 constexpr std::size_t BatchSize = 4096;
+constexpr std::size_t MaxClosedClients = 1024;
 
 /// Returns true if another server's log may supply missing details of this transaction, such as its content or its
-/// predecessors. An incomplete entry is added to the shared table only when a record refers to it.
-bool isIncomplete(const trace::TxnEntry& entry) {
-    return entry.treeAfterTxn || tree::isPlaceholder(*entry.txn);
+/// predecessors. An incomplete entry is added to the shared table only when a record refers to it. A snapshot from a
+/// server's disk waits only for the other disks that the trace begins with.
+bool isIncomplete(const trace::TxnEntry& entry, bool hasBegun) {
+    return entry.treeAfterTxn ? !hasBegun : tree::isPlaceholder(*entry.txn);
 }
 
 bool isVoteOrPromise(const Record& record) {
@@ -73,8 +75,7 @@ std::optional<Error> TraceCollector::readInto(Run& run) {
         for (const Text& text : read->texts)
             run.texts.emplace_back(text, m_journal.internText(text));
         run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
-        while (!run.entries.empty() && !isIncomplete(run.entries.front()))
-            internNext(run);
+        internComplete(run);
         if (read->records.empty()) return std::nullopt;
         for (const Record& record : read->records) {
             run.waiting.push_back(record);
@@ -138,8 +139,23 @@ void TraceCollector::onProcessExited(VirtualTime at, NodeId server, std::uint64_
 // --- Record ordering ---
 
 bool TraceCollector::hasBegun() {
-    if (!m_begun) m_begun = m_expected.empty() || ++m_waited >= MaxStartupWaits;
+    if (m_begun) return true;
+    m_begun = m_expected.empty() || ++m_waited >= MaxStartupWaits;
+    if (m_begun) internRecoveredHistories();
     return m_begun;
+}
+
+/// The servers start from different snapshots. Beginning with the oldest lets one server's log connect the snapshots of
+/// the others, so that all have one history.
+void TraceCollector::internRecoveredHistories() {
+    std::multimap<Zxid, Run*> bySnapshot;
+    for (auto& [id, run] : m_runs)
+        if (!run.entries.empty() && run.entries.front().treeAfterTxn)
+            bySnapshot.emplace(run.entries.front().txn->zxid, &run);
+    for (const auto& [zxid, run] : bySnapshot)
+        internComplete(*run);
+    for (auto& [id, run] : m_runs)
+        internComplete(run);
 }
 
 /// Returns the time up to which records can be written. Later records may depend on processes that have started but not
@@ -156,7 +172,7 @@ trace::Batch TraceCollector::takeRecords(VirtualTime upTo) {
         if (!hasBegun()) return m_journal.takeBatch();
         upTo = std::min(upTo, watermark());
     }
-    m_journal.evictOldEntries(m_committed);
+    m_journal.evictCommitted(m_committed);
     while (Run* run = next(upTo))
         writeNextRecord(*run);
     if (Run& external = m_runs.at(ExternalRun); external.waiting.empty()) external.texts.resize(1);
@@ -232,6 +248,7 @@ void TraceCollector::writeNextRecord(Run& run) {
         m_clients[{run.node, e->connection}] = {++m_lastClient};
         e->external = !findInternalClient(run.node, e->connection);
     }
+    if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) forgetClient(run.node, gone->connection);
     const auto* call = std::get_if<trace::ClientCall>(&record.event);
     if (call && m_journal.cause() == 0) m_journal.setCause(causeOfRequest(run.node, call->connection));
     if (&run == &m_runs.at(ExternalRun) && m_journal.cause() == 0) m_journal.setCause(causeOfEvent(record.seq));
@@ -304,11 +321,32 @@ trace::TxnRef TraceCollector::mergedTxn(Run& run, trace::TxnRef txn) {
 void TraceCollector::internNext(Run& run) {
     const trace::TxnEntry& entry = run.entries.front();
     const Zxid zxid = entry.txn->zxid;
-    const auto start = zxid.counter() == 0 ? m_epochStarts.find(zxid.epoch()) : m_epochStarts.end();
-    run.txns.push_back(start != m_epochStarts.end()
-                           ? start->second
-                           : m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn));
+    const auto known = m_txnsByZxid.find(zxid);
+    const trace::TxnRef txn =
+        known != m_txnsByZxid.end()
+            ? known->second
+            : m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn);
+    if (entry.treeAfterTxn && m_journal.tables().treeAfter(txn)) m_txnsByZxid.emplace(zxid, txn);
+    run.txns.push_back(txn);
     run.entries.pop_front();
+}
+
+void TraceCollector::internComplete(Run& run) {
+    // A new stream of the same process repeats the last transactions of the previous one, but not their snapshot.
+    for (const auto& [id, earlier] : m_runs) {
+        if (&earlier == &run) break;
+        if (earlier.node == run.node && !earlier.entries.empty() && earlier.entries.front().treeAfterTxn) return;
+    }
+    while (!run.entries.empty() && !isIncomplete(run.entries.front(), m_begun))
+        internNext(run);
+}
+
+/// A few more records can refer to a connection that has closed, so it is forgotten only after many others.
+void TraceCollector::forgetClient(NodeId server, ConnectionId connection) {
+    m_closedClients.emplace_back(server, connection);
+    if (m_closedClients.size() <= MaxClosedClients) return;
+    m_clients.erase(m_closedClients.front());
+    m_closedClients.pop_front();
 }
 
 /// Writes a record to the merged trace and returns its sequence number, or 0 if the record is omitted.
@@ -358,7 +396,8 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
     if (const auto* e = trace::as<trace::Persisted>(record)) {
         m_disks[node].apply(*e);
         // The leader is the first to start an epoch.
-        if (run.isInferred && e->what == trace::PersistedKind::CurrentEpoch) m_epochStarts.emplace(e->epoch, e->txn);
+        if (run.isInferred && e->what == trace::PersistedKind::CurrentEpoch)
+            m_txnsByZxid.emplace(Zxid::of(e->epoch, 0), e->txn);
     }
     if (auto* e = std::get_if<trace::TimerSet>(&record.event)) e->due = e->due - m_origin;
     return writeEvent(node, record.event);
@@ -389,6 +428,7 @@ std::uint64_t TraceCollector::onStarted(NodeId node) {
     if (by != m_startedBy.end()) m_journal.setCause(seqOf(m_runs.at(ExternalRun), by->second));
     m_alive.insert(node);
     std::erase_if(m_clients, [node](const auto& client) { return client.first.first == node; });
+    std::erase_if(m_closedClients, [node](const auto& client) { return client.first == node; });
     return writeEvent(node, Event{trace::NodeStarted{++m_incarnations[node]}});
 }
 

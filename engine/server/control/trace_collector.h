@@ -136,6 +136,9 @@ private:
     bool hasBegun();
     VirtualTime watermark();
     void internNext(Run& run);
+    void internComplete(Run& run);
+    void internRecoveredHistories();
+    void forgetClient(NodeId server, ConnectionId connection);
     /// Returns the run that holds the next record to write, or null if there is none. If that record must wait for
     /// output from a process, lowers `upTo` to the record's time.
     Run* next(VirtualTime& upTo);
@@ -200,9 +203,9 @@ private:
     std::map<NodeId, trace::DurableStateTracker> m_disks;
     std::map<NodeId, VoteTracker> m_votes;
     std::set<NodeId> m_damaged;
-    /// The initial history of each epoch. Apache ZooKeeper names it by the epoch's zxid with counter 0, which belongs
-    /// to no transaction.
-    std::map<Epoch, trace::TxnRef> m_epochStarts;
+    /// The transactions that a zxid alone identifies. These are the last transactions of the snapshots from which the
+    /// trace starts, and the initial history of each epoch, which Apache ZooKeeper names by a zxid with counter 0.
+    std::map<Zxid, trace::TxnRef> m_txnsByZxid;
     std::map<Lane, Messages> m_messages;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
     /// The reported arrivals whose records have not been written yet. The messages of a connection have consecutive
@@ -217,6 +220,7 @@ private:
     std::uint32_t m_lastLink = 0;
     /// Maps a server and its local client connection ID to the ID in the merged trace.
     std::map<std::pair<NodeId, ConnectionId>, ConnectionId> m_clients;
+    std::deque<std::pair<NodeId, ConnectionId>> m_closedClients;  ///< The closed ones in m_clients, oldest first.
     std::uint32_t m_lastClient = 0;
     struct InternalClient {
         std::pair<NodeId, std::uint16_t> from;  ///< server and port; see registerClient()

@@ -7,6 +7,20 @@ namespace qs::host {
 using trace::Channel;
 using trace::Event;
 
+void shortenLogForTracing(zab::DurableState& state) {
+    constexpr std::size_t MaxTracedLogBytes = std::size_t{8} << 20U;
+    const PersistentVector<tree::TxnPtr>& log = state.history.log();
+    std::size_t folded = log.size();
+    for (std::size_t bytes = 0; folded > 0 && bytes < MaxTracedLogBytes; --folded)
+        bytes += sizeof(tree::Txn) + tree::heapSize(log[folded - 1]->body);
+    if (folded == 0) return;
+    if (!state.diskSnapshotZxid) state.diskSnapshotZxid = state.history.baseSnapshot().zxid();
+    zab::Snapshot base{state.history.baseSnapshot().tree, log[folded - 1]};
+    for (std::size_t i = 0; i < folded; ++i)
+        base.tree.apply(*log[i]);
+    state.history.rebase(std::make_shared<const zab::Snapshot>(std::move(base)));
+}
+
 TraceRecorder::TraceRecorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes)
     : m_self(self), m_setting(setting), m_maxStreamBytes(maxStreamBytes) {
     m_writer.emplace(m_out, setting);
@@ -24,8 +38,9 @@ void TraceRecorder::onRecovered(const storage::RecoveryResult& found) {
     updateClock();
     m_journal.setCause(m_started);
     const zab::History& history = found.state.history;
-    m_journal.write(m_self, Event{trace::DiskRead{history.baseSnapshot().zxid(), history.lastZxid(), found.logFileCount,
-                                                  found.hadTornTail, found.hadUnfinishedOperation}});
+    m_journal.write(m_self, Event{trace::DiskRead{found.state.diskSnapshotZxid.value_or(history.baseSnapshot().zxid()),
+                                                  history.lastZxid(), found.logFileCount, found.hadTornTail,
+                                                  found.hadUnfinishedOperation}});
     m_persists.recordRecovery(m_self, found.state, false, m_journal);
 }
 

@@ -16,6 +16,10 @@
 
 namespace qs::host {
 
+/// Folds all but the end of a long log into the snapshot in memory. The trace has every transaction after that
+/// snapshot, and a log can be far larger than the tree.
+void shortenLogForTracing(zab::DurableState& state);
+
 class TraceRecorder {
 public:
     /// Records the start of the process. The recorder starts a new trace stream once the current stream exceeds

@@ -12,12 +12,12 @@
 namespace qs::host {
 
 Result<std::unique_ptr<Server>> ZabServer::start(Startup& startup, HistoryScope scope) {
-    const storage::HistoryLimit recent{zab::Config{}.commitLogCount};
-    // Tracing needs the whole log in memory, because a trace contains every transaction after the snapshot.
-    const bool whole = scope == HistoryScope::Whole || startup.recorder;
-    auto recovered = recoverStateFromDisk(startup.config, startup.files, whole ? storage::HistoryLimit{} : recent);
+    storage::HistoryLimit limit;
+    if (scope != HistoryScope::Whole) limit.txnCount = zab::Config{}.commitLogCount;
+    auto recovered = recoverStateFromDisk(startup.config, startup.files, limit);
     if (!recovered) return recovered.error();
     storage::RecoveryResult found = std::move(recovered).value();
+    if (startup.recorder && scope != HistoryScope::Whole) shortenLogForTracing(found.state);
     if (startup.recorder) startup.recorder->onRecovered(found);
     std::unique_ptr<ZabServer> out(new ZabServer(startup, found));
     std::string problem = out->listen();

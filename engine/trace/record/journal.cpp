@@ -17,7 +17,7 @@ Batch Journal::takeBatch() {
     Batch batch;
     batch.endTime = m_now;
     batch.records = std::exchange(m_records, {});
-    m_records.reserve(batch.records.size());
+    m_records.reserve(batch.records.size() * 2);  // Growing would copy the records.
     for (; m_textsTaken < m_tables.textCount(); ++m_textsTaken) {
         batch.texts.push_back(m_tables.translatableText({static_cast<std::uint32_t>(m_textsTaken)}));
     }

@@ -30,7 +30,9 @@ public:
     Batch takeBatch();
     /// Evicts old table entries to bound memory use. Call this before each takeBatch(). The caller must have finished
     /// reading the previous batch through tables() and must hold no references to texts.
-    void evictOldEntries(TxnRef limit = {UINT32_MAX}) { m_tables.evictOldEntries(limit); }
+    void evictOldEntries() { m_tables.evictOldEntries(); }
+    /// The same, with Interner::evictCommitted().
+    void evictCommitted(TxnRef committed) { m_tables.evictCommitted(committed); }
 
 private:
     VirtualTime m_now;

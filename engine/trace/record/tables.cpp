@@ -7,6 +7,12 @@
 
 namespace qs::trace {
 
+namespace {
+
+constexpr std::uint32_t EvictionBatchSize = 4'096;
+
+}  // namespace
+
 Tables::Tables() : m_txns(1) {}
 
 const Text& Tables::emptyText() {
@@ -41,8 +47,10 @@ const TxnEntry& Tables::evictedEntry(TxnRef ref) const {
 }
 
 TxnRef lastCommitIn(const std::vector<Record>& records) {
-    for (auto record = records.rbegin(); record != records.rend(); ++record)
+    for (auto record = records.rbegin(); record != records.rend(); ++record) {
         if (const auto* committed = as<Committed>(*record)) return committed->txn;
+        if (const auto* established = as<EpochEstablished>(*record)) return established->txn;
+    }
     return {};
 }
 
@@ -128,28 +136,54 @@ TxnRef Interner::find(Zxid zxid) const {
     return out ? out : m_evicted.find(zxid);
 }
 
-void Interner::evictOldEntries(TxnRef limit) {
+// --- Eviction ------------------------------------------------------------------------------------------------------
+
+void Interner::evictTexts() {
     if (m_retiredBefore > m_evictedTextCount) {
         m_texts.dropFront(m_retiredBefore - m_evictedTextCount);
         m_evictedTextCount = m_retiredBefore;
     }
     m_retiredBefore = m_textsRetired;
+}
 
-    constexpr std::uint32_t EvictionBatchSize = 4'096;
-    if (m_unreferencedUpTo >= m_evicted.size() + EvictionBatchSize) evictTxns();
-    const std::size_t end = std::min<std::size_t>(txnCount(), limit.index);
-    while (m_unreferencedUpTo + MinRetainedTxns + 1 < end && !isHeldElsewhere(m_unreferencedUpTo + 1))
+void Interner::evictOldEntries() {
+    evictTexts();
+    if (m_unreferencedUpTo >= m_evicted.size() + EvictionBatchSize) evictUnreferencedTxns();
+    while (m_unreferencedUpTo + MinRetainedTxns + 1 < txnCount() && !isHeldElsewhere(m_unreferencedUpTo + 1))
         ++m_unreferencedUpTo;
 }
 
+void Interner::evictCommitted(TxnRef committed) {
+    evictTexts();
+    m_restored.clear();
+    while (m_committedUpTo < committed.index)
+        m_committedBytes += tree::heapSize(txn({++m_committedUpTo})->body);
+    const std::uint32_t held = m_committedUpTo - m_evicted.size();
+    if (held < MinRetainedTxns + EvictionBatchSize && m_committedBytes < MinRetainedTxnBytes * 3 / 2) return;
+    std::uint32_t count = 0;
+    while (count + 1 < held && (held - count > MinRetainedTxns || m_committedBytes > MinRetainedTxnBytes))
+        m_committedBytes -= tree::heapSize(m_txns[++count].txn->body);
+    evictOldestTxns(count);
+}
+
 /// Evicts the oldest transactions, up to index m_unreferencedUpTo. Stops at the first transaction that is in use again.
-void Interner::evictTxns() {
-    const std::uint32_t before = m_evicted.size();
-    std::ptrdiff_t count = 0;
-    while (before + count < m_unreferencedUpTo && m_txns[static_cast<std::size_t>(count) + 1].txn.use_count() == 1)
+void Interner::evictUnreferencedTxns() {
+    std::uint32_t count = 0;
+    while (m_evicted.size() + count < m_unreferencedUpTo && m_txns[count + 1].txn.use_count() == 1)
         ++count;
-    for (std::ptrdiff_t i = 1; i <= count; ++i) {
-        const TxnEntry& entry = m_txns[static_cast<std::size_t>(i)];
+    evictOldestTxns(count);
+    m_unreferencedUpTo = m_evicted.size();
+    for (auto each = m_restored.begin(); each != m_restored.end();) {
+        const bool isUnreferenced = each->second.txn.use_count() == 1;
+        const bool wasUnreferenced = std::exchange(each->second.isUnreferenced, isUnreferenced);
+        each = wasUnreferenced && isUnreferenced ? m_restored.erase(each) : std::next(each);
+    }
+}
+
+void Interner::evictOldestTxns(std::uint32_t count) {
+    const std::uint32_t before = m_evicted.size();
+    for (std::uint32_t i = 1; i <= count; ++i) {
+        const TxnEntry& entry = m_txns[i];
         TxnKey key{entry.txn->zxid, 0};  // Finding the key is faster than hashing the transaction again.
         m_txnIndex.forEachFrom(TxnKey{key}, [&](const TxnKey& each, std::uint32_t index) {
             key = each;
@@ -159,12 +193,6 @@ void Interner::evictTxns() {
         m_evicted.add(entry.txn->zxid, entry.previous, !tree::isPlaceholder(*entry.txn));
     }
     m_txns.erase(m_txns.begin() + 1, m_txns.begin() + 1 + count);
-    m_unreferencedUpTo = m_evicted.size();
-    for (auto each = m_restored.begin(); each != m_restored.end();) {
-        const bool isUnreferenced = each->second.txn.use_count() == 1;
-        const bool wasUnreferenced = std::exchange(each->second.isUnreferenced, isUnreferenced);
-        each = wasUnreferenced && isUnreferenced ? m_restored.erase(each) : std::next(each);
-    }
 }
 
 }  // namespace qs::trace

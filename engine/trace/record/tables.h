@@ -89,7 +89,7 @@ private:
     Zxid evictedZxid(TxnRef ref) const { return ref ? m_evicted.zxid(ref) : Zxid{}; }
 };
 
-/// Returns the transaction of the last Committed record, or 0. The checkers need the content of a transaction only
+/// Returns the last transaction that the records commit, or 0. The checkers need the content of a transaction only
 /// until it is committed.
 TxnRef lastCommitIn(const std::vector<Record>& records);
 
@@ -101,6 +101,7 @@ public:
     static constexpr std::size_t MaxIndexedTextBytes = std::size_t{8} << 20U;
     /// The number of most recent transactions that are exempt from eviction.
     static constexpr std::uint32_t MinRetainedTxns = 8'192;
+    static constexpr std::size_t MinRetainedTxnBytes = std::size_t{12} << 20U;  ///< See evictCommitted().
 
     /// Returns a reference to `text`, adding an entry if necessary. When MaxIndexedTexts or MaxIndexedTextBytes is
     /// exceeded, the older half of the texts is removed from the deduplication index. Interning a removed text again
@@ -115,14 +116,18 @@ public:
     TxnRef find(Zxid zxid) const;
 
     /// Frees texts that are no longer indexed and old transactions that are not referenced elsewhere. Entries used by
-    /// records written since the previous call are retained until the next call. Only transactions well before
-    /// `limit` are evicted.
-    void evictOldEntries(TxnRef limit = {UINT32_MAX});
+    /// records written since the previous call are retained until the next call.
+    void evictOldEntries();
+    /// Like evictOldEntries(), for a producer that does not share its transactions with the replicas. Keeps only the
+    /// transactions after `committed`, and those before it that fit MinRetainedTxns and MinRetainedTxnBytes.
+    void evictCommitted(TxnRef committed);
 
 private:
     void retireTexts();
+    void evictTexts();
     std::uint32_t indexOfObject(const tree::TxnPtr& txn) const;
-    void evictTxns();
+    void evictUnreferencedTxns();
+    void evictOldestTxns(std::uint32_t count);
     bool isHeldElsewhere(std::uint32_t index) const { return m_txns[index - m_evicted.size()].txn.use_count() > 1; }
 
     /// Orders texts by length first, which makes most comparisons cheap.
@@ -140,6 +145,8 @@ private:
     /// Transactions up to this index were unreferenced at the last evictOldEntries() and have not been interned again
     /// since then.
     std::uint32_t m_unreferencedUpTo = 0;
+    std::uint32_t m_committedUpTo = 0;  ///< The highest index that was passed to evictCommitted().
+    std::size_t m_committedBytes = 0;   ///< The size of the transactions in m_txns up to that index.
 };
 
 }  // namespace qs::trace

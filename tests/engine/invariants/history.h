@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/invariants/checker.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::check {
 
@@ -20,6 +21,11 @@ public:
     }
     trace::TxnRef intern(const tree::Txn& t, trace::TxnRef previous) {
         return m_tables.intern(std::make_shared<const tree::Txn>(t), previous);
+    }
+    /// Returns the last transaction of a snapshot from before the trace.
+    trace::TxnRef recovered(const tree::Tree& snapshot) {
+        return m_tables.intern(tree::placeholderTxn(snapshot.lastZxid()), {},
+                               std::make_shared<const tree::Tree>(snapshot));
     }
     trace::TextRef text(std::string_view value) { return m_tables.intern(value); }
     Zxid zxid(trace::TxnRef ref) const { return m_tables.zxid(ref); }

@@ -25,6 +25,14 @@ trace::Batch lastOf(const History& h) {
     return b;
 }
 
+/// Returns a tree in which transaction 1:`counter` has created /x.
+tree::Tree snapshotAt(std::uint32_t counter) {
+    History h;
+    tree::Tree out;
+    out.apply(*h.tables().txn(h.txn(1, counter, {})));
+    return out;
+}
+
 }  // namespace
 
 class TestCheckSuite : public QObject {
@@ -32,6 +40,8 @@ class TestCheckSuite : public QObject {
     static trace::Batch batchOf(const History& h) {
         trace::Batch b;
         b.records = h.records();
+        for (trace::TxnRef ref{1}; ref.index < h.tables().txnCount(); ++ref.index)
+            b.txns.push_back({h.tables().txn(ref), h.tables().previous(ref), h.tables().treeAfter(ref)});
         return b;
     }
 
@@ -47,30 +57,40 @@ private slots:
         QCOMPARE(b.checkerStatuses.size(), suite.statuses().size());
         QCOMPARE(suite.violationCount(), 1U);
     }
-    /// A trace that starts after its ensemble lacks part of the history and cannot be checked. The suite then reports
-    /// no violations and marks no invariant as exercised.
-    void partialTraceIsNotChecked() {
+    /// The versions and digests that follow from the snapshot are checked.
+    void startsFromASnapshot() {
+        for (const int version : {1, 2}) {
+            tree::Tree state = snapshotAt(5);
+            History h;
+            const trace::TxnRef base = h.recovered(state);
+            tree::Txn set;
+            set.zxid = Zxid::of(Epoch{2}, 1);
+            set.body = tree::SetDataTxn{"/x", tree::Data(std::string(2000, 'y')), version};
+            state.apply(set);
+            const trace::TxnRef next = h.intern(set, base);
+            h.established(1, 2, base);
+            h.committed(1, next);
+            h.add(1, trace::Applied{next, set.zxid, state.digest()});
+            CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+            trace::Batch batch = batchOf(h);
+            suite.observe(batch, h.tables());
+            QVERIFY(!suite.isTracePartial());
+            QCOMPARE(violationsOf("S-06", suite), version == 1 ? 0U : 1U);
+        }
+    }
+    /// Nothing tells whether the two servers agree. The suite then marks no invariant as exercised.
+    void unrelatedSnapshotsAreNotChecked() {
         History h;
-        h.established(3, 1);
+        const trace::TxnRef older = h.recovered(snapshotAt(5));
+        const trace::TxnRef newer = h.recovered(snapshotAt(9));
+        h.established(1, 2, newer);
+        h.serving(2, older);
         CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch complete = batchOf(h);
-        suite.observe(complete, h.tables());
-        const auto exercised = [&] {
-            const auto all = suite.statuses();
-            return std::ranges::any_of(all,
-                                       [](const auto& s) { return s.exercisedCount > 0 || s.evaluationCount > 0; });
-        };
-        QVERIFY(exercised() && !suite.isTracePartial());
-        History later;
-        later.established(2, 1);
-        trace::Batch partial = batchOf(later);
-        partial.txns.push_back({std::make_shared<const tree::Txn>(), {}, std::make_shared<const tree::Tree>()});
-        CheckerSuite(suite).observe(partial, later.tables());
-        QVERIFY(exercised());
-        suite.observe(partial, later.tables());
-        QVERIFY(!exercised() && suite.isTracePartial() && CheckerSuite(suite).isTracePartial());
-        QVERIFY(partial.violations.empty());
-        QCOMPARE(suite.violationCount(), 0U);
+        trace::Batch batch = batchOf(h);
+        suite.observe(batch, h.tables());
+        QVERIFY(suite.isTracePartial() && CheckerSuite(suite).isTracePartial());
+        QVERIFY(std::ranges::none_of(batch.checkerStatuses, &trace::CheckerStatus::evaluationCount));
+        QCOMPARE(violationsOf("Z-03", suite), 0U);
     }
     void reportsViolationOnce() {
         History h;

@@ -77,6 +77,22 @@ private slots:
         QVERIFY(tables.zxid({5}) == Zxid::of(Epoch{1}, 5));
     }
 
+    /// A recorder holds on to the last transaction of a server that is down.
+    void committedTransactionsAreLimitedInBytes() {
+        constexpr std::uint32_t Count = 100;
+        constexpr std::size_t Bytes = std::size_t{1} << 20U;
+        Interner tables;
+        std::vector<tree::TxnPtr> held;
+        for (std::uint32_t i = 1; i <= Count; ++i) {
+            tree::Txn txn = *txnOf(1, i);
+            txn.body = tree::SetDataTxn{"/x", tree::Data(std::string(Bytes, 'x')), 0};
+            tables.intern(held.emplace_back(std::make_shared<const tree::Txn>(txn)), TxnRef{i - 1});
+            tables.evictCommitted({std::min(i, Count / 2)});
+        }
+        QVERIFY(!tables.txn({Count / 2 - 2 * Interner::MinRetainedTxnBytes / Bytes}));
+        QVERIFY(tables.txn({Count / 2 - Interner::MinRetainedTxnBytes / Bytes / 2}) && tables.txn({Count / 2 + 1}));
+    }
+
     void evictsOldTextsAfterLastReader() {
         Interner tables;
         const TextRef first = tables.intern(Text("first"));
