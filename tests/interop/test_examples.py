@@ -1,4 +1,4 @@
-"""Runs the examples of `quorumscope cluster` and `quorumscope znode` in --help and in the guide, as a shell would, and
+"""Runs the examples of the subcommands and of quorumscope-sim in --help and in the guide, as a shell would, and
 checks their effects. An example without an entry in EFFECTS fails the test."""
 
 import os
@@ -11,11 +11,11 @@ import unittest
 from harness import DEADLINE, PROGRAM, main
 from kazoo_clients import client, stop
 
-GUIDE = pathlib.Path(__file__).resolve().parents[2] / "resources" / "guide"
-# These examples open a window, which test_clusters.py covers.
-WINDOWS = re.compile(r"quorumscope cluster open ")
+RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
+# One example opens a window, which test_clusters.py covers. The other is the first line of a loop.
+SKIPPED = re.compile(r"quorumscope cluster open |.*; do$")
 
-# The shell functions that the table uses. Every example except `cluster create` starts with the running cluster "demo",
+# The shell functions that the table uses. An example that needs a cluster starts with the running cluster "demo",
 # which has the znode /app with the data "old".
 PRELUDE = r"""
 q() { quorumscope "$@"; }
@@ -26,13 +26,15 @@ pids() { status | awk '/ serving / { print $5 }'; }
 restarted() { serving 3 && [ "$(pids | grep -cvxFf before)" = "$1" ]; }
 has() { [ "$(q znode get "${3:-demo}" "$1")" = "$2" ]; }
 http() { python3 -c 'import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read())' "http://127.0.0.1:$1" | grep -q "$2"; }
+scenario() { printf '%s\n' 'expect leader' 'at 4.1s' 'kill leader' 'expect leader' 'at 5s' > "$1"; }
+program() { printf '#!/bin/sh\necho $ZOOKEEPER_HOSTS > hosts\n' > "$1" && chmod +x "$1"; }
 old() {
     q cluster create old --start && q znode create old /app old
     for value in 1 2 3; do q znode set old /app new; done
     q cluster stop old && mkdir backup && cp -r "$QUORUMSCOPE_HOME/clusters/old/1/data" backup && q cluster remove old
 }
 """
-# A pattern for the example after "quorumscope ", the commands that prepare for it, and those that check its effect.
+# A pattern for the example after "quorumscope " or "quorumscope-", the commands that prepare for it, and those that check its effect.
 # The file "out" holds its output.
 EFFECTS = [
     (r"cluster create (demo|multipaxos --protocol multipaxos|class --listen 0.0.0.0) --start", "",
@@ -59,6 +61,7 @@ EFFECTS = [
     (r"cluster remove-server demo 4", "q cluster add-server demo", "! shows '^4 '"),
     (r"cluster remove demo", "", "shows 'no cluster is named'"),
     (r"cluster config demo( tickTime)?", "", "grep -x tickTime=500 out"),
+    (r"cluster config demo -", "", "q cluster config demo | grep sessionSecret"),
     (r"cluster config demo maxSessionTimeout=60000", "", "q cluster config demo | grep -x maxSessionTimeout=60000"),
     (r"cluster config demo metricsProvider.httpPort=7000 .*", "", "q cluster restart demo && http 7002/metrics znode_count"),
     (r"cluster config demo admin.serverPort=8080 .*", "", "q cluster restart demo && http 8082/commands/ruok ruok"),
@@ -83,38 +86,65 @@ EFFECTS = [
     (r"znode stat demo /app --json", "", "grep '\"dataLength\": 3' out"),
     (r"znode export demo /app app.json", "", "grep '\"text\": \"old\"' app.json"),
     (r"znode import demo app.json /copy", "q znode export demo /app app.json", "has /copy old"),
+    (r"run - (--servers 3 --port 2181|--protocol multipaxos)", "", "grep '^serving 127.0.0.1:2181,' out"),
+    (r"run -|run - --cluster demo", "", "grep '^ok' out"),
+    (r"run - --backend local --trace FILE", "", "quorumscope-sim check FILE"),
+    (r"run test.scenario --backend local --apache|run test.scenario --cluster demo", "scenario test.scenario", "grep '^ok: ' out"),
+    (r"run test.scenario --backend local -- ./my-program", "scenario test.scenario; program my-program", "grep 127.0.0.1 hosts"),
+    (r"run (test.scenario|FILE) --backend local --junit (result|OUT).xml -- (./my-test|PROGRAM)",
+     "scenario test.scenario; scenario FILE; program my-test; program PROGRAM", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
+    (r"export run.scenario (slide.png|election.svg|election.mmd|failover.gif|handout.html)( .*)?", "scenario run.scenario",
+     "find slide.* election.* failover.* handout.* -size +100c | grep ."),
+    (r"export run.scenario outcomes.gif .*",
+     r"""printf '%s\n' 'at 4.1s' 'branch "original"' 'at 5s' 'branch "early crash"' 'kill leader' 'at 5s' > run.scenario""",
+     "test -s outcomes.gif"),
+    (r"compare \S+ --report report.html", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison",
+     "grep -q '<table' report.html"),
+    (r"sim (check|trace) FILE", "scenario in && quorumscope-sim run in --trace FILE", "grep -E '^ok: |LEADING' out"),
+    (r"sim compare .*", "", "grep -i zab out"),
+    (r"sim fuzz .*", "", "grep -i seeds out"),
+    (r"sim list (checks|scenarios)", "", "grep -E '^Z-01|zab_overview' out"),
+    (r"sim model-check .*", "", "grep -i states out"),
+    (r"sim run \S+", "scenario FILE; scenario slower.scenario", "grep '^ok: ' out"),
+    (r"sim run \S+ --transcript \S+", "scenario FILE; scenario slower.scenario; scenario job.scenario", "cat * 2>&1 | grep -iE 'LEADING|chosen'"),
 ]
 
 
 def examples():
-    texts = [file.read_text() for file in GUIDE.glob("*/*.md")]
-    pending = [[], ["cluster"], ["znode"]]
+    texts = [file.read_text() for file in RESOURCES.glob("guide/*/*.md")]
+    pending = [[], ["cluster"], ["znode"], ["run"], ["export"], ["compare"]]
     while pending:
         words = pending.pop()
         texts.append(subprocess.check_output([PROGRAM, *words, "--help"], text=True))
-        if len(words) == 1:
+        if words in (["cluster"], ["znode"]):
             pending += [[*words, name] for name in subprocess.check_output([PROGRAM, "--complete", *words, ""], text=True).split()]
-    found = set(re.findall(r"^ *(quorumscope (?:cluster|znode) .*)", "\n".join(texts), re.MULTILINE))
-    return sorted(line for line in found if not WINDOWS.match(line))
+    pattern = r"^ *((?:.* \| )?quorumscope(?: cluster| znode| run| export| compare|-sim) .*?)(?: +#.*)?$"
+    return sorted(line for line in set(re.findall(pattern, "\n".join(texts), re.MULTILINE)) if not SKIPPED.match(line))
 
 
 class Examples(unittest.TestCase):
     def shell(self, script):
         done = subprocess.run(["bash", "-ec", PRELUDE + script], cwd=self.home, env=self.environment, text=True, check=False,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=DEADLINE)
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=DEADLINE)
         self.assertEqual(done.returncode, 0, script + "\n" + done.stdout)
 
     def check(self, example):
-        entries = [entry for entry in EFFECTS if re.fullmatch("quorumscope " + entry[0], example)]
+        example = example.replace("/opt/apache-zookeeper-3.8.0-bin", "/usr/share/zookeeper")
+        example = re.sub(r"(exec|--cluster) (ci|real)\b", r"\1 demo", example)
+        example = re.sub(r"--seeds 1\.\.\d+", "--seeds 1..2", example)
+        words = re.search(r"quorumscope[ -](.*)", example).group(1)
+        entries = [entry for entry in EFFECTS if re.fullmatch(entry[0], words)]
         self.assertTrue(entries, "add this example to EFFECTS")
         _, preparation, effect = entries[0]
-        example = example.replace("/opt/apache-zookeeper-3.8.0-bin", "/usr/share/zookeeper").replace(" exec ci ", " exec demo ")
-        if not example.startswith("quorumscope cluster create "):
+        os.symlink(RESOURCES, os.path.join(self.home, "resources"))
+        if re.match(r"cluster (?!create)|znode |.* --cluster ", words):
             self.shell("q cluster create demo --port 2181 --start && q znode create demo /app old")
         self.shell(preparation)
         zk = client("127.0.0.1:2181") if "python3" in example else None
         if "--follow" in example:
             example = "timeout 1 %s || [ $? = 124 ]" % example
+        if "ignore-accepted" in example:
+            example += " || [ $? = 3 ]"  # It shows a violation.
         self.shell("{ %s\n} > out" % example)
         self.shell(effect)
         if zk:
@@ -125,7 +155,7 @@ class Examples(unittest.TestCase):
         for example in examples():
             with self.subTest(example), tempfile.TemporaryDirectory(prefix="examples-") as self.home:
                 self.environment = dict(os.environ, HOME=self.home, QUORUMSCOPE_HOME=self.home, no_proxy="*",
-                                        PATH=os.path.dirname(os.path.abspath(PROGRAM)) + os.pathsep + os.environ["PATH"])
+                                        PATH=os.pathsep.join([os.path.dirname(os.path.abspath(PROGRAM)), self.home, os.environ["PATH"]]))
                 try:
                     self.check(example)
                 finally:

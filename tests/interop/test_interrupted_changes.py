@@ -1,8 +1,8 @@
 """Kills the daemon, the command or a server at a random step of each change of a cluster. The cluster must then start
 again with all its data, and accept further changes.
 
-A step is a change in the cluster's directory. QS_SEED selects the steps, and QS_ROUNDS is the number of times that each
-change is interrupted by each kind of process."""
+A step is a change in the cluster's directory. QS_SEED selects the steps, and QS_STEPS is the number of steps at which
+each change is interrupted by each kind of process. QS_STEPS=25 covers every step."""
 
 import contextlib
 import os
@@ -28,7 +28,7 @@ def files_in(directory):
 
 class InterruptedChanges(ClusterCase):
     ARGUMENTS = ()
-    ROUNDS = int(os.environ.get("QS_ROUNDS", "1"))
+    STEPS = int(os.environ.get("QS_STEPS", "1"))
 
     def interrupt(self, change, victim, is_due):
         """Runs the change, and kills `victim`, or the command if it is None, as soon as is_due() returns true."""
@@ -70,15 +70,14 @@ class InterruptedChanges(ClusterCase):
         rng = random.Random(SEED)
         self.create(*self.ARGUMENTS)
         written = []
-        for _ in range(self.ROUNDS):
-            for action, steps in (("add-server", 25), ("remove-server", 12), ("restart", 10), ("rolling", 10), ("config", 6)):
-                for kind in ("daemon", "command", "server"):
+        for action, steps in (("add-server", 25), ("remove-server", 12), ("restart", 10), ("rolling", 10), ("config", 6)):
+            for kind in ("daemon", "command", "server"):
+                for step in rng.sample(range(1, steps + 1), min(self.STEPS, steps)):
                     written.append(self.znode("create", "/data/", "-ps").decode().strip().rpartition("/")[2])
                     servers = self.cluster.servers()
                     change = {"remove-server": [action, rng.choice(servers)["id"]], "rolling": ["restart", "--rolling"],
                               "config": [action, "initLimit=%d" % (20 + len(written))]}.get(action, [action])
                     victim = {"daemon": self.cluster.daemon(), "server": rng.choice(servers)["pid"]}.get(kind)
-                    step = rng.randint(1, steps)
                     print("killing the %s at step %d of %s" % (kind, step, change), flush=True)
                     self.interrupt(change, victim, self.after_steps(step))
                     self.recover(written)
