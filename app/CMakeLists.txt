@@ -39,12 +39,12 @@ qs_module(backend/local USES engine/base engine/base/io engine/base/platform eng
 qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/config engine/zookeeper/tree
           engine/zookeeper/codec engine/server/storage engine/server/control common backend/net backend/local)
 qs_module(backend/data_directory USES engine/base engine/trace/record engine/server/storage common)
-qs_module(backend/daemon USES engine/base engine/base/platform engine/trace/stream engine/invariants common
-          backend/api backend/net backend/local backend/cluster)
+qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/trace_reader common
+          backend/api backend/net)
+qs_module(backend/daemon USES engine/base engine/base/platform engine/invariants common
+          backend/api backend/net backend/local backend/cluster backend/recording)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net
           LINKS PkgConfig::libsasl2)
-qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/invariants common
-          backend/api backend/net)
 qs_module(backend USES engine/base backend/simulator backend/local backend/daemon backend/recording)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* engine/invariants

@@ -62,6 +62,8 @@ qs_module(trace/text USES base zookeeper/tree trace/record)
 
 qs_module(invariants USES base zookeeper/tree zookeeper/config trace/record)
 
+qs_module(trace_reader USES trace/stream trace/recording invariants)
+
 qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
 qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)
 
@@ -97,8 +99,8 @@ qs_module(simulation/model_check USES base zookeeper/tree trace/record protocols
           simulation/scenario)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
-qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/stream trace/text invariants
-          simulation/scenario simulation/compare simulation/model_check simulation/fuzz
+qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/recording trace_reader trace/text
+          invariants simulation/scenario simulation/compare simulation/model_check simulation/fuzz
           LINKS nlohmann_json::nlohmann_json)
 
 add_executable(quorumscope-sim simulation/cli/main.cpp)

@@ -10,6 +10,7 @@
 #include "app/backend/daemon/daemon_backend.h"
 #include "app/backend/data_directory/backup.h"
 #include "app/backend/net/listen_address.h"
+#include "app/backend/recording/cluster_history.h"
 #include "app/backend/recording/recording_files.h"
 #include "app/cli/cluster_lifecycle.h"
 #include "app/cli/cluster_queries.h"
@@ -19,7 +20,6 @@
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "engine/base/io/read_file.h"
-#include "engine/trace/recording/recorder.h"
 
 namespace qs::app {
 
@@ -190,36 +190,58 @@ private:
         return isOk ? succeed(translated(response->summary)) : refuse(translated(response->summary));
     }
 
-    /// Receives the daemon's trace up to the present, and saves it.
     int record() const {
-        const auto set = m_cluster.servers();
-        if (!set) return report(set.error(), ExitBadInput);
-        if (const auto daemon = DaemonConnection::open(m_cluster); !daemon) return report(daemon.error(), ExitRefused);
-        const DaemonBackendOptions options{m_cluster, *set};
-        trace::Recording recording(
-            {settingsOf(options)}, [this] { return createTemporaryRecordingFile(m_cluster.directory()); },
-            std::numeric_limits<std::int64_t>::max());
-        trace::Recorder recorder(recording);
-        const VirtualTime end = monotonicNow();
-        DaemonBackend backend(options);
-        QEventLoop loop;
-        const auto fail = [&](const Text& reason) { loop.exit(report({{}, reason}, ExitRefused)); };
-        QObject::connect(&backend, &Backend::failed, &loop, fail);
-        QObject::connect(&backend, &Backend::traceUnavailable, &loop, fail);
-        QObject::connect(&backend, &Backend::batchReady, &loop, [&](const trace::BatchPtr& batch) {
-            backend.acknowledge();
-            recorder.append(*batch);
-            if (recording.problem() || backend.clockOrigin().value_or(end) + batch->endTime >= end) loop.exit(0);
-        });
-        QTimer::singleShot(0, &backend, &DaemonBackend::start);
-        const int status = loop.exec();
-        backend.stop();
-        if (status != 0) return status;
-        if (recording.problem()) return report(*recording.problem(), ExitBadInput);
-        const auto contents = recording.contents();
+        const auto recording = m_cluster.state() == Cluster::State::Running ? receiveHistory() : readHistory();
+        if (!recording) return report(recording.error(), ExitRefused);
+        const auto contents = (*recording)->contents();
         const auto error =
             contents ? saveRecording(*contents, m_options.recordingPath, [](int) { return true; }) : contents.error();
-        return error ? report(*error, ExitBadInput) : succeed(tr("Saved %1.").arg(m_options.recordingPath));
+        if (error) return report(*error, ExitBadInput);
+        trace::Recording& saved = **recording;
+        const auto wallTime = [&saved](VirtualTime time) {
+            return QDateTime::fromMSecsSinceEpoch(saved.header().startUnixMs + time.ms())
+                .toString(u"yyyy-MM-dd HH:mm:ss");
+        };
+        return succeed(tr("Saved %1, from %2 to %3.")
+                           .arg(m_options.recordingPath, wallTime(saved.summary(saved.firstSegment()).startTime),
+                                wallTime(saved.summary(saved.lastSegment()).endTime)));
+    }
+
+    using RecordingPtr = std::shared_ptr<trace::Recording>;
+
+    Result<RecordingPtr> readHistory() const {
+        auto history = openHistory(m_cluster.historyDirectory());
+        if (!history) return history.error();
+        return std::make_shared<trace::Recording>(std::move(history).value());
+    }
+
+    /// Returns the history of a running cluster up to the present, which its files lag behind.
+    Result<RecordingPtr> receiveHistory() const {
+        const auto set = m_cluster.servers();
+        if (!set) return set.error();
+        if (const auto daemon = DaemonConnection::open(m_cluster); !daemon) return daemon.error();
+        const VirtualTime end = monotonicNow();
+        DaemonBackend backend({m_cluster, *set});
+        QEventLoop loop;
+        RecordingPtr out;
+        std::optional<Error> failure;
+        QObject::connect(&backend, &Backend::failed, &loop, [&](const Text& reason) {
+            failure = Error{{}, reason};
+            loop.quit();
+        });
+        QObject::connect(&backend, &Backend::recordingOpened, &loop, [&out](const RecordingPtr& recording) {
+            (out = recording)->setFileFactory([] { return trace::makeMemoryFile(); });
+        });
+        QObject::connect(&backend, &Backend::blockReceived, &loop, [&](const QByteArray& block) {
+            const auto progress = out->appendBlock(block.toStdString());
+            if (!progress) failure = progress.error();
+            if (!progress || *backend.clockOrigin() + progress->endTime >= end) return loop.quit();
+            backend.acknowledge();
+        });
+        QTimer::singleShot(0, &backend, &DaemonBackend::start);
+        loop.exec();
+        backend.stop();
+        return failure ? Result<RecordingPtr>(*failure) : out;
     }
 
     const Cluster m_cluster;
@@ -230,6 +252,7 @@ private:
 /// Creates the cluster, with the data of a backup if the options name one.
 Result<Cluster> createCluster(const CommandLineOptions& options) {
     ClusterPlan plan = clusterPlanOf(options);
+    plan.historyMiB = options.historyMiB;
     if (options.restorePaths.isEmpty()) return Cluster::create(options.clusterName, plan);
     const auto backup = readBackup(options.restorePaths, options.restoreZxid);
     if (!backup) return backup.error();

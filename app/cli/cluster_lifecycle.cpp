@@ -250,7 +250,10 @@ std::optional<Error> ClusterLifecycle::launchServers(NodeSet servers) {
 
 std::optional<Error> ClusterLifecycle::waitUntilServing(NodeSet servers,
                                                         const std::function<bool(const ServerStatus&)>& isReady) {
-    for (const QDeadlineTimer deadline(ServingTimeoutMs);; QThread::msleep(PollIntervalMs)) {
+    // Frequent reports would slow down servers that take long to load their data.
+    const auto intervalMs = [](qint64 remainingMs) { return PollIntervalMs + (ServingTimeoutMs - remainingMs) / 100; };
+    for (const QDeadlineTimer deadline(ServingTimeoutMs);;
+         QThread::msleep(static_cast<ulong>(intervalMs(deadline.remainingTime())))) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
         for (const NodeId server : servers.nodes())

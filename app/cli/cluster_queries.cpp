@@ -11,6 +11,7 @@
 #include "app/backend/cluster/cluster_log.h"
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/cli/diagnostic.h"
+#include "engine/base/phrases.h"
 #include "engine/base/printable.h"
 #include "engine/server/control/apache_installation.h"
 
@@ -122,6 +123,11 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
         add(u"Admin:"_s, set->urls(&ServerEntry::adminUrl));
         add(u"Metrics:"_s, set->urls(&ServerEntry::metricsUrl));
     }
+    if (status.state == Cluster::State::Running)
+        add(u"Invariants:"_s, {report.violationCount != 0 ? u"violated"_s
+                               : report.isChecked         ? u"checked"_s
+                                                  : QString::fromStdString(makeText<Phrase::NotChecked>().english)});
+    if (QFileInfo::exists(cluster.historyDirectory())) add(u"History:"_s, {cluster.historyDirectory()});
     for (const QString& fault : report.faults)
         add(&fault == report.faults.constData() ? u"Faults:"_s : QString(), {fault});
     printTable(summary);
@@ -188,6 +194,7 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
         json.insert(u"needsClusterRestart"_s, status.report.needsClusterRestart);
         json.insert(u"faults"_s, QJsonArray::fromStringList(status.report.faults));
         json.insert(u"violations"_s, static_cast<qint64>(status.report.violationCount));
+        json.insert(u"invariantsChecked"_s, status.state == Cluster::State::Running && status.report.isChecked);
         printJson(QJsonDocument(json));
     } else {
         printStatusText(cluster, status);

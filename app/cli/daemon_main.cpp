@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <QDateTime>
 #include <QDir>
 #include <QFileSystemWatcher>
 #include <QTimer>
@@ -11,6 +12,7 @@
 #include "app/backend/cluster/cluster_log.h"
 #include "app/backend/daemon/daemon_server.h"
 #include "app/backend/local/local_backend.h"
+#include "app/backend/recording/cluster_history.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
 #include "engine/base/phrases.h"
@@ -46,7 +48,9 @@ public:
           m_lockWatcher({cluster.daemonLockPath()}),
           m_backend(std::make_unique<LocalBackend>(options)),
           m_dispatcher(m_backend),
-          m_server(cluster, settingsOf(options), m_backend, m_dispatcher),
+          m_history(cluster.historyDirectory(), {settingsOf(options), unixMsAt(*m_backend.backend().clockOrigin())},
+                    cluster.maxHistoryBytes()),
+          m_server(cluster, m_history.recording(), m_backend, m_dispatcher),
           m_readyPipe(readyPipe) {
         const Backend* backend = &m_backend.backend();
         connect(backend, &Backend::endpointsChanged, this, &Daemon::listen);
@@ -69,6 +73,7 @@ public:
 
     int run() {
         constexpr int OwnerCheckIntervalMs = 250;
+        logEarlierCrash();
         log(LogEntry::Level::Info, "starting the cluster; daemon PID " + std::to_string(::getpid()));
         m_ownerTimer.start(OwnerCheckIntervalMs);
         m_backend.start();
@@ -85,6 +90,16 @@ public:
 private:
     void log(LogEntry::Level level, const std::string& message) const {
         logToCluster(m_cluster, level, QString::fromStdString(message));
+    }
+    /// Only a daemon that was killed leaves its socket behind.
+    void logEarlierCrash() const {
+        if (!QFileInfo::exists(m_cluster.directory() + u'/' + Cluster::SocketName)) return;
+        std::string message = "the previous daemon did not shut down";
+        if (const QStringList files = historyFiles(m_cluster.historyDirectory()); !files.isEmpty())
+            message += "; the history ends at " +
+                       QFileInfo(files.last()).lastModified().toString(u"yyyy-MM-dd HH:mm:ss").toStdString() + ", in " +
+                       files.last().toStdString();
+        log(LogEntry::Level::Warn, message);
     }
     void listen() {
         if (m_readyPipe < 0 || m_isStopping || !m_failure.empty()) return;
@@ -103,7 +118,9 @@ private:
         m_backend.backend().acknowledge();
         for (const trace::Violation& each : batch->violations)
             log(LogEntry::Level::Error, "invariant " + each.checkerId + " violated: " + each.text.english);
-        m_server.feed(*batch);
+        if (const auto error = m_history.append(*batch))
+            log(LogEntry::Level::Warn, "the history is not being stored: " + error->message());
+        m_server.publishTrace();
     }
     /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
     /// so nothing more may be written there. The kernel kills the servers when this process exits.
@@ -126,6 +143,7 @@ private:
     QuitSignals m_quit;
     BackendHandle m_backend;
     CommandDispatcher m_dispatcher;
+    HistoryWriter m_history;
     DaemonServer m_server;
     QTimer m_ownerTimer;
     int m_readyPipe;  ///< -1 once the daemon is listening

@@ -61,7 +61,7 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
             return Error{play->file,
                          fmt::format("cluster '{}' lacks the scenario's weights or groups; use --backend local instead",
                                      cluster->name().toStdString())};
-        return AnyBackendOptions(DaemonBackendOptions{*cluster, *servers});
+        return AnyBackendOptions(DaemonBackendOptions{.cluster = *cluster, .servers = *servers, .readsHistory = false});
     }
     if (!options.usesTemporaryCluster) {
         SimulatorBackendOptions out =
@@ -100,8 +100,8 @@ int runOnce(const CommandLineOptions& options, const std::optional<scenario::Sce
     }
     std::unique_ptr<TraceFile> trace;
     if (!options.traceFile.isEmpty()) {
-        trace = std::make_unique<TraceFile>(options.traceFile, settingsOf(*backend));
-        if (!trace->errorString().isEmpty()) return failWith(trace->errorString().toStdString());
+        trace = std::make_unique<TraceFile>(options.traceFile);
+        if (!trace->error().empty()) return failWith(trace->error());
     }
     HeadlessRun run(*backend, std::move(trace), play, {options.program, options.terminatesProgram});
     run.start();

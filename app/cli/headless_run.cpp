@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QTimer>
 #include <cerrno>
 #include <cstring>
@@ -12,6 +13,7 @@
 
 #include "app/backend/net/client_socket.h"
 #include "app/backend/net/listen_address.h"
+#include "app/backend/recording/recording_files.h"
 #include "app/cli/diagnostic.h"
 #include "app/common/plain_error.h"
 #include "engine/base/platform/platform.h"
@@ -28,9 +30,8 @@ constexpr int StartTimeoutMs = 30'000;
 constexpr int ReattachTimeoutMs = 5'000;  ///< how long to wait for a leader in a cluster that was already running
 constexpr int ProgramExitTimeoutMs = 5'000;
 constexpr int TraceTimeoutMs = 10'000;
-/// Waiting steps need the whole trace of a local cluster in memory, so reading statements keeps it only up to this
-/// size.
-constexpr std::uint64_t MaxRecordsForStatements = 5'000'000;
+/// The disk space for the recent trace, which the steps need if a server catches up on old transactions.
+constexpr std::uint64_t RecentTraceBytes = std::uint64_t{64} << 20U;
 
 /// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
 /// while standard output was full.
@@ -91,6 +92,12 @@ HeadlessRun::HeadlessRun(const AnyBackendOptions& kind, std::unique_ptr<TraceFil
     if (const auto* named = std::get_if<DaemonBackendOptions>(&kind)) {
         for (const auto& [id, server] : named->servers.servers)
             m_endpoints.append({id, server.ports.clientPort});
+    } else if (m_localRunner || m_trace) {
+        const auto origin = m_backend.backend().clockOrigin();
+        const trace::RecordingHeader header{settingsOf(kind), origin ? unixMsAt(*origin) : 0,
+                                            m_capabilities.tracesAllReads};
+        startRecording(std::make_shared<trace::Recording>(header, nullptr, 0));
+        m_recorder.emplace(*m_recording, trace::Recorder::LongSegmentRecords);
     }
     connectBackend();
     if (!m_scenario) {
@@ -130,6 +137,11 @@ void HeadlessRun::connectBackend() {
         if (leader) begin();
     });
     connect(backend, &Backend::batchReady, this, &HeadlessRun::onBatch);
+    connect(backend, &Backend::recordingOpened, this, [this](const std::shared_ptr<trace::Recording>& recording) {
+        startRecording(recording);
+        onProgress(recording->progress());
+    });
+    connect(backend, &Backend::blockReceived, this, &HeadlessRun::onBlock);
     connect(backend, &Backend::scenarioEnded, this, &HeadlessRun::onStepsEnded);
     connect(backend, &Backend::clientResponseReceived, this, [this](const client::ResponseWithClientName& response) {
         if (m_localRunner) m_localRunner->observe(response);
@@ -139,7 +151,6 @@ void HeadlessRun::connectBackend() {
     });
     connect(backend, &Backend::messageLogged, this,
             [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
-    connect(backend, &Backend::traceUnavailable, this, [this] { finish(ExitRefused); });
     connect(backend, &Backend::startFailed, this, [this](const Text& text) { finish(failWith(text.english)); });
     connect(backend, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
@@ -169,6 +180,7 @@ void HeadlessRun::stop() {
     m_process.waitForFinished();
     m_backend.stop();
     QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
+    if (m_trace && m_trace->hasStarted() && !m_trace->close(*m_recording)) failTrace();
 }
 
 void HeadlessRun::onEndpoints(const QList<ReplicaEndpoint>& endpoints) {
@@ -212,8 +224,6 @@ void HeadlessRun::announce() {
 
 void HeadlessRun::playSteps(const scenario::Scenario& steps) {
     if (m_capabilities.canPlayScenarios) return m_backend.call(&ScenarioControl::playSteps, steps);
-    if (!m_localRunner)
-        return m_statements->refuseSteps(u"the trace is too long for this statement; only commands are available"_s);
     if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()))
         return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
     m_localRunner->play(steps, [] {});
@@ -281,28 +291,52 @@ void HeadlessRun::checkLateViolations(const trace::Batch& batch) {
     }
 }
 
+// --- The trace
+
+void HeadlessRun::startRecording(const std::shared_ptr<trace::Recording>& recording) {
+    m_recording = recording;
+    recording->setFileFactory(temporaryRecordingFiles(QDir::tempPath()));
+    recording->setMaxDiskBytes(m_trace ? m_trace->retainedBytes() : RecentTraceBytes);
+}
+
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     m_backend.backend().acknowledge();
-    for (const trace::Violation& violation : batch->violations) {
+    if (m_recorder) m_recorder->append(*batch);
+    onProgress(*batch);
+}
+
+void HeadlessRun::onBlock(const QByteArray& block) {
+    m_backend.backend().acknowledge();
+    const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
+    if (progress) return onProgress(*progress);
+    if (!m_finished) finish(failWith("cannot read the cluster's trace: " + progress.error().message(), ExitRefused));
+}
+
+void HeadlessRun::onProgress(const trace::Batch& batch) {
+    for (const trace::Violation& violation : batch.violations)
         printDiagnostic(u"invariant %1 violated at record %2: %3"_s.arg(
             QString::fromStdString(violation.checkerId), QString::number(violation.recordSeq),
             QString::fromStdString(violation.text.english)));
-        if (m_statements) m_statements->onViolation(violation.checkerId);
-    }
-    if (!batch->checkerStatuses.empty()) m_checks = batch->checkerStatuses;
-    if (m_result && !m_finished) checkLateViolations(*batch);
-    const bool isTooLong = !batch->records.empty() && batch->records.back().seq > MaxRecordsForStatements;
-    if (m_localRunner && m_statements && isTooLong && !m_localRunner->isPlaying()) m_localRunner.reset();
-    if (m_localRunner) m_localRunner->observe(*batch);
-    if (m_trace && !m_trace->write(*batch)) {
-        printError(m_trace->errorString().toStdString());
-        m_trace.reset();
-        m_hasOutputError = true;
+    // The counts include the violations before the checkpoint at which the trace of a named cluster begins.
+    for (const trace::CheckerStatus& check : batch.checkerStatuses)
+        if (m_statements && check.violationCount > 0) m_statements->onViolation(std::string(check.id));
+    if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
+    if (m_result && !m_finished) checkLateViolations(batch);
+    if (m_localRunner) m_localRunner->follow(*m_recording, m_checks);
+    if (m_trace && !m_trace->write(*m_recording)) {
+        failTrace();
         finish(ExitBadInput);
     }
-    if (m_endTime && m_backend.backend().clockOrigin().value_or(*m_endTime) + batch->endTime >= *m_endTime)
+    if (m_endTime && m_backend.backend().clockOrigin().value_or(*m_endTime) + batch.endTime >= *m_endTime)
         stopWaitingForTrace();
 }
+
+void HeadlessRun::failTrace() {
+    printError(std::exchange(m_trace, nullptr)->error());
+    m_hasOutputError = true;
+}
+
+// --- Output
 
 /// Prints a line to standard output. A write error ends an interactive run. A scenario continues after a write error,
 /// because its exit code still reports the result.

@@ -11,6 +11,7 @@
 #include "app/cli/quit_signals.h"
 #include "app/cli/statement_reader.h"
 #include "app/cli/trace_file.h"
+#include "engine/trace/recording/recorder.h"
 
 namespace qs::app {
 
@@ -55,17 +56,25 @@ private:
     bool isWaitingForTrace();
     void stopWaitingForTrace();
     void checkLateViolations(const trace::Batch& batch);
+    void startRecording(const std::shared_ptr<trace::Recording>& recording);
     void onBatch(const trace::BatchPtr& batch);
+    void onBlock(const QByteArray& block);
+    /// Called after the trace has grown. Uses only the end time, violations and checker statuses of `batch`.
+    void onProgress(const trace::Batch& batch);
+    void failTrace();
     void print(const QString& line);
     void failStream(const char* what, int error);
     void finish(int status);
 
+    /// The recent trace, for m_localRunner and m_trace. Null if neither needs it, or until a daemon has sent it.
+    std::shared_ptr<trace::Recording> m_recording;
+    std::optional<trace::Recorder> m_recorder;  ///< Unset if a daemon records the trace.
     std::unique_ptr<TraceFile> m_trace;
     BackendHandle m_backend;
     CommandDispatcher m_dispatcher;
     const std::optional<scenario::Scenario> m_scenario;
     std::optional<scenario::ScenarioResult> m_result;
-    /// Null if the simulator plays the steps itself, or if the trace has become too long.
+    /// Null if the simulator plays the steps itself.
     std::unique_ptr<LocalScenarioRunner> m_localRunner;
     std::unique_ptr<StatementReader> m_statements;  ///< null if there is a scenario
     const Program m_program;

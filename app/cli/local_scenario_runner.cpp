@@ -1,6 +1,7 @@
 #include "app/cli/local_scenario_runner.h"
 
 #include <algorithm>
+#include <array>
 
 #include "app/backend/local/unsupported_commands.h"
 #include "app/backend/net/client_socket.h"
@@ -18,6 +19,7 @@ constexpr VirtualTime MaxNamingDelay = VirtualTime::ofMs(200);
 /// A trigger is armed this long before a preceding delay ends. An armed trigger can slow the servers down.
 constexpr VirtualTime TriggerLead = VirtualTime::ofMs(500);
 constexpr VirtualTime PauseTimeout = VirtualTime::ofMs(2000);
+constexpr std::size_t MaxModelBytes = std::size_t{32} << 20U;
 
 /// Returns true if a command follows the `on` step at `index` before any time passes.
 bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
@@ -97,33 +99,34 @@ const char* unsupportedSetting(const sim::SimulatorConfig& config, bool isApache
 /// Exposes the cluster's state to the scenario.
 class LocalScenarioRunner::ClusterProbe final : public scenario::EnsembleProbe {
 public:
-    explicit ClusterProbe(const LocalScenarioRunner& runner) : m_runner(runner) {}
+    explicit ClusterProbe(const LocalScenarioRunner& runner)
+        : m_model(*runner.m_model), m_settings(runner.m_settings) {}
 
-    const trace::Tables& tables() const override { return m_runner.m_tables; }
+    const trace::Tables& tables() const override { return m_model.tables; }
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
-        command::NodeRoles roles{m_runner.m_state.membership(), leader(), {}, {}};
-        for (const auto& [id, node] : m_runner.m_state.nodes())
+        command::NodeRoles roles{m_model.state.membership(), leader(), {}, {}};
+        for (const auto& [id, node] : m_model.state.nodes())
             if (node.isAlive && node.zab.role == trace::Role::Following) roles.followers.insert(id);
         const auto found = command::select(roles, selection);
         return found ? *found : std::vector<NodeId>();
     }
-    NodeId leader() const override { return m_runner.m_state.leader(); }
-    NodeSet voters() const override { return m_runner.m_state.membership().voters; }
+    NodeId leader() const override { return m_model.state.leader(); }
+    NodeSet voters() const override { return m_model.state.membership().voters; }
     trace::Role role(NodeId node) const override {
-        const NodeState& view = m_runner.m_state.node(node);
+        const NodeState& view = m_model.state.node(node);
         return view.isAlive ? view.zab.role : trace::Role::Down;
     }
     bool serving(NodeId node) const override {
-        const NodeState& view = m_runner.m_state.node(node);
+        const NodeState& view = m_model.state.node(node);
         return view.isAlive && view.isServing && !view.isFrozen;
     }
     const tree::Tree* treeOf(NodeId node) const override {
-        const NodeState& view = m_runner.m_state.node(node);
+        const NodeState& view = m_model.state.node(node);
         return view.isAlive ? &view.tree : nullptr;
     }
     bool converged() const override {
         std::optional<trace::TxnRef> history;
-        for (const auto& [id, node] : m_runner.m_state.nodes()) {
+        for (const auto& [id, node] : m_model.state.nodes()) {
             if (!node.isAlive) continue;
             if (!serving(id) || (history && *history != node.lastAppliedTxn)) return false;
             history = node.lastAppliedTxn;
@@ -131,43 +134,39 @@ public:
         return leader() && history;
     }
     bool hasClient(const std::string& name) const override {
-        return std::ranges::any_of(m_runner.m_state.clients(), [&](const auto& client) {
+        return std::ranges::any_of(m_model.state.clients(), [&](const auto& client) {
             const SessionId session = client.second.session;
-            return session && (m_runner.m_requests.externalName(session) == name ||
-                               m_runner.m_requests.builtInClientNameOf(session) == name);
+            return session && (m_model.requests.externalName(session) == name ||
+                               m_model.requests.builtInClientNameOf(session) == name);
         });
     }
     std::vector<std::string> clientNames() const override {
         std::vector<std::string> out;
-        for (const auto& [connection, client] : m_runner.m_state.clients()) {
+        for (const auto& [connection, client] : m_model.state.clients()) {
             if (!client.session) continue;
-            const std::string& external = m_runner.m_requests.externalName(client.session);
+            const std::string& external = m_model.requests.externalName(client.session);
             const std::string& name =
-                external.empty() ? m_runner.m_requests.builtInClientNameOf(client.session) : external;
+                external.empty() ? m_model.requests.builtInClientNameOf(client.session) : external;
             if (!name.empty()) out.push_back(name);
         }
         return out;
     }
-    const PaxosRules& paxosRules() const override { return m_runner.m_settings.paxosRules; }
+    const PaxosRules& paxosRules() const override { return m_settings.paxosRules; }
     std::string status() const override {
         std::string out;
-        for (const auto& [id, node] : m_runner.m_state.nodes())
-            out += (out.empty() ? "" : "; ") + m_runner.m_state.statusLine(id);
+        for (const auto& [id, node] : m_model.state.nodes())
+            out += (out.empty() ? "" : "; ") + m_model.state.statusLine(id);
         return out;
     }
 
 private:
-    const LocalScenarioRunner& m_runner;
+    const Model& m_model;
+    const trace::EnsembleSettings& m_settings;
 };
 
 LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend,
                                          CommandDispatcher& dispatcher, FinishedCallback onFinished)
-    : m_settings(settings),
-      m_backend(backend),
-      m_dispatcher(dispatcher),
-      m_onFinished(std::move(onFinished)),
-      m_histories(settings.firstSequenceNumber),
-      m_state(settings, m_tables, m_histories) {}
+    : m_settings(settings), m_backend(backend), m_dispatcher(dispatcher), m_onFinished(std::move(onFinished)) {}
 
 std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& scenario,
                                                    const trace::Coverage& coverage) {
@@ -221,16 +220,42 @@ void LocalScenarioRunner::onServerPaused(NodeId server, VirtualTime time) {
     proceed();
 }
 
-void LocalScenarioRunner::observe(const trace::Batch& batch) {
-    m_tables.append(batch.texts, batch.txns);
+void LocalScenarioRunner::follow(trace::Recording& recording, const std::vector<trace::CheckerStatus>& checks) {
+    m_checks = checks;
+    if (!m_model) m_model.emplace(m_settings, recording, recording.firstSegment());
+    for (std::size_t segment = m_model->window.currentSegment();; ++segment) {
+        readUpTo(segment);
+        if (segment == recording.lastSegment()) return;
+        const bool hasGap = m_model->window.isOvertaken() || m_model->window.error();
+        if (hasGap) segment = std::max(segment + 1, recording.firstSegment()) - 1;
+        if (hasGap) m_queued.clear(), m_unseen.clear();
+        if (hasGap || (m_model->window.estimatedBytes() > MaxModelBytes && m_queued.empty() && m_unseen.empty()))
+            m_model.emplace(m_settings, recording, segment + 1);
+    }
+}
+
+void LocalScenarioRunner::readUpTo(std::size_t segment) {
+    const trace::WindowPart part = m_model->window.read(SIZE_MAX, segment);
+    const trace::Batch& batch = part.batch;
+    m_model->tables.append(batch.texts, batch.txns);
+    if (part.checkpoint) restore(*part.checkpoint);
     for (const trace::Record& record : batch.records) {
-        m_clients.apply(record);
-        m_requests.apply(record);
+        m_model->clients.apply(record);
+        m_model->requests.apply(record);
     }
     m_queued.insert(m_queued.end(), batch.records.begin(), batch.records.end());
     m_receivedUpTo = std::max(m_receivedUpTo, batch.endTime);
-    if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
     proceed();
+}
+
+void LocalScenarioRunner::restore(const trace::Checkpoint& checkpoint) {
+    const std::array<Projection*, 3> projections{&m_model->state, &m_model->clients, &m_model->requests};
+    for (const trace::Record& record : checkpoint.retained)
+        for (Projection* projection : projections)
+            projection->apply(record);
+    for (Projection* projection : projections)
+        if (checkpoint.lastSeq != 0) projection->restore(checkpoint);
+    m_evaluator.restore(checkpoint, m_model->tables);
 }
 
 void LocalScenarioRunner::observe(const client::ResponseWithClientName& response) {
@@ -253,7 +278,7 @@ VirtualTime LocalScenarioRunner::consumableUpTo() const {
 
 /// Feeds the records to the steps one at a time.
 void LocalScenarioRunner::proceed() {
-    for (;;) {
+    while (m_model) {
         if (!m_unseen.empty() && (!m_isPlaying || m_onStarted)) {
             observeUnseen(m_unseen.size());
         } else if (!m_unseen.empty() && isReady()) {
@@ -272,7 +297,7 @@ void LocalScenarioRunner::proceed() {
         const trace::Record record = m_queued.front();
         m_queued.pop_front();
         if (m_unseen.empty()) m_evaluator.resolveNodesBeforeEvent(nextOn(), ClusterProbe(*this));
-        m_state.apply(record);
+        m_model->state.apply(record);
         m_unseen.push_back(record);
         m_now = std::max(m_now, record.at);
         checkCommandIssued(record);
@@ -283,7 +308,7 @@ void LocalScenarioRunner::proceed() {
 /// the command.
 void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
-    if (!issued || !m_executed || m_tables.text(issued->text) != *m_executed) return;
+    if (!issued || !m_executed || m_model->tables.text(issued->text) != *m_executed) return;
     m_executed.reset();
     m_effectsUpTo = record.at + MaxEffectDelay;
     observeUnseen(m_unseen.size());
@@ -291,7 +316,7 @@ void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
 
 void LocalScenarioRunner::observeUnseen(std::size_t count) {
     const auto end = m_unseen.begin() + static_cast<std::ptrdiff_t>(count);
-    m_evaluator.observe({m_unseen.begin(), end}, m_tables);
+    m_evaluator.observe({m_unseen.begin(), end}, m_model->tables);
     m_unseen.erase(m_unseen.begin(), end);
 }
 
@@ -362,7 +387,7 @@ void LocalScenarioRunner::runSteps() {
     };
     if (m_onStarted) {
         if (isArming()) return;
-        m_evaluator.observe({}, m_tables);  // An earlier event must not complete an `on` step.
+        m_evaluator.observe({}, m_model->tables);  // An earlier event must not complete an `on` step.
         std::exchange(m_onStarted, {})();
     }
     while (m_next < m_scenario.steps.size()) {

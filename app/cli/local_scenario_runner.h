@@ -15,6 +15,7 @@
 #include "app/model/state/cluster_state.h"
 #include "engine/simulation/scenario/report.h"
 #include "engine/simulation/scenario/step_evaluator.h"
+#include "engine/trace/recording/trace_window.h"
 
 namespace qs::app {
 
@@ -34,19 +35,33 @@ public:
     /// Plays steps that validate() accepts. Calls `onStarted` just before the first step, once the runner has caught up
     /// with the cluster and armed the first trigger.
     void play(scenario::Scenario steps, std::function<void()> onStarted);
-    bool isPlaying() const { return m_isPlaying; }
     /// Call this for each client request that is not one of the steps.
     void onRequestSent(const std::string& client) { m_evaluator.onRequestSent(client); }
     void onServerPaused(NodeId server, VirtualTime time);
-    /// Call this for every batch of the run.
-    void observe(const trace::Batch& batch);
+    /// Reads what is new in the run's recording, which must be the same in every call.
+    void follow(trace::Recording& recording, const std::vector<trace::CheckerStatus>& checks);
     /// Call this for every response to a built-in client.
     void observe(const client::ResponseWithClientName& response);
 
 private:
     class ClusterProbe;
     enum class Progress { Done, Waiting };
+    /// What the steps know about the cluster. It is rebuilt from a checkpoint whenever it has grown large.
+    struct Model {
+        Model(const trace::EnsembleSettings& settings, trace::Recording& recording, std::size_t segment)
+            : window(recording, segment), histories(settings.firstSequenceNumber), state(settings, tables, histories) {}
 
+        trace::TraceWindow window;
+        trace::Tables tables;
+        DataTreeCache histories;
+        ClusterState state;
+        ClientIndex clients{tables, ClientIndex::HistoryPolicy::Discard};
+        RequestTracker requests{clients, tables};
+    };
+
+    void restore(const trace::Checkpoint& checkpoint);
+    /// Reads the trace up to the end of `segment`.
+    void readUpTo(std::size_t segment);
     /// Returns the current time in the trace's clock.
     VirtualTime present() const;
     bool isReady() const;
@@ -75,13 +90,9 @@ private:
     CommandDispatcher& m_dispatcher;
     const FinishedCallback m_onFinished;
     scenario::StepEvaluator m_evaluator;
-    trace::Tables m_tables;
-    DataTreeCache m_histories;
-    ClusterState m_state;
-    ClientIndex m_clients{m_tables, ClientIndex::HistoryPolicy::Discard};
-    RequestTracker m_requests{m_clients, m_tables};
+    std::optional<Model> m_model;  ///< Unset before the first follow().
     std::vector<trace::CheckerStatus> m_checks;
-    std::deque<trace::Record> m_queued;  ///< records that have not been applied to m_state
+    std::deque<trace::Record> m_queued;  ///< records that have not been applied to Model::state
     std::deque<trace::Record> m_unseen;  ///< applied records that no step has examined yet
     VirtualTime m_receivedUpTo;          ///< the trace is complete up to this time
     VirtualTime m_now;                   ///< the steps have processed the trace up to this time

@@ -317,7 +317,7 @@ void ArgumentParser::addRun() {
                   oneOf(m_backend, {u"sim"_s, u"local"_s}));
     run.addOption("--cluster", "NAME", "Use this running cluster", anyText(m_options.clusterName));
     run.addOption("--junit", "OUT", "Write the result as JUnit XML", fileName(m_options.junitReportPath));
-    run.addOption("--trace", "FILE", "Write the trace to FILE", anyText(m_options.traceFile));
+    run.addOption("--trace", "FILE", "Write a recording of the run to FILE", anyText(m_options.traceFile));
     run.addFlag("--terminate", "Stop the program with SIGTERM when the scenario ends, instead of waiting for it",
                 m_options.terminatesProgram);
     addEnsembleOptions(run, true);
@@ -340,7 +340,7 @@ void ArgumentParser::addExport() {
     const auto time = [](std::optional<VirtualTime>& value) {
         return parsedBy(value, parseDuration, u"a time such as 3s or 2500ms"_s);
     };
-    app.addOption("FILE", "", "Scenario, lesson or saved run", fileName(out.scenarioPath)).required();
+    app.addOption("FILE", "", "Scenario, lesson, saved run or recording", fileName(out.scenarioPath)).required();
     app.addOption("OUT", "", "The file to write", fileName(out.exportPath)).required();
     app.addOption("--at", "T", "The time of the view (default: as saved, or the end)", time(out.exportTime));
     app.addFlag("--sequence", "Export the sequence diagram of the span", out.exportsSequenceDiagram);
@@ -381,6 +381,12 @@ void ArgumentParser::addLifecycleActions() {
         .addOption("--zxid", "ZXID", "With --restore: the last transaction to restore (default: the newest)",
                    storedBy(zxid, u"a zxid such as 1:5 or 0x100000005"_s))
         .needs(restore);
+    const auto history = [this](const QString& text) {
+        bool isNumber = false;
+        return (m_options.historyMiB = text.toInt(&isNumber)) >= 0 && isNumber;
+    };
+    create.addOption("--history", "MIB", "The disk space for the cluster's history, in MiB (default: 512)",
+                     storedBy(history, u"a number of MiB, or 0 for no history"_s));
     create.addFlag("--skip-port-check", "Create the cluster even if its client ports are in use",
                    m_options.skipsPortCheck);
     addEnsembleOptions(create, false);
@@ -453,7 +459,7 @@ void ArgumentParser::addOtherActions() {
                                         "  quorumscope cluster exec demo help");
     exec.addOption("COMMAND", "", "The command; \"help\" lists all commands", anyText(m_options.command));
     const cli::Command record =
-        addAction(Record, "record", Group, "Save everything that has happened since the cluster started",
+        addAction(Record, "record", Group, "Save the history since the last start, also after a stop or a crash",
                   "  quorumscope cluster record demo failover.qsrec\n  quorumscope failover.qsrec");
     record.addOption("FILE", "", "The recording to write", fileName(m_options.recordingPath)).required();
     const cli::Command open =

@@ -101,6 +101,7 @@ struct CommandLineOptions {
     QStringList restorePaths;         ///< a snapshot, or the data directories of one server
     std::optional<Zxid> restoreZxid;  ///< the last transaction to restore; defaults to the newest
     QString apacheHome;               ///< the installation of Apache ZooKeeper, or empty for our own servers
+    std::optional<int> historyMiB;    ///< the limit of a new cluster's history
     QString command;                  ///< the scenario command of `cluster exec`
     QString recordingPath;            ///< the output of `cluster record`
     qint64 ownerPid = 0;              ///< the cluster stops when this process exits

@@ -4,26 +4,60 @@
 
 namespace qs::app {
 
-TraceFile::TraceFile(const QString& name, const trace::EnsembleSettings& settings) : m_writer(m_bytes, settings) {
-    if (auto created = io::OutputFile::create(nativePath(name))) {
-        m_file.emplace(std::move(created).value());
-    } else {
-        fail(created.error());
+TraceFile::TraceFile(const QString& name, std::uint64_t maxBytes) : m_name(name), m_maxBytes(maxBytes) {
+    check(open());
+}
+
+std::optional<Error> TraceFile::open() {
+    auto created = io::OutputFile::create(nativePath(m_name), io::FileAccess::OwnerOnly);
+    if (!created) return created.error();
+    m_canReplace = m_file.emplace(std::move(created).value()).replacesFile();
+    return std::nullopt;
+}
+
+bool TraceFile::write(trace::Recording& recording) {
+    const std::uint64_t lastSeq = recording.summary(recording.lastSegment()).lastSeq;
+    if (std::exchange(m_lastSeq, lastSeq) == lastSeq && m_reader) return true;
+    return check(m_reader ? appendNewBlocks(recording) : startFile(recording));
+}
+
+std::optional<Error> TraceFile::startFile(trace::Recording& recording) {
+    const auto contents = recording.contents();
+    if (!contents) return contents.error();
+    m_size = 0;
+    for (const trace::FileRange& range : std::span(*contents).first(contents->size() - 1)) {  // without the end marker
+        const auto bytes = range.file->read(range.offset, range.size);
+        if (auto error = bytes ? m_file->write(*bytes) : bytes.error()) return error;
+        m_size += range.size;
+    }
+    m_reader.emplace(recording, recording.lastSegment(), trace::Compression::Fast).skipToEnd();
+    return m_file->commit();
+}
+
+std::optional<Error> TraceFile::appendNewBlocks(trace::Recording& recording) {
+    for (;;) {
+        const bool hasGap = m_reader->isOvertaken();
+        const auto block = m_reader->next();
+        if (!block) return block.error();
+        if (block->empty()) return std::nullopt;
+        m_size += block->size();
+        if (m_canReplace && (hasGap || m_size + trace::RecordingEndMarker.size() > m_maxBytes)) {
+            const auto error = open();
+            return error ? error : startFile(recording);
+        }
+        if (auto error = m_file->write(*block)) return error;
     }
 }
 
-bool TraceFile::write(const trace::Batch& batch) {
-    m_writer.write(batch);
-    std::optional<Error> error = m_file->write(m_bytes);
-    if (!error) error = m_file->commit();
-    if (error) fail(*error);
-    m_bytes.clear();
-    return m_errorString.isEmpty();
+bool TraceFile::close(trace::Recording& recording) {
+    return check(appendNewBlocks(recording)) && check(m_file->write(trace::RecordingEndMarker));
 }
 
-void TraceFile::fail(const Error& error) {
-    m_errorString =
-        QString::fromStdString("cannot write the trace to " + error.location.english + ": " + error.text.english);
+bool TraceFile::check(const std::optional<Error>& error) {
+    if (error)
+        m_error = "cannot write the trace to " + (error->location.empty() ? m_name.toStdString() + ": " : "") +
+                  error->message();
+    return !error;
 }
 
 }  // namespace qs::app

@@ -1,34 +1,47 @@
-// Writes a run's trace to a file, one batch at a time. engine/trace/README.md specifies the format.
+// Writes a run's recording to a file while the run proceeds, so that the file is useful even if the run is killed.
 #pragma once
 
 #include <QString>
 #include <optional>
-#include <string>
 
 #include "engine/base/io/output_file.h"
-#include "engine/trace/record/batch.h"
-#include "engine/trace/stream/stream_writer.h"
+#include "engine/trace/recording/recording.h"
 
 namespace qs::app {
 
 class TraceFile {
 public:
-    /// Prepares to write the file `name`. Check errorString() for failure. An existing file stays intact until the
-    /// first batch has been written.
-    TraceFile(const QString& name, const trace::EnsembleSettings& settings);
+    static constexpr std::uint64_t DefaultMaxBytes = std::uint64_t{1} << 30U;
 
-    /// Appends the batch. Returns false on a write error; see errorString().
-    bool write(const trace::Batch& batch);
+    /// Prepares to write the file `name`, which only its owner can read. Check error() for failure. An existing file
+    /// stays intact until the first write().
+    explicit TraceFile(const QString& name, std::uint64_t maxBytes = DefaultMaxBytes);
+
+    /// Appends what is new in the recording, which must be the same in every call. When the file reaches the limit, it
+    /// is replaced with what the recording still has. Returns false on a write error.
+    bool write(trace::Recording& recording);
+    bool hasStarted() const { return m_reader.has_value(); }
+    /// Appends the rest, and marks the file as complete. Requires: hasStarted().
+    bool close(trace::Recording& recording);
+    /// Returns the limit for the recording's own files, which determines how much survives a replacement.
+    std::uint64_t retainedBytes() const { return m_maxBytes / 2; }
     /// Returns a one-line error message, or an empty string if no error has occurred.
-    const QString& errorString() const { return m_errorString; }
+    const std::string& error() const { return m_error; }
 
 private:
-    void fail(const Error& error);
+    std::optional<Error> open();
+    std::optional<Error> startFile(trace::Recording& recording);
+    std::optional<Error> appendNewBlocks(trace::Recording& recording);
+    bool check(const std::optional<Error>& error);
 
+    const QString m_name;
+    const std::uint64_t m_maxBytes;
     std::optional<io::OutputFile> m_file;
-    std::string m_bytes;  ///< encoded but not yet written
-    trace::StreamWriter m_writer;
-    QString m_errorString;
+    bool m_canReplace = false;  ///< False for a pipe or a device, which has no limit.
+    std::optional<trace::BlockReader> m_reader;
+    std::uint64_t m_size = 0;
+    std::uint64_t m_lastSeq = 0;
+    std::string m_error;
 };
 
 }  // namespace qs::app

@@ -36,6 +36,7 @@ struct ServersReport {
     /// it.
     bool needsClusterRestart = false;
     quint64 violationCount = 0;  ///< The number of invariant violations since the cluster started.
+    bool isChecked = true;       ///< False if the invariants are not being checked. See Phrase::NotChecked.
     bool hasQuorum = false;      ///< A leader and a quorum of voters are serving.
     NodeId leader = {};          ///< The serving leader with the highest epoch, even if it is frozen, or null.
     QStringList faults = {};     ///< The commands that would inject the active faults of links, disks and clients.

@@ -6,6 +6,7 @@
 #include <QFileInfo>
 #include <cstdio>
 
+#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
@@ -22,19 +23,26 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+bool isStillFormat(ExportFormat format) {
+    return format != ExportFormat::Gif && format != ExportFormat::Html;
+}
+
+bool showsOneMoment(const ExportRequest& request) {
+    return isStillFormat(request.format) && request.format != ExportFormat::Mermaid && !request.isSequenceDiagram;
+}
+
 /// Returns the format and the span. If the span has no end, `to` is never().
 Result<ExportRequest> requestFor(const CommandLineOptions& options) {
     const std::optional<ExportFormat> format = exportFormatOf(options.exportPath);
     if (!format) return Error{options.exportPath.toStdString(), "expected .png, .svg, .pdf, .mmd, .gif or .html"};
     const ExportRequest out{*format, options.exportsSequenceDiagram, options.exportFrom.value_or(VirtualTime()),
                             options.exportTo.value_or(VirtualTime::never())};
-    const bool isStill = *format != ExportFormat::Gif && *format != ExportFormat::Html;
-    const bool isView = isStill && *format != ExportFormat::Mermaid && !out.isSequenceDiagram;
+    const bool isView = showsOneMoment(out);
     if (isView && (options.exportFrom || options.exportTo))
         return Error{{}, "a picture of the view shows one moment; use --at, or add --sequence"};
     if (!isView && options.exportTime)
         return Error{{}, "this export shows a span; use --from and --to instead of --at"};
-    if (!isView && isStill && !options.besideBranch.isEmpty())
+    if (!isView && isStillFormat(*format) && !options.besideBranch.isEmpty())
         return Error{{}, "a sequence diagram shows one branch; remove --beside"};
     if (out.from > out.to) return Error{{}, "--from must not be later than --to"};
     return out;
@@ -79,6 +87,74 @@ int runToEnd(ExportJob& job) {
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), failureCode);
 }
 
+/// The run that is exported, and the state of its views.
+struct Subject {
+    Subject(const trace::EnsembleSettings& settings, const ThemeManager& theme) : run(settings) {
+        live.setAppearance({theme.theme(), false});
+        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [this] { run.seekToCursor(); });
+    }
+
+    /// Requires: the run has the records of the span.
+    int exportTo(const QString& path, const ExportRequest& request, const Cursor& cursor) {
+        const ViewContext context{run, sink, live};
+        Slide slide(context);
+        run.viewState.setCursor(cursor);
+        ExportJob job(context, slide, request, path);
+        return runToEnd(job);
+    }
+
+    Run run;
+    LiveStatus live;
+    ReadOnlySink sink;
+};
+
+/// Reads the segments from `from` to `to`, and the one before them for context.
+Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, VirtualTime to) {
+    constexpr std::size_t MaxBytes = std::size_t{1} << 30U;
+    const std::size_t first = std::max(recording.segmentAt(from), recording.firstSegment() + 1) - 1;
+    const std::size_t last = recording.segmentAt(to);
+    trace::TraceWindow probe(recording, first);
+    for (std::size_t segment = first; segment <= last && !probe.error(); ++segment) {
+        (void)probe.read(SIZE_MAX, segment);
+        if (probe.estimatedBytes() > MaxBytes && segment > first + 2)
+            return Error{{}, "the span is too long; select a part of it with --from and --to"};
+    }
+    if (probe.error()) return *probe.error();
+    HistoryUpdate out;
+    static_cast<trace::WindowPart&>(out) = trace::TraceWindow(recording, first).read(SIZE_MAX, last);
+    const trace::SegmentSummary& end = recording.summary(last);
+    out.extent = {out.checkpoint->lastSeq + 1,   end.lastSeq, out.checkpoint->time, end.endTime, nullptr, end,
+                  recording.header().startUnixMs};
+    out.batch.violations = recording.violations();
+    out.batch.checkerStatuses = recording.progress().checkerStatuses;
+    return out;
+}
+
+int exportRecording(const CommandLineOptions& options, ExportRequest request, const ThemeManager& theme) {
+    const std::string path = options.scenarioPath.toStdString();
+    if (!options.branch.isEmpty() || !options.besideBranch.isEmpty())
+        return failWith(path + ": a recording has no branches");
+    auto opened = openTrace(options.scenarioPath);
+    if (!opened) return failWith(opened.error().message());
+    trace::Recording recording = std::move(opened).value();
+    if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
+        printDiagnostic(QString::fromStdString(path + ": the recording is incomplete: " + problem->message()));
+    const VirtualTime start = recording.summary(recording.firstSegment()).startTime;
+    const VirtualTime end = recording.summary(recording.lastSegment()).endTime;
+    request.from = std::max(request.from, start);
+    request.to = options.exportTime.value_or(std::min(request.to, end));
+    if (request.from > request.to || request.to > end)
+        return failWith(path + ": the requested time is outside the recording, which lasts from " + toString(start) +
+                        " to " + toString(end));
+    const auto span = readSpan(recording, showsOneMoment(request) ? request.to : request.from, request.to);
+    if (!span) return failWith(path + ": " + span.error().message());
+    request.title = QFileInfo(options.scenarioPath).completeBaseName();
+    Subject subject(recording.header().settings, theme);
+    subject.run.viewState.setSequenceDiagramShown(options.exportsSequenceDiagram);
+    subject.run.apply(*span);
+    return subject.exportTo(options.exportPath, request, fixedCursorAt(subject.run.index, request.to));
+}
+
 }  // namespace
 
 int runExport(const CommandLineOptions& options) {
@@ -86,6 +162,7 @@ int runExport(const CommandLineOptions& options) {
     ThemeManager theme;
     theme.setTheme(options.theme.isEmpty() ? u"light"_s : options.theme);
     const auto wanted = requestFor(options);
+    if (wanted && isRecordedTrace(options.scenarioPath)) return exportRecording(options, *wanted, theme);
     const auto file = wanted ? readScenario(options.scenarioPath, io::PipePolicy::Allow) : wanted.error();
     const auto view = file ? viewFor(options, *file) : file.error();
     if (!view) return failWith(view.error().message());
@@ -101,14 +178,12 @@ int runExport(const CommandLineOptions& options) {
     if (until.isNever() && request.to < std::max(request.from, view->time.value_or(VirtualTime())))
         return failWith(file->file + ": the requested time is after the end of the run, at " + toString(request.to));
 
-    Run run(played->settings);
-    LiveStatus live;
-    ReadOnlySink sink;
-    live.setAppearance({theme.theme(), false});
+    Subject subject(played->settings, theme);
+    Run& run = subject.run;
+    LiveStatus& live = subject.live;
     live.branches().setBranches(namedHeadersOf(tree), tree.current(), false);
     run.viewState.setSequenceDiagramShown(view->showsSequenceDiagram);
     run.viewState.displayZnode(toQString(view->znode));
-    QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] { run.seekToCursor(); });
     run.append(played->batch);
     std::optional<BranchComparison> comparison;
     if (view->besideBranch) {
@@ -118,12 +193,9 @@ int runExport(const CommandLineOptions& options) {
         comparison.emplace(run, live, *view->besideBranch).context().run.append(other->batch);
         live.branches().setComparison(&*comparison);
     }
-    const ViewContext context{run, sink, live};
-    Slide slide(context);
     const VirtualTime time = view->time.value_or(request.to);
-    run.viewState.setCursor(view->recordSeq != 0 ? Cursor{time, view->recordSeq} : fixedCursorAt(run.index, time));
-    ExportJob job(context, slide, request, options.exportPath);
-    return runToEnd(job);
+    return subject.exportTo(options.exportPath, request,
+                            view->recordSeq != 0 ? Cursor{time, view->recordSeq} : fixedCursorAt(run.index, time));
 }
 
 }  // namespace qs::app

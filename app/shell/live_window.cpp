@@ -8,6 +8,7 @@
 
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/backend/net/port_block.h"
+#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"

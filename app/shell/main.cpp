@@ -9,7 +9,7 @@
 #include <cstring>
 
 #include "app/backend/cluster/cluster_config.h"
-#include "app/backend/recording/file_backend.h"
+#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/cluster_commands.h"
 #include "app/cli/daemon_main.h"
@@ -162,8 +162,9 @@ int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& jun
     if (!options.reportPath.isEmpty()) return render(argc, argv, options);
     const bool opensWindow = !isTerminal && options.exportPath.isEmpty() && options.worksheetPath.isEmpty() &&
                              options.screenshotPath.isEmpty();
-    if (!opensWindow && isRecordedTrace(options.scenarioPath))
-        return failWith(options.scenarioPath.toStdString() + ": a recording or trace can only be opened in the window");
+    if (!opensWindow && options.subcommand != Subcommand::Export && isRecordedTrace(options.scenarioPath))
+        return failWith(options.scenarioPath.toStdString() +
+                        ": expected a scenario; a recording can be opened in the window or exported");
     if (isTerminal) return runInTerminal(argc, argv, options, junit);
     return opensWindow ? window(argc, argv, options) : render(argc, argv, options);
 }

@@ -1,9 +1,11 @@
 #include "app/shell/main_window.h"
 
 #include <QCloseEvent>
+#include <QFileInfo>
 #include <QScopedValueRollback>
 #include <QSettings>
 
+#include "app/backend/cluster/cluster.h"
 #include "app/backend/net/listen_address.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
@@ -235,7 +237,10 @@ QWidget* MainWindow::makeClustersTab() {
             return m_files->openCluster(name, u"explore"_s, false);
         m_frame->open(u"explore"_s);
     };
-    return new ClustersTab({m_info.clusterName, [this] { m_files->promptForLocalCluster(u"clusters"_s); },
+    // A recording in the directory of a cluster belongs to that cluster.
+    const QFileInfo owner(QFileInfo(QFileInfo(m_info.recordingFile).path()).path());
+    const QString current = owner.path() == Cluster::rootDirectory() ? owner.fileName() : m_info.clusterName;
+    return new ClustersTab({current, [this] { m_files->promptForLocalCluster(u"clusters"_s); },
                             [this](const QString& name) { m_files->openCluster(name, u"clusters"_s, true); }, explore,
                             [this](const QString& file) { m_files->openScenarioFile(file, false); },
                             [this] { return m_files->simulatorPorts(); }},

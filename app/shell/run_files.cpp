@@ -9,6 +9,7 @@
 #include <QSettings>
 #include <utility>
 
+#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/plain_text.h"

@@ -649,6 +649,10 @@
         <source>there are no transaction logs, so any writes after zxid %1 are missing; add the server&apos;s dataLogDir with another --restore</source>
         <translation>没有事务日志，因此不包含 zxid %1 之后的任何写入；请再用一个 --restore 添加该服务器的 dataLogDir</translation>
     </message>
+    <message>
+        <source>the transaction logs next to this snapshot were not read; to include the writes after zxid %1, restore its directory</source>
+        <translation>未读取此快照旁的事务日志；要包含 zxid %1 之后的写入，请从其所在目录恢复</translation>
+    </message>
 </context>
 <context>
     <name>BallotGrid</name>
@@ -3655,10 +3659,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>请求已提交，但尚未收到响应</translation>
     </message>
     <message>
-        <source>Saved %1.</source>
-        <translation>已保存 %1。</translation>
-    </message>
-    <message>
         <source>Removed cluster &apos;%1&apos;. Your own files were kept: %2</source>
         <translation>已删除集群“%1”。已保留你自己的文件：%2</translation>
     </message>
@@ -3684,7 +3684,13 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
     <message numerus="yes">
         <source>Restored %n znode(s) as of zxid %1.</source>
-        <translation><numerusform>已恢复 %n 个 znode，截至 zxid %1。</numerusform></translation>
+        <translation>
+            <numerusform>已恢复 %n 个 znode，截至 zxid %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Saved %1, from %2 to %3.</source>
+        <translation>已保存 %1，时间从 %2 到 %3。</translation>
     </message>
 </context>
 <context>
@@ -3983,10 +3989,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>录制文件</translation>
     </message>
     <message>
-        <source>A recording has everything since the cluster started. Double-click one to open it.</source>
-        <translation>录制文件包含集群启动以来的全部事件。双击即可打开。</translation>
-    </message>
-    <message>
         <source>Not saved</source>
         <translation>未保存</translation>
     </message>
@@ -4073,6 +4075,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Server %1 will leave the cluster, and its copy of the data will be deleted. Its clients must connect to another server. If it is the leader, all clients reconnect after an election.</source>
         <translation>服务器 %1 将退出集群，它的数据副本将被删除。它的客户端必须连接到其他服务器。如果它是 Leader，所有客户端都会在选举后重新连接。</translation>
+    </message>
+    <message>
+        <source>Double-click a file to open it. The oldest history files are deleted; saved recordings are kept.</source>
+        <translation>双击文件即可打开。最早的历史记录文件会被删除，保存的录制文件则会保留。</translation>
+    </message>
+    <message>
+        <source>Server %1 cannot start: %2</source>
+        <translation>服务器 %1 无法启动：%2</translation>
     </message>
 </context>
 <context>
@@ -7785,6 +7795,13 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>HistoryPager</name>
+    <message>
+        <source>The run had not ended at the end of this recording. It is still running, or it was killed.</source>
+        <translation>此录制文件结束时，运行尚未结束：它仍在运行，或已被强制终止。</translation>
+    </message>
+</context>
+<context>
     <name>HistoryView</name>
     <message>
         <source>Show &amp;children</source>
@@ -8447,6 +8464,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>A new branch would disconnect the external clients. Use &quot;Branch from here&quot; (Ctrl+B) first.</source>
         <translation>新分支会断开外部客户端。请先使用“从此处创建分支”（Ctrl+B）。</translation>
+    </message>
+    <message>
+        <source>The cluster has stopped. Start it on the Clusters tab.</source>
+        <translation>集群已停止。请在“集群”标签页上启动它。</translation>
     </message>
 </context>
 <context>
@@ -11921,10 +11942,6 @@ token (czxid) %4</source>
         <translation>%1 中正在运行的集群与当前配置的成员不同</translation>
     </message>
     <message>
-        <source>cannot store the trace: %1</source>
-        <translation>无法保存追踪数据：%1</translation>
-    </message>
-    <message>
         <source>a learner has accepted a later epoch</source>
         <translation>有 Learner 已接受更高的 epoch</translation>
     </message>
@@ -12291,10 +12308,6 @@ token (czxid) %4</source>
     <message>
         <source>Part of the recording cannot be read (%1).</source>
         <translation>录制文件的一部分无法读取（%1）。</translation>
-    </message>
-    <message>
-        <source>the trace of this cluster exceeds %1 MiB, so its activity cannot be shown until it is restarted</source>
-        <translation>此集群的跟踪记录超过 %1 MiB，重启集群后才能显示其活动</translation>
     </message>
     <message>
         <source>The files contain no snapshot and no transaction.</source>

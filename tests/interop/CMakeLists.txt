@@ -4,7 +4,7 @@
 # fails the test.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
-target_link_libraries(lock_words PRIVATE app_model)
+target_link_libraries(lock_words PRIVATE app_model app_backend)
 set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_executable(inspect_external inspect_external.cpp)
 target_link_libraries(inspect_external PRIVATE app_workspaces)
@@ -69,11 +69,14 @@ qs_interop_tests("interop;full" quorumscope-replica burst burst_multipaxos)
 qs_interop_tests(interop quorumscope znode cluster_repair cluster_environment interrupted_changes)
 qs_interop_tests("interop;zookeeper" quorumscope cluster_restore)
 qs_interop_tests("interop;full" quorumscope apache_interrupted_changes cluster_environment_multipaxos examples)
+qs_interop_tests(interop quorumscope cluster_history)
+qs_interop_tests("interop;full" quorumscope cluster_history_multipaxos apache_recovery)
 
 # These tests use only the subcommands "run", "cluster" and "znode".
 set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
-             cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes)
+             cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
+             apache_recovery)
 get_property(tests DIRECTORY PROPERTY TESTS)
 list(JOIN headless "|" headless)
 list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos)?$")

@@ -2,31 +2,27 @@
 // with the most entries and watches, because the trace also includes the ensemble's shutdown.
 //
 //   lock_words TRACE PATH
-#include <QFile>
 #include <QTextStream>
 #include <algorithm>
 #include <utility>
 
+#include "app/backend/recording/recording_files.h"
 #include "app/model/recipes/lock_state.h"
 #include "app/model/run/run.h"
-#include "engine/trace/stream/stream_reader.h"
 
 using namespace qs;
 using namespace qs::app;
 
 int main(int argc, char** argv) {
     QTextStream out(stdout);
-    QFile file(argc == 3 ? QString::fromLocal8Bit(argv[1]) : QString());
-    if (!file.open(QIODevice::ReadOnly)) return 2;
-    const QByteArray bytes = file.readAll();
-    auto opened = trace::StreamReader::open({bytes.constData(), static_cast<std::size_t>(bytes.size())});
+    auto opened = openTrace(argc == 3 ? QString::fromLocal8Bit(argv[1]) : QString());
     if (!opened) return 2;
-    trace::StreamReader reader = std::move(opened).value();
-    Run run(reader.settings());
+    trace::Recording recording = std::move(opened).value();
+    Run run(recording.header().settings);
     LockState lock;
     std::ptrdiff_t peak = 0;
-    for (auto batch = reader.next(1); batch && !batch->records.empty(); batch = reader.next(1)) {
-        run.append(*batch);
+    for (trace::TraceWindow window(recording, 0); !window.isAtEnd() && !window.error();) {
+        run.append(window.read(1).batch);
         LockState now = lockStateOf(argv[2], run.index, run.clients);
         const auto watches = std::ranges::count_if(
             now.queue, [](const LockEntry& entry) { return entry.watchedEntryIndex.has_value(); });

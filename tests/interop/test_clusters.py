@@ -185,10 +185,10 @@ class Subcommands(Case):
 
 class BadInput(Case):
     RUNNING_ONLY = (["stop"], ["stop", 1], ["start", 1], ["restart"], ["restart", "--rolling"], ["address"],
-                    ["exec", "kill leader"], ["record", "/dev/null"], ["add-server"], ["remove-server", 1])
+                    ["exec", "kill leader"], ["add-server"], ["remove-server", 1])
 
     def test_missing_or_stopped_cluster(self):
-        for arguments in (*self.RUNNING_ONLY, ["start"], ["status"], ["config"], ["logs"], ["remove"]):
+        for arguments in (*self.RUNNING_ONLY, ["start"], ["status"], ["config"], ["logs"], ["remove"], ["record", "/dev/null"]):
             self.refused(2, "no cluster is named 'demo'", *arguments)
         self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 2)
         self.assertEqual(os.listdir(self.home), ["test.scenario"])
@@ -196,6 +196,7 @@ class BadInput(Case):
         for arguments in self.RUNNING_ONLY:
             self.refused(1, "cluster 'demo' is stopped", *arguments)
         self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 1)
+        self.refused(1, "the cluster has no history", "record", "/dev/null")
         self.refused(2, "already exists", "create")
         self.refused(2, "has no server 4", "stop", 4)
         self.refused(2, "not a valid cluster name", "create", cluster=Cluster(self.home, "../up"))

@@ -87,7 +87,7 @@ class Files(unittest.TestCase):
     def test_failed_start_keeps_the_configuration(self):
         def configuration_and_data():
             return {path: content for path, content in contents(self.cluster).items()
-                    if path.name not in ("cluster.log", "log", "owner", "daemon.lock") and path.suffix != ".tmp"}
+                    if path.name not in ("cluster.log", "log", "owner", "daemon.lock") and path.suffix not in (".tmp", ".qsrec")}
 
         self.create_cluster()
         before = configuration_and_data()

@@ -221,16 +221,17 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(sim("run", ZAB_OVERVIEW, "--trace", out).returncode, 0)
         with open(out, "rb") as file:
             complete = file.read()
+        self.assertEqual(os.stat(out).st_mode & 0o777, 0o600)
         for command in ("trace", "check"):
             self.assertEqual(self.error_of(command, self.folder), self.folder + ": is a directory, not a trace file")
             self.assertEqual(self.error_of(command, "/nowhere"), "/nowhere: cannot be read")
             self.assertEqual(self.error_of(command, ZAB_OVERVIEW),
-                             ZAB_OVERVIEW + ": byte 0: not a trace file: missing QSTRACE signature")
+                             ZAB_OVERVIEW + ": byte 0: not a recording: missing QSRECORD signature")
         with open(out, "wb") as file:
             file.write(complete[:-2])
         done = sim("trace", out)
         self.assertEqual(done.returncode, 2)
-        self.assertEqual(done.stderr, "quorumscope-sim: %s: byte %d: unexpected end of stream\n" % (out, len(complete) - 4))
+        self.assertEqual(done.stderr, "quorumscope-sim: %s: byte %d: the file is truncated\n" % (out, len(complete) - 4))
         self.assertEqual(sim("check", out).returncode, 2)
 
     def test_reads_trace_larger_than_2_gib(self):
@@ -241,7 +242,7 @@ class CommandLine(unittest.TestCase):
         os.truncate(path, (2 << 30) + 100)
         done = sim("trace", path)
         self.assertEqual(done.stdout, complete)
-        self.assertTrue(done.stderr.startswith("quorumscope-sim: %s: byte %d: expected a text" % (path, size)), done.stderr)
+        self.assertTrue(done.stderr.startswith("quorumscope-sim: %s: byte %d: expected the start of a block" % (path, size - 4)), done.stderr)
 
     def test_external_text_is_escaped(self):
         name = rb'scenario "\xff\x1b\x7f\xc2\x9b\n"' + b"\n"

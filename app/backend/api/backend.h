@@ -47,10 +47,8 @@ public:
 
     /// Returns the monotonic time that is time 0 of the trace, or nullopt if the time is virtual or not known yet.
     virtual std::optional<VirtualTime> clockOrigin() const { return std::nullopt; }
-    /// Returns true while the backend is still reading its trace from a file.
-    virtual bool isLoading() const { return false; }
 
-    /// The consumer must call this once for each batch, before reading the batch. Thread-safe and nonblocking.
+    /// The consumer must call this once for each batch or block, before reading it. Thread-safe and nonblocking.
     void acknowledge() {
         handoff::acquireFence();
         m_unackedBatches.fetch_sub(1, std::memory_order_relaxed);
@@ -111,12 +109,11 @@ signals:
     /// The scenario has ended early because the user intervened.
     void scenarioInterrupted();
     void readTracingChanged(bool on);
-    /// Emitted instead of any batches by a backend that shows a saved recording. Use a direct connection.
-    void recordingOpened(const std::shared_ptr<qs::trace::Recording>& recording);
-    /// Emitted before the last batch if the rest of the trace cannot be read.
-    void traceDamaged(const qs::Text& reason);
-    /// The backend keeps running, but emits no further batches.
-    void traceUnavailable(const qs::Text& reason);
+    /// Emitted instead of any batches by a backend whose trace is already a recording. The consumer takes it over. If
+    /// `isGrowing` is true, the rest arrives through blockReceived().
+    void recordingOpened(const std::shared_ptr<qs::trace::Recording>& recording, bool isGrowing);
+    /// Delivers the input of Recording::appendBlock(). Each block must be acknowledged like a batch.
+    void blockReceived(const QByteArray& block);
     /// The lesson has advanced to another page or stage.
     void lessonAdvanced(const qs::LessonPosition& position);
 
@@ -126,6 +123,11 @@ protected:
         m_unackedBatches.fetch_add(1, std::memory_order_relaxed);
         handoff::releaseFence();
         emit batchReady(std::move(batch));
+    }
+    void emitBlock(const QByteArray& block) {
+        m_unackedBatches.fetch_add(1, std::memory_order_relaxed);
+        handoff::releaseFence();
+        emit blockReceived(block);
     }
 
 private:

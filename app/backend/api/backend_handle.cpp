@@ -36,7 +36,7 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
                   &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
                   &Backend::usageMeasured, &Backend::goalReached, &Backend::runScenarioReady, &Backend::startFailed,
                   &Backend::failed, &Backend::messageLogged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced,
-                  &Backend::runReplaced, &Backend::runNotReplaced);
+                  &Backend::runReplaced, &Backend::runNotReplaced, &Backend::recordingOpened);
     QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));
     m_backend->moveToThread(&m_thread);

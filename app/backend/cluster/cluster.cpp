@@ -29,6 +29,7 @@ namespace {
 
 constexpr QLatin1String MarkerName("/cluster.json");
 constexpr QLatin1String NewMarkerName("/cluster.new");
+constexpr QLatin1String HistoryKey("historyMiB");
 constexpr QLatin1String PendingChangeName("/config.pending");
 constexpr QLatin1String OwnerName("/owner");
 /// The marker's key for the ID of a server that is not in the cluster, but may have files.
@@ -48,10 +49,12 @@ std::optional<Error> saveJson(const QString& path, const QJsonObject& object) {
     return io::saveFile(nativePath(path), QJsonDocument(object).toJson().toStdString(), io::FileAccess::OwnerOnly);
 }
 
-QJsonObject markerFor(const QString& directory, const QString& workingDirectory, const QStringList& configPaths) {
+QJsonObject markerFor(const QString& directory, const QString& workingDirectory, const QStringList& configPaths,
+                      const ClusterPlan& plan) {
     return {{u"directory"_s, directory},
             {u"workingDirectory"_s, workingDirectory},
-            {u"configs"_s, QJsonArray::fromStringList(configPaths)}};
+            {u"configs"_s, QJsonArray::fromStringList(configPaths)},
+            {HistoryKey, plan.historyMiB.value_or(Cluster::DefaultHistoryMiB)}};
 }
 
 QStringList configPathsOf(const QJsonObject& marker) {
@@ -212,7 +215,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
             return plainError(tr("a cluster named '%1' already exists").arg(name));
         return fileError(out.directory(), tr("this path exists but is not a cluster; move it or use another name"));
     }
-    auto error = plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan.existingConfigs);
+    auto error = plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan);
     if (QFile marker(out.directory() + NewMarkerName); !error && !marker.rename(out.directory() + MarkerName))
         error = fileError(out.directory() + MarkerName, marker.errorString());
     if (!error) return out;
@@ -220,7 +223,8 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     return *error;
 }
 
-std::optional<Error> Cluster::adoptFiles(const QString& path) const {
+std::optional<Error> Cluster::adoptFiles(const ClusterPlan& plan) const {
+    const QString& path = plan.existingConfigs;
     const QFileInfo given(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
     if (!given.exists()) return fileError(path, qt_error_string(ENOENT));
     const auto set = given.isDir() ? readServerSet(given.filePath(), findConfigFiles(given.filePath()))
@@ -230,7 +234,8 @@ std::optional<Error> Cluster::adoptFiles(const QString& path) const {
     for (const auto& [id, server] : set->servers)
         if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
             return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
-    auto error = saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths()));
+    auto error =
+        saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths(), plan));
     for (const auto& [id, server] : set->servers)
         if (!error) error = makePrivateDirectory(QFileInfo(serverLogPath(id)).path());
     return error;
@@ -261,7 +266,7 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);
-    QJsonObject marker = markerFor(m_directory, m_directory, paths);
+    QJsonObject marker = markerFor(m_directory, m_directory, paths, plan);
     if (isApache) marker.insert(u"apache"_s, apacheHome);
     if (auto error = saveJson(m_directory + NewMarkerName, marker)) return error;
     QStringList settings = plan.settings;
@@ -431,6 +436,12 @@ std::optional<Error> Cluster::setOwner(qint64 pid) const {
     return std::nullopt;
 }
 
+std::uint64_t Cluster::maxHistoryBytes() const {
+    const auto marker = readMarker(m_directory);
+    const int mebibytes = marker ? marker->value(HistoryKey).toInt(DefaultHistoryMiB) : DefaultHistoryMiB;
+    return static_cast<std::uint64_t>(mebibytes < 0 ? DefaultHistoryMiB : mebibytes) << 20U;
+}
+
 std::optional<Error> Cluster::checkEntries() const {
     std::error_code error;
     const std::filesystem::path canonical = std::filesystem::canonical(nativePath(m_directory), error);
@@ -448,7 +459,7 @@ std::optional<Error> Cluster::remove() const {
     const QDir here(m_directory);
     for (const QString& name : here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
         const QString path = here.filePath(name);
-        if (path == recordingsDirectory()) {
+        if (path == recordingsDirectory() || path == historyDirectory()) {
             removeMatching(path, {u"*.qsrec"_s}, failure);
         } else if (marker && isOwnServer(name)) {
             removeServerFiles(path, failure);

@@ -1,7 +1,8 @@
 // A named local cluster, which is a directory of mode 0700 with these entries:
 //   cluster.json    the paths of the cluster, the servers' working directory and their configuration files,
-//                   the installation of Apache ZooKeeper if the cluster runs it, and the server whose files are being
-//                   created or deleted. The file is named cluster.new until the cluster is complete
+//                   the installation of Apache ZooKeeper if the cluster runs it, the limit of the history, and the
+//                   server whose files are being created or deleted. It is named cluster.new until the cluster is
+//                   complete
 //   config.pending  the change that is being applied to the configuration files
 //   N/zoo.cfg       the configuration of server N, unless the cluster uses existing files
 //   N/zoo.cfg.*     the server lists and the original zoo.cfg, which server N writes (dynamic reconfiguration)
@@ -12,6 +13,7 @@
 //   command.lock    locked by the command that is changing the cluster
 //   socket          the daemon's socket
 //   owner           the ID of the process whose exit stops the cluster, if there is one
+//   history         what has happened in the cluster, as recordings that the daemon writes and deletes
 //   recordings      recordings saved from the Clusters tab
 // The configuration files are written once and then belong to the user. They alone define the servers.
 #pragma once
@@ -39,12 +41,13 @@ struct ClusterPlan {
     bool checksPorts = true;  ///< Fail if a client port is in use.
     QHostAddress listenAddress{QHostAddress::LocalHost};
     QStringList settings = {};  ///< KEY=VALUE lines for every zoo.cfg
-    /// A configuration file, or a directory with existing ones. If it is set, all other fields are ignored.
+    /// A configuration file, or a directory with existing ones. If it is set, only `historyMiB` applies too.
     QString existingConfigs = {};
     QString apacheHome = {};  ///< See ServerSet::apacheHome.
     decltype(Membership::weights) weights = {};
     decltype(Membership::groups) groups = {};
     std::optional<tree::Tree> restoredTree = {};  ///< The data with which every server starts. Requires ZAB.
+    std::optional<int> historyMiB = {};           ///< The limit of the history, if it is not the default.
 };
 
 class Cluster {
@@ -74,9 +77,11 @@ public:
     QString logPath() const { return m_directory + QStringLiteral("/cluster.log"); }
     QString serverLogPath(NodeId server) const;
     QString recordingsDirectory() const { return m_directory + QStringLiteral("/recordings"); }
+    QString historyDirectory() const { return m_directory + QStringLiteral("/history"); }
     QString daemonLockPath() const { return m_directory + QStringLiteral("/daemon.lock"); }
     QString commandLockPath() const { return m_directory + QStringLiteral("/command.lock"); }
     static constexpr QLatin1String SocketName{"socket"};
+    static constexpr int DefaultHistoryMiB = 512;
 
     /// Reads the configuration files. See inspectServerSet().
     Result<ServerSet> servers() const;
@@ -92,6 +97,7 @@ public:
     /// Returns the ID of the process whose exit stops the cluster, or 0 if the cluster runs in the background.
     qint64 owner() const;
     std::optional<Error> setOwner(qint64 pid) const;
+    std::uint64_t maxHistoryBytes() const;
     /// Checks that no entry is a symbolic link or belongs to another user.
     std::optional<Error> checkEntries() const;
     /// Deletes the entries that Quorumscope created, and the directory if it is then empty. Requires: the cluster is
@@ -100,7 +106,7 @@ public:
 
 private:
     std::optional<Error> writeFiles(const ClusterPlan& plan) const;
-    std::optional<Error> adoptFiles(const QString& path) const;
+    std::optional<Error> adoptFiles(const ClusterPlan& plan) const;
     Result<ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
     std::optional<Error> removeServer(NodeId server) const;
     /// Deletes the files that an interrupted createServer() or removeServer() has left. Returns the updated marker.

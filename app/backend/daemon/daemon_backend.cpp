@@ -1,14 +1,14 @@
 #include "app/backend/daemon/daemon_backend.h"
 
 #include <QCoreApplication>
-#include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/backend/daemon/socket_address.h"
+#include "app/backend/recording/cluster_history.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
+#include "engine/invariants/checker.h"
 
 namespace qs::app {
 
@@ -22,7 +22,6 @@ constexpr int RestartCheckIntervalMs = 250;
 constexpr int SilenceWarningMs = 2'000;  ///< a warning is logged if Hello does not arrive within this time
 constexpr qint64 ReadChunkBytes = qint64{1} << 20;
 constexpr qint64 ReadBufferBytes = 4 * ReadChunkBytes;
-constexpr std::size_t RecordsPerBatch = 4096;
 
 qint64 daemonPidOf(const Cluster& cluster) {
     return FileLock::holderOf(cluster.daemonLockPath()).value_or(FileLock::Holder{}).pid;
@@ -104,7 +103,6 @@ void DaemonBackend::onDisconnected() {
 
 void DaemonBackend::failWithReason(const Text& reason) {
     if (m_state == State::Stopped) return;
-    flushTrace();
     m_state = State::Stopped;
     m_timer->start(RestartCheckIntervalMs);
     failPendingRequests();
@@ -171,15 +169,14 @@ void DaemonBackend::read() {
     }
 }
 
-/// Handles one message from the daemon, or reads more bytes from the socket. If no input is available, emits the
-/// buffered trace and returns false.
+/// Handles one message from the daemon, or reads more bytes from the socket. Returns false if no input is available.
 bool DaemonBackend::readOnce() {
     if (m_state == State::Stopped) return false;
     auto message = m_decoder.next();
     if (!message) return failWithReason(message.error().message()), false;
     if (*message) return handleMessage(**message);
     const QByteArray bytes = m_socket->isOpen() ? m_socket->read(ReadChunkBytes) : QByteArray();
-    if (bytes.isEmpty()) return flushTrace(), false;
+    if (bytes.isEmpty()) return false;
     m_decoder.feed(bytes);
     return true;
 }
@@ -202,8 +199,8 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
                 emit speedChanged(1.0, {});
                 return true;
             },
-            [this](const daemon_protocol::ClockOrigin& m) { return m_clockOrigin = m.origin, true; },
-            [this](const daemon_protocol::TraceChunk& m) { return handleTrace(m); },
+            [this](const daemon_protocol::TraceStart& m) { return openRecording(m); },
+            [this](const daemon_protocol::TraceBlock& m) { return handleBlock(m.bytes); },
             [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
             [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
             [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
@@ -215,52 +212,35 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::ClientResponse& m) {
                 return emit clientResponseReceived(toResponse(m)), true;
             },
-            [this](const daemon_protocol::TraceUnavailable& m) {
-                emit speedChanged(0, m.reason);
-                emit messageLogged(m.reason);
-                emit traceUnavailable(m.reason);
-                return true;
-            },
             [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
             [this](const auto&) { return failWithReason(qs::makeText<Phrase::DaemonProtocolError>()), false; },
         },
         message);
 }
 
-bool DaemonBackend::handleTrace(const daemon_protocol::TraceChunk& message) {
-    m_sections.assign(message.sections.constData(), static_cast<std::size_t>(message.sections.size()));
-    if (!m_reader) {
-        auto reader = trace::StreamReader::open(m_sections);
-        if (!reader) return failWithReason(reader.error().message()), false;
-        m_reader = std::move(reader).value();
-        if (m_reader->settings().membership != settingsOf(m_options).membership)
-            return failWithReason(
-                       qs::makeText<Phrase::ClusterMembershipDiffers>(m_options.cluster.directory().toStdString())),
-                   false;
-        m_checker.emplace(m_reader->settings());
-    } else {
-        m_reader->continueWith(m_sections);
-    }
-    m_batch.endTime = message.endTime;
-    for (;;) {
-        auto batch = m_reader->next(RecordsPerBatch);
-        if (!batch) return failWithReason(batch.error().message()), false;
-        const bool last = batch->records.empty();
-        std::ranges::move(batch->records, std::back_inserter(m_batch.records));
-        std::ranges::move(batch->texts, std::back_inserter(m_batch.texts));
-        std::ranges::move(batch->txns, std::back_inserter(m_batch.txns));
-        if (last) break;
-    }
-    if (m_batch.records.size() >= RecordsPerBatch) flushTrace();
+bool DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
+    m_clockOrigin = start.origin;
+    std::size_t size = 0;
+    const auto header = trace::decodeRecordingHeader(start.header.toStdString(), size);
+    if (!header) return failWithReason(header.error().message()), false;
+    const Cluster& cluster = m_options.cluster;
+    if (header->settings.membership != settingsOf(m_options).membership)
+        return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(cluster.directory().toStdString())), false;
+    auto history = m_options.readsHistory ? openHistory(cluster.historyDirectory()) : Error{};
+    if (history) m_recording = std::make_shared<trace::Recording>(std::move(history).value());
+    // The files are missing, or belong to an earlier run, if the daemon has not stored anything yet.
+    if (!m_recording || m_recording->header().startUnixMs != header->startUnixMs)
+        m_recording =
+            std::make_shared<trace::Recording>(*header, nullptr, 0, check::CheckerSuite(header->settings).statuses());
     return true;
 }
 
-void DaemonBackend::flushTrace() {
-    const bool hasData = !m_batch.records.empty() || !m_batch.texts.empty() || !m_batch.txns.empty();
-    if (!hasData && m_batch.endTime <= m_emittedUpTo) return;
-    m_emittedUpTo = m_batch.endTime;
-    if (m_checker) m_checker->check(m_batch);
-    emitBatch(std::make_shared<const trace::Batch>(std::exchange(m_batch, {})));
+bool DaemonBackend::handleBlock(const QByteArray& block) {
+    if (!m_recording) return emitBlock(block), true;
+    const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
+    if (!progress) return failWithReason(progress.error().message()), false;
+    emit recordingOpened(std::exchange(m_recording, nullptr), true);
+    return true;
 }
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// A named local cluster, which a daemon manages. start() connects to the daemon, which then sends the full trace since
-// the cluster started.
+// A named local cluster, which a daemon manages. start() connects to the daemon, which then sends the trace from its
+// latest checkpoint on. What precedes that checkpoint is in the files of the cluster's history.
 #pragma once
 
 #include <QLocalSocket>
@@ -11,8 +11,6 @@
 #include "app/backend/cluster/cluster.h"
 #include "app/backend/daemon/daemon_protocol.h"
 #include "app/backend/local/local_backend.h"
-#include "engine/invariants/stream_checker.h"
-#include "engine/trace/stream/stream_reader.h"
 
 namespace qs::app {
 
@@ -27,6 +25,7 @@ struct DaemonBackendOptions {
     QStringList startCommand = {};
     /// The trace begins with these members, which differ from those in `servers` after a membership change.
     std::optional<Membership> initialMembers = cluster.initialMembers();
+    bool readsHistory = true;  ///< Whether the recording also has what precedes the latest checkpoint.
 };
 
 inline trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
@@ -75,8 +74,8 @@ private:
     void completeNextRequest(bool ok, const Text& text);
     void failPendingRequests();
     bool handleMessage(const daemon_protocol::Message& message);
-    bool handleTrace(const daemon_protocol::TraceChunk& message);
-    void flushTrace();
+    bool openRecording(const daemon_protocol::TraceStart& start);
+    bool handleBlock(const QByteArray& block);
     struct PendingRequest {
         daemon_protocol::Message message;
         std::optional<QString> command;  ///< the command with any password hashed, or nullopt for a status request
@@ -93,11 +92,7 @@ private:
     qint64 m_daemonPid = 0;                ///< the daemon that accepted the connection, or 0
     State m_state = State::Connecting;
     daemon_protocol::Decoder m_decoder;
-    std::string m_sections;  ///< encoded trace data that m_reader decodes
-    std::optional<trace::StreamReader> m_reader;
-    trace::Batch m_batch;  ///< trace data that has been read but not yet emitted
-    VirtualTime m_emittedUpTo;
-    std::optional<check::StreamChecker> m_checker;  ///< set together with m_reader
+    std::shared_ptr<trace::Recording> m_recording;  ///< Set until it has its first block and is handed over.
     std::optional<VirtualTime> m_clockOrigin;
     QQueue<PendingRequest> m_pending;  ///< requests that are waiting for a response
 };

@@ -13,8 +13,9 @@ namespace qs::app::daemon_protocol {
 
 namespace {
 
+constexpr qint64 LengthFieldBytes = 4;
 /// Maximum message size, which guards against a corrupt length field.
-constexpr qint64 MaxMessageBytes = qint64{512} << 20;
+constexpr qint64 MaxMessageBytes = qint64{640} << 20;
 constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 
 // A message is serialized member by member, in declaration order.
@@ -130,10 +131,6 @@ QByteArray encode(Message message) {
     return out;
 }
 
-qint64 frameSize(QByteArrayView bytes) {
-    return LengthFieldBytes + qFromBigEndian<quint32>(bytes.data());
-}
-
 Result<std::optional<Message>> Decoder::next() {
     const QByteArrayView in = QByteArrayView(m_input).sliced(m_offset);
     const auto needMore = [this] {
@@ -141,7 +138,7 @@ Result<std::optional<Message>> Decoder::next() {
         return std::optional<Message>();
     };
     if (in.size() < LengthFieldBytes) return needMore();
-    const qint64 length = frameSize(in);
+    const qint64 length = LengthFieldBytes + qFromBigEndian<quint32>(in.data());
     if (length > MaxMessageBytes || length == LengthFieldBytes) return Error{{}, "invalid message length"};
     if (in.size() < length) return needMore();
     QDataStream stream(QByteArray::fromRawData(in.data() + LengthFieldBytes, length - LengthFieldBytes));

@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 7;
+inline constexpr quint32 Version = 8;
 
 // --- Daemon to client
 
@@ -22,12 +22,10 @@ struct Hello {
     quint32 version = Version;
     bool operator==(const Hello&) const = default;
 };
-/// Carries sections of a trace stream (engine/trace/stream/stream_writer.h). The first TraceChunk on a connection
-/// begins with the stream's header.
-struct TraceChunk {
-    VirtualTime endTime;  ///< the trace is complete up to this time
-    QByteArray sections;  ///< may be empty
-    bool operator==(const TraceChunk&) const = default;
+/// The next block of the cluster's recording (trace::BlockReader). The first one starts the current segment.
+struct TraceBlock {
+    QByteArray bytes;
+    bool operator==(const TraceBlock&) const = default;
 };
 /// The response to a Request or control::SetTrigger. Responses are sent in request order.
 struct Response {
@@ -55,13 +53,7 @@ struct LogLine {
     Text text;
     bool operator==(const LogLine&) const = default;
 };
-/// The daemon does not have the part of the trace that this GUI needs next, and sends it no further TraceChunk
-/// messages. Other messages continue.
-struct TraceUnavailable {
-    Text reason;
-    bool operator==(const TraceUnavailable&) const = default;
-};
-/// The cluster has stopped unexpectedly.
+/// The cluster has stopped unexpectedly, or its trace cannot be sent.
 struct ClusterFailed {
     Text reason;
     bool operator==(const ClusterFailed&) const = default;
@@ -88,9 +80,10 @@ struct ServerPaused {
 };
 
 /// The first response to Subscribe.
-struct ClockOrigin {
+struct TraceStart {
     VirtualTime origin;  ///< See Backend::clockOrigin().
-    bool operator==(const ClockOrigin&) const = default;
+    QByteArray header;   ///< The header of the recording.
+    bool operator==(const TraceStart&) const = default;
 };
 
 // --- Both directions
@@ -120,10 +113,9 @@ struct ResumeServer {
     bool operator==(const ResumeServer&) const = default;
 };
 
-using Message =
-    std::variant<Hello, TraceChunk, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
-                 TraceUnavailable, ClusterFailed, Request, Subscribe, ClockOrigin, ReadTracing, ClientResponse,
-                 ServerPaused, ReportRequest, ServersReport, control::SetTrigger, ResumeServer>;
+using Message = std::variant<Hello, TraceBlock, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport,
+                             LogLine, ClusterFailed, Request, Subscribe, TraceStart, ReadTracing, ClientResponse,
+                             ServerPaused, ReportRequest, ServersReport, control::SetTrigger, ResumeServer>;
 
 QByteArray encode(Message message);
 
@@ -137,11 +129,5 @@ private:
     QByteArray m_input;
     qsizetype m_offset = 0;  ///< index of the first unread byte in m_input
 };
-
-/// Size of the length field before each message.
-inline constexpr qint64 LengthFieldBytes = 4;
-/// Returns the size of the first message in `bytes`, including its length field. `bytes` must contain at least
-/// LengthFieldBytes bytes.
-qint64 frameSize(QByteArrayView bytes);
 
 }  // namespace qs::app::daemon_protocol

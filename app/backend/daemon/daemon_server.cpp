@@ -20,14 +20,14 @@ bool isSameUser(const QLocalSocket& socket) {
 
 }  // namespace
 
-DaemonServer::DaemonServer(const Cluster& cluster, const trace::EnsembleSettings& settings, BackendHandle& backend,
-                           CommandDispatcher& dispatcher, qint64 maxBytes)
+DaemonServer::DaemonServer(const Cluster& cluster, trace::Recording& recording, BackendHandle& backend,
+                           CommandDispatcher& dispatcher)
     : m_directory(cluster.directory()),
       m_address(cluster),
       m_backend(backend),
       m_dispatcher(dispatcher),
-      m_spool(m_directory, settings, maxBytes),
-      m_clockOrigin(backend.backend().clockOrigin()) {
+      m_recording(recording),
+      m_clockOrigin(backend.backend().clockOrigin().value_or(VirtualTime())) {
     connect(&m_server, &QLocalServer::newConnection, this, &DaemonServer::accept);
     forwardSignals(&backend.backend());
 }
@@ -91,7 +91,7 @@ void DaemonServer::accept() {
         }
         m_clients[socket];
         connect(socket, &QLocalSocket::readyRead, this, [this, socket] { readMessages(socket); });
-        connect(socket, &QLocalSocket::bytesWritten, this, [this, socket] { sendTrace(socket); });
+        connect(socket, &QLocalSocket::bytesWritten, this, [this, socket] { sendTrace(socket, SendChunkBytes); });
         // Use a queued connection, because the slot modifies m_clients and the signal can be emitted while
         // m_clients is being iterated.
         connect(
@@ -109,12 +109,13 @@ void DaemonServer::remove(QLocalSocket* socket) {
 }
 
 void DaemonServer::subscribe(QLocalSocket* socket) {
-    m_clients.at(socket).isSubscribed = true;
-    if (m_clockOrigin) socket->write(daemon_protocol::encode(daemon_protocol::ClockOrigin{*m_clockOrigin}));
+    m_clients.at(socket).trace.emplace(m_recording, m_recording.lastSegment(), trace::Compression::None);
+    const QByteArray header = QByteArray::fromStdString(trace::encodeRecordingHeader(m_recording.header()));
+    socket->write(daemon_protocol::encode(daemon_protocol::TraceStart{m_clockOrigin, header}));
     socket->write(daemon_protocol::encode(m_endpoints));
     socket->write(daemon_protocol::encode(m_leader));
     socket->write(daemon_protocol::encode(m_readTracing));
-    sendTrace(socket);
+    sendTrace(socket, SendChunkBytes);
 }
 
 void DaemonServer::readMessages(QLocalSocket* socket) {
@@ -161,7 +162,7 @@ void DaemonServer::execute(QLocalSocket* socket, const QString& command,
     if (!parsed) return refuse(parsed.error().message(), respond);
     const auto* request = std::get_if<command::ClientRequest>(&*parsed);
     if (!request) return m_dispatcher.execute(*parsed, trace::CommandSource::User, respond);
-    const QPointer<QLocalSocket> requester(m_clients.at(socket).isSubscribed ? nullptr : socket);
+    const QPointer<QLocalSocket> requester(m_clients.at(socket).trace ? nullptr : socket);
     m_dispatcher.execute(
         *parsed, trace::CommandSource::User,
         [self = QPointer(this), requester, respond, client = request->client](bool ok, const Text& text) {
@@ -174,39 +175,33 @@ void DaemonServer::refuse(const Text& reason, const CommandDispatcher::ResponseC
     m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
 }
 
-void DaemonServer::feed(const trace::Batch& batch) {
-    const bool hasData = !batch.records.empty() || !batch.texts.empty() || !batch.txns.empty();
-    if (hasData) m_spool.append(batch);
-    for (const auto& [socket, subscriber] : m_clients) {
-        if (hasData) {
-            sendTrace(socket);
-        } else if (subscriber.sentBytes == m_spool.size() && socket->bytesToWrite() == 0 && subscriber.sentBytes > 0 &&
-                   !subscriber.hasLostTrace) {
-            socket->write(daemon_protocol::encode(daemon_protocol::TraceChunk{batch.endTime, {}}));
-        }
-    }
+void DaemonServer::publishTrace() {
+    for (const auto& [socket, client] : m_clients)
+        sendTrace(socket, SendChunkBytes);
 }
 
-void DaemonServer::sendTrace(QLocalSocket* socket) {
-    const auto subscriber = m_clients.find(socket);
-    if (subscriber == m_clients.end() || !subscriber->second.isSubscribed || subscriber->second.hasLostTrace) return;
-    if (const Text reason = m_spool.unavailableReason(subscriber->second.sentBytes); !reason.empty()) {
-        subscriber->second.hasLostTrace = true;
-        socket->write(daemon_protocol::encode(daemon_protocol::TraceUnavailable{reason}));
-        return;
-    }
-    while (subscriber->second.sentBytes < m_spool.size() && socket->bytesToWrite() < SendChunkBytes) {
-        const QByteArray messages = m_spool.read(subscriber->second.sentBytes, SendChunkBytes);
-        if (messages.isEmpty()) return socket->abort();  // the stored trace cannot be read
-        subscriber->second.sentBytes += messages.size();
-        socket->write(messages);
+/// The last records explain why the cluster has stopped, so they are sent first.
+void DaemonServer::announceStop(const Text& reason) {
+    for (const auto& [socket, client] : m_clients)
+        sendTrace(socket, 16 * SendChunkBytes);
+    broadcast(daemon_protocol::ClusterFailed{reason}, false);
+}
+
+void DaemonServer::sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes) {
+    const auto client = m_clients.find(socket);
+    while (client != m_clients.end() && client->second.trace && socket->bytesToWrite() < maxQueuedBytes) {
+        const auto block = client->second.trace->next();
+        if (block && block->empty()) return;
+        if (!block) client->second.trace.reset();
+        socket->write(block ? daemon_protocol::encode(daemon_protocol::TraceBlock{QByteArray::fromStdString(*block)})
+                            : daemon_protocol::encode(daemon_protocol::ClusterFailed{block.error().message()}));
     }
 }
 
 void DaemonServer::broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly) {
     const QByteArray bytes = daemon_protocol::encode(message);
     for (const auto& [socket, subscriber] : m_clients)
-        if (subscriber.isSubscribed || !toSubscribersOnly) socket->write(bytes);
+        if (subscriber.trace || !toSubscribersOnly) socket->write(bytes);
 }
 
 }  // namespace qs::app

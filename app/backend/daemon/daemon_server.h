@@ -1,5 +1,5 @@
 // The daemon's side of the daemon protocol. Any client can send commands. A client that subscribes also receives the
-// full trace since the cluster started, with flow control.
+// trace from the latest checkpoint on, with flow control.
 #pragma once
 
 #include <QLocalServer>
@@ -10,20 +10,15 @@
 #include "app/backend/api/command_dispatcher.h"
 #include "app/backend/daemon/daemon_protocol.h"
 #include "app/backend/daemon/socket_address.h"
-#include "app/backend/daemon/trace_spool.h"
 
 namespace qs::app {
 
 class DaemonServer : public QObject {
     Q_OBJECT
 public:
-    /// Maximum size of the stored trace. Beyond it, only the GUIs that are already attached receive the trace.
-    static constexpr qint64 MaxTraceBytes = qint64{2} << 30;
-
-    /// The trace is stored in the cluster's directory, up to `maxBytes`. `backend` and `dispatcher` must outlive this
-    /// object.
-    DaemonServer(const Cluster& cluster, const trace::EnsembleSettings& settings, BackendHandle& backend,
-                 CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
+    /// `recording`, `backend` and `dispatcher` must outlive this object.
+    DaemonServer(const Cluster& cluster, trace::Recording& recording, BackendHandle& backend,
+                 CommandDispatcher& dispatcher);
     ~DaemonServer() override;
 
     /// Starts accepting connections, unless already listening. Returns an error message, or an empty text on success.
@@ -32,17 +27,14 @@ public:
     /// Stops accepting connections. Existing connections stay open.
     void close() { m_server.close(); }
     /// Tells all clients why the cluster has stopped.
-    void announceStop(const Text& reason) { broadcast(daemon_protocol::ClusterFailed{reason}, false); }
-    /// Stores the next batch and sends it to all GUIs. If the batch cannot be stored, the GUIs receive an error message
-    /// and no further trace data.
-    void feed(const trace::Batch& batch);
+    void announceStop(const Text& reason);
+    /// Sends the subscribers what is new in the recording.
+    void publishTrace();
 
 private:
     struct Client {
         daemon_protocol::Decoder decoder;
-        qint64 sentBytes = 0;  ///< number of bytes of the stored trace that have been sent to this GUI
-        bool isSubscribed = false;
-        bool hasLostTrace = false;
+        std::optional<trace::BlockReader> trace;  ///< Set if the client has subscribed.
     };
     void forwardSignals(const Backend* backend);
     void accept();
@@ -53,15 +45,16 @@ private:
     void execute(QLocalSocket* socket, const QString& command, const CommandDispatcher::ResponseCallback& respond);
     /// Sends an error after the responses to all earlier requests.
     void refuse(const Text& reason, const CommandDispatcher::ResponseCallback& respond);
-    void sendTrace(QLocalSocket* socket);
+    /// Sends blocks until the socket has `maxQueuedBytes` to write.
+    void sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes);
     void broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly = true);
 
     const QString m_directory;
     const SocketAddress m_address;
     BackendHandle& m_backend;
     CommandDispatcher& m_dispatcher;
-    TraceSpool m_spool;
-    const std::optional<VirtualTime> m_clockOrigin;
+    trace::Recording& m_recording;
+    const VirtualTime m_clockOrigin;
     QLocalServer m_server;
     std::map<std::string, std::uint64_t> m_requestCounts;  ///< by the name of the built-in client
     /// The commands that wait for a built-in client's response, by client name and request number.

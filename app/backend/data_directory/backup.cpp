@@ -1,5 +1,6 @@
 #include "app/backend/data_directory/backup.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <algorithm>
 
@@ -54,6 +55,11 @@ Result<Backup> readBackup(const QStringList& paths, std::optional<Zxid> zxid) {
         out.warnings.push_back(
             fail(BackupText::tr("there are no transaction logs, so any writes after zxid %1 are missing; "
                                 "add the server's dataLogDir with another --restore")));
+    if (const QFileInfo file(paths.first()); (*contents)->logDirectory.isEmpty() && file.isFile() &&
+                                             !file.dir().entryList({QStringLiteral("log.*")}, QDir::Files).isEmpty())
+        out.warnings.push_back(
+            fail(BackupText::tr("the transaction logs next to this snapshot were not read; to include the writes after "
+                                "zxid %1, restore its directory")));
     return out;
 }
 

@@ -169,6 +169,7 @@ void LocalBackend::reportServers() {
     ServersReport report = m_servers.report();
     if (m_target) report.faults = m_target->activeFaults();
     report.violationCount = m_trace.violationCount();
+    report.isChecked = m_trace.isChecked();
     emit serversReported(report);
 }
 

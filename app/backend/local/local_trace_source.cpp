@@ -20,6 +20,7 @@ void LocalTraceSource::onServerStarting(NodeId server) {
 
 void LocalTraceSource::feed(NodeId server, std::string_view sections) {
     if (m_servers[server].unreadable) return;
+    m_servers[server].unpublishedBytes += sections.size();
     const auto error = m_collector.feed(server, sections);
     if (!error) return;
     m_servers[server].unreadable = true;
@@ -28,14 +29,22 @@ void LocalTraceSource::feed(NodeId server, std::string_view sections) {
 
 bool LocalTraceSource::isBacklogged(NodeId server) const {
     constexpr std::size_t MaxWaitingRecords = 100'000;
-    return m_collector.pendingRecordCount(server) >= MaxWaitingRecords;
+    constexpr std::size_t MaxUnpublishedBytes = std::size_t{2} << 20U;
+    const auto known = m_servers.find(server);
+    return m_collector.pendingRecordCount(server) >= MaxWaitingRecords ||
+           (known != m_servers.end() && known->second.unpublishedBytes >= MaxUnpublishedBytes);
 }
 
 void LocalTraceSource::publish(VirtualTime upTo) {
     trace::Batch batch = m_collector.takeRecords(upTo);
     measureRate(batch.records.size());
+    for (auto& [id, server] : m_servers)
+        server.unpublishedBytes = 0;
+    static const auto tracked =
+        trace::EventTypeSet::of<trace::ClientConnected, trace::ClientDisconnected, trace::NodeKilled, trace::TxnLogged,
+                                trace::Persisted, trace::SlotExecuted, trace::DiskLost>();
     for (const trace::Record& record : batch.records)
-        trackServer(record);
+        if (tracked.contains(record.event.index())) trackServer(record);
     const bool wasPartial = m_suite.isTracePartial();
     m_suite.observe(batch, m_collector.tables());
     m_violationCount += batch.violations.size();

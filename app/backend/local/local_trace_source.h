@@ -36,13 +36,14 @@ public:
     }
     /// Adds trace data from the server's control channel.
     void feed(NodeId server, std::string_view sections);
-    /// Returns true if the server has so many unpublished records that reading its control channel should pause.
+    /// Returns true if the server has so much unpublished trace data that reading its control channel should pause.
     bool isBacklogged(NodeId server) const;
     /// The last zxid in the server's history, according to the published records.
     Zxid lastZxid(NodeId server) { return m_servers[server].lastZxid; }
     /// The number of the server's client connections, according to the published records.
     int connectionCount(NodeId server) { return static_cast<int>(m_servers[server].connections.size()); }
     std::uint64_t violationCount() const { return m_violationCount; }
+    bool isChecked() const { return !m_suite.isTracePartial(); }
 
     /// Passes all records up to the monotonic time `upTo` to the sink.
     void publish(VirtualTime upTo);
@@ -55,6 +56,7 @@ private:
     struct Server {
         Zxid lastZxid;
         std::set<ConnectionId> connections;
+        std::size_t unpublishedBytes = 0;  ///< The size of the trace data since the last publish().
         bool unreadable = false;  ///< The server's trace is malformed, and is ignored until the server restarts.
     };
 

@@ -1,5 +1,6 @@
 #include "app/backend/net/client_socket.h"
 
+#include <QDateTime>
 #include <algorithm>
 #include <chrono>
 
@@ -10,6 +11,10 @@ namespace qs::app {
 VirtualTime monotonicNow() {
     const auto since = std::chrono::steady_clock::now().time_since_epoch();
     return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()};
+}
+
+std::int64_t unixMsAt(VirtualTime monotonicTime) {
+    return QDateTime::currentMSecsSinceEpoch() - (monotonicNow() - monotonicTime).ms();
 }
 
 ClientSocket::ClientSocket(client::ClientConfig config, AddressLookup addressOf, const QHostAddress& from,

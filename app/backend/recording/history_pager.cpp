@@ -1,7 +1,5 @@
 #include "app/backend/recording/history_pager.h"
 
-#include <QDateTime>
-
 #include "app/backend/net/client_socket.h"
 #include "app/backend/recording/recording_files.h"
 #include "engine/base/phrases.h"
@@ -39,17 +37,15 @@ HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
     connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) { append(*batch); });
     if (auto* branches = dynamic_cast<BranchControl*>(&backend)) branches->setTraceStore(*this);
     connect(&backend, &Backend::recordingOpened, this, &HistoryPager::open);
-    connect(&backend, &Backend::traceDamaged, this,
-            [this](const Text& reason) { reportProblem(makeText<Phrase::RecordingIncomplete>(reason)); });
+    connect(&backend, &Backend::blockReceived, this, &HistoryPager::appendBlock);
 }
 
 // --- Input -----------------------------------------------------------------------------------------------------------
 
 void HistoryPager::startRecording() {
     m_recorder.reset();
-    m_recording = std::make_shared<trace::Recording>(
-        m_options.header, [directory = m_options.directory] { return createTemporaryRecordingFile(directory); },
-        bytesOf(m_options.limits.diskMiB));
+    m_recording = std::make_shared<trace::Recording>(m_options.header, temporaryRecordingFiles(m_options.directory),
+                                                     bytesOf(m_options.limits.diskMiB));
     m_recorder.emplace(*m_recording, m_options.segmentRecords);
     m_isIncomplete = false;
 }
@@ -75,6 +71,17 @@ bool HistoryPager::beginRun(const trace::Recorder::Mark* shared) {
 void HistoryPager::append(const trace::Batch& batch) {
     const bool wasRecording = !m_recording->problem();
     m_recorder->append(batch);
+    finishAppend(batch, wasRecording);
+}
+
+void HistoryPager::appendBlock(const QByteArray& block) {
+    const bool wasRecording = !m_recording->problem();
+    const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
+    if (!progress && !m_isIncomplete) reportProblem(makeText<Phrase::RecordingUnreadable>(progress.error().message()));
+    finishAppend(progress ? *progress : trace::Batch(), wasRecording);
+}
+
+void HistoryPager::finishAppend(const trace::Batch& batch, bool wasRecording) {
     if (wasRecording && m_recording->problem())
         reportProblem(makeText<Phrase::RecordingStopped>(m_recording->problem()->message()));
     if (!m_unsent) m_unsent.emplace();
@@ -85,15 +92,24 @@ void HistoryPager::append(const trace::Batch& batch) {
     sendUpdates();
 }
 
-void HistoryPager::open(const std::shared_ptr<trace::Recording>& recording) {
+void HistoryPager::open(const std::shared_ptr<trace::Recording>& recording, bool isGrowing) {
     m_recorder.reset();
     m_window.reset();
     m_recording = recording;
-    if (const auto& problem = recording->problem())
+    m_isGrowing = isGrowing;
+    if (isGrowing) {
+        recording->setFileFactory(temporaryRecordingFiles(m_options.directory));
+        recording->setMaxDiskBytes(bytesOf(m_options.limits.diskMiB));
+    }
+    if (recording->isUnfinished()) {
+        handoff::releaseFence();
+        emit problemFound(
+            tr("The run had not ended at the end of this recording. It is still running, or it was killed.")
+                .toStdString());
+    } else if (const auto& problem = recording->problem()) {
         reportProblem(makeText<Phrase::RecordingIncomplete>(problem->message()));
-    m_unsent.emplace().violations = recording->violations();
-    if (const auto last = recording->segment(recording->lastSegment()))
-        m_unsent->checkerStatuses = (*last)->checkerStatuses;
+    }
+    m_unsent = recording->progress();
     sendUpdates();
 }
 
@@ -115,7 +131,7 @@ void HistoryPager::setCursor(const std::optional<Cursor>& cursor) {
 
 void HistoryPager::setLimits(const HistoryLimits& limits) {
     m_options.limits = limits;
-    if (m_recorder) m_recording->setMaxDiskBytes(bytesOf(limits.diskMiB));
+    if (m_isGrowing) m_recording->setMaxDiskBytes(bytesOf(limits.diskMiB));
     sendUpdates();
 }
 
@@ -161,9 +177,9 @@ std::optional<std::size_t> HistoryPager::segmentForLiveView() const {
     if (m_window->isAtEnd() && !isWindowFull()) return std::nullopt;
     // Continue from the newest record that the GUI has seen if possible, so that its charts have no gap.
     const std::size_t newest = m_recording->segmentOf(m_newestSentSeq + 1);
-    const bool canReplay = m_recorder && endSeq() - m_newestSentSeq <= MaxBacklogRecords;
+    const bool canReplay = m_isGrowing && endSeq() - m_newestSentSeq <= MaxBacklogRecords;
     const bool isStuck = isWindowFull() || m_window->error() || m_window->isOvertaken();
-    const bool isNearEnd = endSeq() - m_window->lastSeq() <= (m_recorder ? MaxBacklogRecords : SmallRecordingRecords);
+    const bool isNearEnd = endSeq() - m_window->lastSeq() <= (m_isGrowing ? MaxBacklogRecords : SmallRecordingRecords);
     if (!isStuck && isNearEnd && (!canReplay || m_window->currentSegment() + 1 >= newest)) return std::nullopt;
     return canReplay && !m_window->error() ? newest : m_recording->lastSegment();
 }
@@ -236,7 +252,7 @@ HistoryExtent HistoryPager::currentExtent() {
     if (const auto origin = m_backend.clockOrigin()) {
         const VirtualTime now = monotonicNow() - *origin;
         std::int64_t& startUnixMs = recording.header().startUnixMs;
-        if (startUnixMs == 0) startUnixMs = QDateTime::currentMSecsSinceEpoch() - now.ms();
+        if (startUnixMs == 0) startUnixMs = unixMsAt(*origin);
         isBehind = now - m_window->endTime() > NoticeableLag;
     }
     return {first.firstSeq,
@@ -246,7 +262,7 @@ HistoryExtent HistoryPager::currentExtent() {
             m_summaries,
             last,
             recording.header().startUnixMs,
-            m_backend.isLoading() || (isBehind && !m_cursor),
+            isBehind && !m_cursor,
             m_isIncomplete};
 }
 

@@ -49,7 +49,10 @@ private:
     bool beginRun(const trace::Recorder::Mark* shared) override;
     void startRecording();
     void append(const trace::Batch& batch);
-    void open(const std::shared_ptr<trace::Recording>& recording);
+    void appendBlock(const QByteArray& block);
+    /// Passes on the violations and checker statuses of a batch that the recording has received.
+    void finishAppend(const trace::Batch& batch, bool wasRecording);
+    void open(const std::shared_ptr<trace::Recording>& recording, bool isGrowing);
     void reportProblem(const Text& text);
     /// Sends updates until the GUI has enough to do.
     void sendUpdates();
@@ -67,7 +70,8 @@ private:
     Backend& m_backend;
     HistoryPagerOptions m_options;
     std::shared_ptr<trace::Recording> m_recording;
-    std::optional<trace::Recorder> m_recorder;  ///< Unset for a saved recording.
+    std::optional<trace::Recorder> m_recorder;  ///< Unset if the backend provides the recording.
+    bool m_isGrowing = true;
     std::optional<trace::TraceWindow> m_window;
     std::optional<Cursor> m_cursor;
     std::uint64_t m_newestSentSeq = 0;

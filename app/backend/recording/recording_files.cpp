@@ -3,10 +3,14 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QTemporaryFile>
+#include <QThread>
+#include <filesystem>
 #include <mutex>
 
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
+#include "engine/base/platform/platform.h"
+#include "engine/trace_reader/trace_reader.h"
 
 namespace qs::app {
 
@@ -14,9 +18,9 @@ namespace {
 
 class DiskFile final : public trace::RecordingFile {
 public:
-    /// Requires: `file` is open. `name` is used in errors.
-    DiskFile(std::unique_ptr<QFile> file, const QString& name)
-        : m_file(std::move(file)), m_name(name.toStdString()), m_size(m_file->size()) {
+    /// Requires: `file` is open. `name` is its path, or the directory of a file without a name.
+    DiskFile(std::unique_ptr<QFile> file, const QString& name, FileOwnership ownership)
+        : m_file(std::move(file)), m_name(name), m_ownership(ownership), m_size(m_file->size()) {
         m_file->moveToThread(nullptr);  // Any thread may destroy the file.
     }
 
@@ -35,40 +39,98 @@ public:
     }
     std::optional<Error> append(std::string_view bytes) override {
         const std::lock_guard lock(m_mutex);
+        if (m_ownership == FileOwnership::Borrowed && freeBytesIn(m_name) < bytes.size() + ReservedDiskBytes)
+            return Error{m_name.toStdString(), "the disk is almost full"};
         const auto length = static_cast<qint64>(bytes.size());
         if (!m_file->seek(m_size) || m_file->write(bytes.data(), length) != length || !m_file->flush())
             return lastError();
         m_size += length;
         return std::nullopt;
     }
+    void discard() override {
+        if (m_ownership == FileOwnership::Owned) QFile::remove(m_name);
+    }
 
 private:
-    Error lastError() const { return {m_name, m_file->errorString().toStdString()}; }
+    Error lastError() const { return {m_name.toStdString(), m_file->errorString().toStdString()}; }
 
     mutable std::mutex m_mutex;
     const std::unique_ptr<QFile> m_file;
-    const std::string m_name;
+    const QString m_name;
+    const FileOwnership m_ownership;
     qint64 m_size;
 };
 
-}  // namespace
-
-Result<trace::RecordingFilePtr> openRecordingFile(const QString& path) {
-    const QFileInfo info(path);
-    if (info.exists() && !info.isFile()) return Error{path.toStdString(), "not a regular file"};
-    auto file = std::make_unique<QFile>(path);
-    if (!file->open(QIODevice::ReadOnly | QIODevice::Unbuffered))
-        return Error{path.toStdString(), file->errorString().toStdString()};
-    return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(file), path));
-}
-
-Result<trace::RecordingFilePtr> createTemporaryRecordingFile(const QString& directory) {
+Result<trace::RecordingFilePtr> createTemporaryFile(const QString& directory) {
     QDir().mkpath(directory);
     auto temporary = std::make_unique<QTemporaryFile>(directory + QStringLiteral("/history-XXXXXX"));
     if (!temporary->open()) return Error{directory.toStdString(), temporary->errorString().toStdString()};
     temporary->setAutoRemove(false);
     QFile::remove(temporary->fileName());
-    return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(temporary), directory));
+    return trace::RecordingFilePtr(
+        std::make_shared<DiskFile>(std::move(temporary), directory, FileOwnership::Borrowed));
+}
+
+Result<std::string> readStartOf(const QString& path, std::size_t count) {
+    const auto file = openRecordingFile(path);
+    return file ? (*file)->read(0, count) : file.error();
+}
+
+template <class Value>
+Result<Value> withPath(const QString& path, Result<Value> result) {
+    if (!result) return Error{path.toStdString(), result.error().message()};
+    return result;
+}
+
+}  // namespace
+
+std::uint64_t freeBytesIn(const QString& directory) {
+    std::error_code error;
+    const std::filesystem::space_info space = std::filesystem::space(nativePath(directory), error);
+    return error ? UINT64_MAX / 2 : space.available;
+}
+
+Result<trace::RecordingFilePtr> openRecordingFile(const QString& path, FileOwnership ownership) {
+    const QFileInfo info(path);
+    if (info.exists() && !info.isFile()) return Error{path.toStdString(), "not a regular file"};
+    auto file = std::make_unique<QFile>(path);
+    if (!file->open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+        return Error{path.toStdString(), file->errorString().toStdString()};
+    return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(file), path, ownership));
+}
+
+Result<trace::RecordingFilePtr> createRecordingFile(const QString& path) {
+    auto file = std::make_unique<QFile>(path);
+    if (!file->open(QIODevice::ReadWrite | QIODevice::NewOnly | QIODevice::Unbuffered,
+                    QFile::ReadOwner | QFile::WriteOwner))
+        return Error{path.toStdString(), file->errorString().toStdString()};
+    return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(file), path, FileOwnership::Owned));
+}
+
+trace::Recording::FileFactory temporaryRecordingFiles(const QString& directory) {
+    return [directory] { return createTemporaryFile(directory); };
+}
+
+bool isRecordedTrace(const QString& path) {
+    if (path.isEmpty()) return false;
+    const auto start = readStartOf(path, trace::RecordingMagic.size());
+    return start && trace::isTrace(*start);
+}
+
+Result<trace::RecordingHeader> readTraceHeader(const QString& path) {
+    const auto start = readStartOf(path, trace::MaxRecordingHeaderBytes);
+    return start ? withPath(path, trace::decodeTraceHeader(*start)) : start.error();
+}
+
+Result<trace::Recording> openTrace(const QString& path) {
+    const auto file = openRecordingFile(path);
+    const auto start = file ? (*file)->read(0, trace::RecordingMagic.size()) : file.error();
+    if (!start) return start.error();
+    if (!trace::isTraceStream(*start)) return withPath(path, trace::openRecording({*file}));
+    const auto stream = platform::mapFile(nativePath(path).string());
+    if (!stream) return stream.error();
+    const auto isCanceled = [] { return QThread::currentThread()->isInterruptionRequested(); };
+    return withPath(path, trace::convertTraceStream({stream->data.get(), stream->size}, isCanceled));
 }
 
 std::optional<Error> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,

@@ -8,10 +8,28 @@
 
 namespace qs::app {
 
+/// No recording takes the last free space of a disk, which the servers need for their data.
+inline constexpr std::uint64_t ReservedDiskBytes = std::uint64_t{16} << 20U;
+/// Returns the available space of the disk that holds `directory`, or a huge value if it is unknown.
+std::uint64_t freeBytesIn(const QString& directory);
+
+/// An owned file is deleted when its recording drops it.
+enum class FileOwnership { Borrowed, Owned };
+
 /// Opens a regular file for reading.
-Result<trace::RecordingFilePtr> openRecordingFile(const QString& path);
-/// Creates a file in `directory` that has no name, so that it disappears even if the process crashes.
-Result<trace::RecordingFilePtr> createTemporaryRecordingFile(const QString& directory);
+Result<trace::RecordingFilePtr> openRecordingFile(const QString& path,
+                                                  FileOwnership ownership = FileOwnership::Borrowed);
+/// Creates an owned file with mode 0600. Fails if the file exists.
+Result<trace::RecordingFilePtr> createRecordingFile(const QString& path);
+/// Returns a factory for files in `directory` that have no name, so that they disappear even if the process crashes.
+trace::Recording::FileFactory temporaryRecordingFiles(const QString& directory);
+
+/// Returns true if the file starts with the signature of a recording or of a trace stream.
+bool isRecordedTrace(const QString& path);
+/// The following functions accept both formats. Their errors name the file and the byte offset.
+Result<trace::RecordingHeader> readTraceHeader(const QString& path);
+/// Converting a trace stream takes time, and ends early if the thread is asked to stop.
+Result<trace::Recording> openTrace(const QString& path);
 
 /// Saves the ranges as the file `path`, which only its owner can read, because znode data may be secret. Calls
 /// `shouldContinue` with the percentage done. An existing file stays intact if the save fails or is canceled.

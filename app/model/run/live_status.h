@@ -58,6 +58,8 @@ public:
     const QList<ReplicaUsage>& replicaUsage() const { return m_usage; }
     /// Returns why the ensemble stopped or failed to start, or an empty string while it is running.
     const QString& failureReason() const { return m_failure; }
+    /// Returns true if the window shows a named cluster that is no longer running.
+    bool hasClusterStopped() const { return capabilities().runsInBackground && !m_failure.isEmpty(); }
     const Appearance& appearance() const { return m_appearance; }
     /// Returns a description of the armed fault trigger, or an empty string if there is none.
     const QString& armedTriggerText() const { return m_armedTrigger; }

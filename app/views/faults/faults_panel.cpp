@@ -9,6 +9,7 @@ namespace qs::app {
 FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
     : StableScrollArea(parent),
       m_index(context.run.index),
+      m_live(context.live),
       m_palette(new FaultPalette(context.run.index, context.run.viewState, context.sink)),
       m_active(new ActiveFaultList(context.sink)) {
     auto* both = new QWidget;
@@ -19,6 +20,7 @@ FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
     };
     connect(&m_index, &TraceIndex::updated, this, refresh);
     connect(&m_index, &TraceIndex::cursorChanged, this, refresh);
+    connect(&m_live, &LiveStatus::ensembleFailed, this, refresh);
     const auto refreshTrigger = [this, &live = context.live] {
         m_active->setArmedTriggerText(live.armedTriggerText());
     };
@@ -29,7 +31,8 @@ FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
 }
 
 void FaultsPanel::refreshNow() {
-    m_active->setFaults(activeFaults(m_index));
+    // The faults of a cluster end with it.
+    m_active->setFaults(m_live.hasClusterStopped() && m_index.isLive() ? QList<ActiveFault>() : activeFaults(m_index));
     m_palette->refreshNow();
 }
 

@@ -21,6 +21,7 @@ private:
     void refreshNow();
 
     const TraceIndex& m_index;
+    const LiveStatus& m_live;
     FaultPalette* m_palette;
     ActiveFaultList* m_active;
 };

@@ -83,8 +83,9 @@ void ClusterMonitor::Poll::run() {
     if (const auto entries = set ? readConfigEntries(*set) : set.error()) details.settings = *entries;
     if (set) details.servers = *set;
     if (!set && !details.status.error) details.status.error = set.error();
-    details.recordings =
-        QDir(selected->recordingsDirectory()).entryList({QStringLiteral("*.qsrec")}, QDir::Files, QDir::Time);
+    for (const QString& folder : {selected->recordingsDirectory(), selected->historyDirectory()})
+        for (const QString& name : QDir(folder).entryList({QStringLiteral("*.qsrec")}, QDir::Files, QDir::Time))
+            details.recordings << QDir(folder).dirName() + u'/' + name;
     details.newLogEntries = log->read(MaxLogBytes);
 }
 

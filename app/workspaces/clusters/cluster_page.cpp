@@ -126,7 +126,8 @@ QTabWidget* ClusterPage::createTabs() {
 QWidget* ClusterPage::createRecordings() {
     auto* out = new QWidget;
     auto* hint = new ElidedLabel;
-    hint->setText(tr("A recording has everything since the cluster started. Double-click one to open it."));
+    hint->setText(
+        tr("Double-click a file to open it. The oldest history files are deleted; saved recordings are kept."));
     hint->setForegroundRole(QPalette::PlaceholderText);
     m_recordings->setAccessibleName(tr("Recordings"));
     vbox(out, {0, 8, 0, 0}, {hbox({m_record, {hint, 1}}), {m_recordings, 1}});
@@ -136,7 +137,7 @@ QWidget* ClusterPage::createRecordings() {
         request(u"record"_s, {folder + QDateTime::currentDateTime().toString(u"/yyyy-MM-dd-HHmmss") + u".qsrec"_s});
     });
     connect(m_recordings, &QListWidget::itemActivated, this, [this](const QListWidgetItem* item) {
-        emit recordingRequested(Cluster(m_details.directory).recordingsDirectory() + u'/' + item->text());
+        emit recordingRequested(m_details.directory + u'/' + item->text());
     });
     return out;
 }
@@ -210,7 +211,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     m_rolling->setEnabled(!isBusy && canRestartRolling());
     m_remove->setEnabled(!isBusy);
     m_open->setEnabled(isRunning);
-    m_record->setEnabled(isRunning);
+    m_record->setEnabled(isRunning || !m_details.recordings.isEmpty());
     if (m_address->toPlainText() != report.address()) m_address->setPlainText(report.address());
     m_background->setChecked(isRunning ? details.ownerPid != QCoreApplication::applicationPid()
                                        : keepsClustersRunning());
@@ -239,6 +240,9 @@ void ClusterPage::updateBanner() {
         button = tr("Cancel");
     } else if (m_details.status.error) {
         text = translated(*m_details.status.error);
+    } else if (const auto broken = std::ranges::find_if_not(report.servers, &QString::isEmpty, &ServerStatus::problem);
+               broken != report.servers.end()) {
+        text = tr("Server %1 cannot start: %2").arg(broken->id.value).arg(broken->problem);
     } else if (report.violationCount > 0) {
         text = tr("An invariant was violated. The log has the details.");
     } else if (report.needsClusterRestart || std::ranges::any_of(report.servers, &ServerStatus::needsRestart)) {

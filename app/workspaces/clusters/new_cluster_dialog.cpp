@@ -99,6 +99,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     connect(m_settings, &QPlainTextEdit::textChanged, this, &NewClusterDialog::refresh);
     connect(m_production, &QCheckBox::toggled, this, &NewClusterDialog::refresh);
     m_name->selectAll();
+    m_name->setFocus();
     refresh();
 }
 
@@ -144,7 +145,13 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setFileMode(picksFile ? QFileDialog::ExistingFile : QFileDialog::Directory);
         dialog->setOption(QFileDialog::ShowDirsOnly, !picksFile);
-        connect(dialog, &QFileDialog::fileSelected, field, &QLineEdit::setText);
+        connect(dialog, &QFileDialog::fileSelected, field, [field](const QString& path) {
+            // A file of a data directory stands for that directory, because a snapshot alone lacks the newest writes.
+            const QFileInfo file(path);
+            const bool hasLogs =
+                file.isFile() && !file.dir().entryList({QStringLiteral("log.*")}, QDir::Files).isEmpty();
+            field->setText(hasLogs ? file.path() : path);
+        });
         dialog->open();
     });
     return hbox({{field, 1}, browse});

@@ -38,6 +38,7 @@ void EnsembleButtonRow::finishSetup() {
     connect(&m_context.live, &LiveStatus::refreshRequested, this, &EnsembleButtonRow::refresh);
     connect(&m_context.run.index, &TraceIndex::cursorChanged, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live.branches(), &BranchState::changed, this, &EnsembleButtonRow::refresh);
+    connect(&m_context.live, &LiveStatus::ensembleFailed, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live, &LiveStatus::armedTriggerChanged, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live, &LiveStatus::playbackChanged, this, [this, wasManual = false]() mutable {
         const bool manual = m_context.live.speedSetting().manualDelivery;
@@ -48,6 +49,7 @@ void EnsembleButtonRow::finishSetup() {
 
 QString EnsembleButtonRow::historyStatusText() const {
     if (m_context.live.capabilities().isReadOnly) return tr("This is a recording. It cannot be changed.");
+    if (m_context.live.hasClusterStopped()) return m_context.sink.disabledReason(command::HealAll{});
     if (!m_context.live.capabilities().hasTimeControl) return tr("Viewing history. The servers are still running.");
     return m_context.live.speedSetting().paused ? tr("Viewing history. The simulation is paused.")
                                                 : tr("Viewing history. The simulation is still running.");
@@ -55,7 +57,8 @@ QString EnsembleButtonRow::historyStatusText() const {
 
 void EnsembleButtonRow::refresh() {
     const TraceIndex& index = m_context.run.index;
-    const bool canAct = index.isLive() && !m_context.live.capabilities().isReadOnly;
+    const bool canAct =
+        index.isLive() && !m_context.live.capabilities().isReadOnly && !m_context.live.hasClusterStopped();
     const QString historyReason = canAct ? QString() : m_context.sink.disabledReason(command::HealAll{});
     refreshButtons(historyReason);
     const QList<ActiveFault> faults = activeFaults(index);

@@ -43,6 +43,8 @@ public:
     [[nodiscard]] std::optional<Error> write(std::string_view bytes);
     /// Makes the data durable and replaces the target. Later writes append to the target, and later commits do nothing.
     [[nodiscard]] std::optional<Error> commit();
+    /// Returns true if commit() will replace a file, rather than the data being written directly.
+    bool replacesFile() const { return !m_temporary.empty(); }
 
 private:
     OutputFile(int fd, std::filesystem::path path, std::optional<DirectoryEntry> target = {},

@@ -25,7 +25,7 @@
 #include "engine/simulation/model_check/model_checker.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario_runner.h"
-#include "engine/trace/stream/stream_writer.h"
+#include "engine/trace/recording/recorder.h"
 
 namespace {
 
@@ -51,9 +51,9 @@ int reportError(const std::string& text) {
 }
 
 /// Writes a file, or does nothing if the path is empty. On failure, prints the error and returns false.
-bool writeFile(const std::string& path, const std::string& bytes) {
+bool writeFile(const std::string& path, const std::string& bytes, io::FileAccess access = io::FileAccess::Default) {
     if (path.empty()) return true;
-    const std::optional<Error> error = io::saveFile(path, bytes);
+    const std::optional<Error> error = io::saveFile(path, bytes, access);
     if (error) reportError(error->message());
     return !error;
 }
@@ -72,8 +72,9 @@ struct RunOptions {
 
 bool writeTrace(const RunOptions& options, scenario::ScenarioRunner& runner) {
     const trace::Batch batch = runner.takeBatch();
-    std::string stream;
-    if (!options.trace.empty()) trace::StreamWriter(stream, runner.simulator().ensembleSettings()).write(batch);
+    const auto recording =
+        options.trace.empty() ? std::string() : trace::encodeRecording(runner.simulator().ensembleSettings(), batch);
+    if (!recording) return reportError(options.trace + ": " + recording.error().message()), false;
     std::string json;
     if (!options.traceJson.empty()) {
         // Keep a full copy of the trace tables, because the simulator evicts old entries from its own.
@@ -82,7 +83,7 @@ bool writeTrace(const RunOptions& options, scenario::ScenarioRunner& runner) {
         tables.append(batch.texts, batch.txns);
         json = campaign::toJsonLines(batch, tables);
     }
-    return writeFile(options.trace, stream) && writeFile(options.traceJson, json);
+    return writeFile(options.trace, *recording, io::FileAccess::OwnerOnly) && writeFile(options.traceJson, json);
 }
 
 /// Runs one branch, writes the requested trace files, appends to `transcript` and prints the result. Returns the exit
@@ -173,10 +174,17 @@ int checkTrace(const TraceFileOptions& options) {
     for (const auto& violation : checked->violations)
         std::cout << "record " << violation.recordSeq << " " << violation.checkerId << ": " << violation.text.english
                   << "\n";
-    if (checked->isPartial) std::cout << "not checked: recording began after the ensemble started\n";
-    std::cout << (checked->violations.empty() ? "ok: " : "violated: ") << checked->recordCount << " records, "
-              << toString(checked->endTime) << " of virtual time\n";
-    return checked->violations.empty() ? 0 : Violation;
+    if (checked->isFromRecording)
+        std::cout << "the file lacks the beginning of the run, so these results are those of the run itself\n";
+    if (checked->isUnfinished) std::cout << "the file ends before the run, which is still running or was killed\n";
+    const auto& checks = checked->checkerStatuses;
+    const bool isViolated = std::ranges::any_of(checks, &trace::CheckerStatus::violationCount);
+    const bool isChecked = std::ranges::any_of(checks, &trace::CheckerStatus::isObservable);
+    std::cout << (isViolated  ? "violated: "
+                  : isChecked ? "ok: "
+                              : "not checked: ")
+              << checked->recordCount << " records, " << toString(checked->endTime) << " of virtual time\n";
+    return isViolated ? Violation : isChecked ? 0 : ExpectationFailed;
 }
 
 // --- fuzz ----------------------------------------------------------------------------------------------------------
@@ -379,7 +387,7 @@ cli::Command addRun(cli::Command program, RunOptions& out) {
                    cli::appendedTo(out.settings))
         .repeatable();
     command.addOption("--branch", "NAME", "Run only this branch of the scenario", cli::anyText(out.branch));
-    command.addOption("--trace", "OUT", "Write the binary trace to this file", fileName(out.trace));
+    command.addOption("--trace", "OUT", "Write a recording to this file", fileName(out.trace));
     command.addOption("--trace-json", "OUT", "Write the trace to this file as JSON Lines", fileName(out.traceJson));
     command.addOption("--transcript", "OUT", "Write a human-readable transcript to this file",
                       fileName(out.transcript));
@@ -455,7 +463,7 @@ int dispatch(int argc, char** argv) {
         program.addCommand("check", "Check a trace file against all invariants; exit 3 on a violation");
     for (const cli::Command command : {traceCommand, checkCommand})
         command
-            .addOption("FILE", "", "A trace written by the --trace option of either run command",
+            .addOption("FILE", "", "A recording, such as a --trace file or a cluster's history",
                        cli::anyText(recorded.file))
             .required();
     traceCommand.addFlag("--json", "Print JSON Lines instead of text", recorded.json);

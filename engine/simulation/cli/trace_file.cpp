@@ -1,12 +1,15 @@
 #include "engine/simulation/cli/trace_file.h"
 
+#include <fmt/chrono.h>
+
+#include <ctime>
 #include <functional>
-#include <iterator>
 
 #include "engine/invariants/checker.h"
 #include "engine/simulation/cli/trace_json.h"
-#include "engine/trace/stream/stream_reader.h"
+#include "engine/trace/recording/trace_window.h"
 #include "engine/trace/text/transcript.h"
+#include "engine/trace_reader/trace_reader.h"
 
 namespace qs::campaign {
 
@@ -14,53 +17,86 @@ namespace {
 
 constexpr std::size_t RecordsPerBatch = 10000;
 
+/// A file whose bytes belong to the caller.
+class ViewedFile final : public trace::RecordingFile {
+public:
+    explicit ViewedFile(std::string_view bytes) : m_bytes(bytes) {}
+
+    std::uint64_t size() const override { return m_bytes.size(); }
+    Result<std::string> read(std::uint64_t offset, std::size_t count) const override {
+        return std::string(m_bytes.substr(std::min(offset, size()), count));
+    }
+    std::optional<Error> append(std::string_view) override { return Error{{}, "the file is read-only"}; }
+
+private:
+    std::string_view m_bytes;
+};
+
+Result<trace::Recording> open(std::string_view bytes) {
+    return trace::isTraceStream(bytes) ? trace::convertTraceStream(bytes)
+                                       : trace::openRecording({std::make_shared<ViewedFile>(bytes)});
+}
+
+/// Uses the format of the servers' logs.
+std::string localTime(std::int64_t unixMs) {
+    const auto seconds = static_cast<std::time_t>(unixMs / 1000);
+    std::tm local{};
+    localtime_r(&seconds, &local);
+    return fmt::format("{:%Y-%m-%d %H:%M:%S},{:03}", local, unixMs % 1000);
+}
+
 using BatchHandler = std::function<void(trace::Batch&, const trace::Tables&)>;
 
-std::optional<Error> readAll(trace::StreamReader& reader, const BatchHandler& handle) {
+std::optional<Error> readAll(trace::Recording& recording, const BatchHandler& handle) {
     trace::Tables tables;
-    tables.setPaxosRoles(reader.settings().paxosRules);
-    for (;;) {
-        auto next = reader.next(RecordsPerBatch);
-        if (!next) return next.error();
-        trace::Batch batch = std::move(next).value();
-        if (batch.records.empty()) return std::nullopt;
+    tables.setPaxosRoles(recording.header().settings.paxosRules);
+    trace::TraceWindow window(recording, recording.firstSegment());
+    while (!window.isAtEnd() && !window.error()) {
+        trace::Batch batch = window.read(RecordsPerBatch).batch;
         tables.append(batch.texts, batch.txns);
         handle(batch, tables);
     }
+    return window.error() || recording.isUnfinished() ? window.error() : recording.problem();
 }
 
 }  // namespace
 
-std::optional<Error> printTrace(std::string_view stream, bool json, std::ostream& out) {
-    auto reader = trace::StreamReader::open(stream);
-    if (!reader) return reader.error();
-    trace::StreamReader opened = std::move(reader).value();
-    return readAll(opened, [&](const trace::Batch& batch, const trace::Tables& tables) {
+std::optional<Error> printTrace(std::string_view bytes, bool json, std::ostream& out) {
+    auto opened = open(bytes);
+    if (!opened) return opened.error();
+    trace::Recording recording = std::move(opened).value();
+    const std::int64_t startUnixMs = recording.header().startUnixMs;
+    return readAll(recording, [&](const trace::Batch& batch, const trace::Tables& tables) {
         if (json) {
-            out << toJsonLines(batch, tables);
+            out << toJsonLines(batch, tables, startUnixMs);
             return;
         }
         for (const trace::Record& r : batch.records)
-            out << r.seq << "  " << trace::transcriptLine(r, tables) << "\n";
+            out << r.seq << "  " << (startUnixMs == 0 ? "" : localTime(startUnixMs + r.at.ms()) + "  ")
+                << trace::transcriptLine(r, tables) << "\n";
     });
 }
 
-Result<TraceCheckResult> checkTrace(std::string_view stream) {
-    auto reader = trace::StreamReader::open(stream);
-    if (!reader) return reader.error();
-    trace::StreamReader opened = std::move(reader).value();
-    check::CheckerSuite suite(opened.settings());
-    TraceCheckResult out;
-    const auto error = readAll(opened, [&](trace::Batch& batch, const trace::Tables& tables) {
+Result<TraceCheckResult> checkTrace(std::string_view bytes) {
+    auto opened = open(bytes);
+    if (!opened) return opened.error();
+    trace::Recording recording = std::move(opened).value();
+    const auto last = recording.problem() && !recording.isUnfinished() ? *recording.problem()
+                                                                       : recording.segment(recording.lastSegment());
+    if (!last) return last.error();
+    const std::uint64_t firstSeq = recording.summary(recording.firstSegment()).firstSeq;
+    const trace::SegmentSummary& end = (*last)->summary;
+    TraceCheckResult out{end.lastSeq + 1 - firstSeq, end.endTime,  (*last)->checkerStatuses,
+                         recording.violations(),     firstSeq > 1, recording.isUnfinished()};
+    if (out.isFromRecording) return out;
+    check::CheckerSuite suite(recording.header().settings);
+    out.violations.clear();
+    const auto error = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
         suite.observe(batch, tables);
-        out.recordCount += batch.records.size();
-        out.endTime = batch.endTime;
-        out.violations.insert(out.violations.end(), std::make_move_iterator(batch.violations.begin()),
-                              std::make_move_iterator(batch.violations.end()));
+        out.violations.insert(out.violations.end(), batch.violations.begin(), batch.violations.end());
     });
     if (error) return *error;
     out.checkerStatuses = suite.statuses();
-    out.isPartial = suite.isTracePartial();
     return out;
 }
 

@@ -12,17 +12,19 @@
 namespace qs::campaign {
 
 /// Prints one line per record, as text (sequence number, time, node and event) or as a JSON object. Stops and returns
-/// an error if the stream is corrupt.
-std::optional<Error> printTrace(std::string_view stream, bool json, std::ostream& out);
+/// an error if the file is corrupt.
+std::optional<Error> printTrace(std::string_view bytes, bool json, std::ostream& out);
 
 struct TraceCheckResult {
     std::uint64_t recordCount = 0;
     VirtualTime endTime;
     std::vector<trace::CheckerStatus> checkerStatuses;
     std::vector<trace::Violation> violations;  ///< In record order.
-    bool isPartial = false;  ///< Recording began after the ensemble started, so the trace could not be checked.
+    /// The file lacks the beginning of the trace, so the results are those that were found while recording.
+    bool isFromRecording = false;
+    bool isUnfinished = false;  ///< See trace::Recording::isUnfinished().
 };
-/// Runs all checkers on the whole stream. Returns any error from trace::StreamReader.
-Result<TraceCheckResult> checkTrace(std::string_view stream);
+/// Runs all checkers on the whole trace. Fails if the file is corrupt.
+Result<TraceCheckResult> checkTrace(std::string_view bytes);
 
 }  // namespace qs::campaign

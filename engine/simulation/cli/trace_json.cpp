@@ -47,10 +47,11 @@ Json value(const T& v, const trace::Tables& tables) {
 
 }  // namespace
 
-std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables) {
+std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables, std::int64_t startUnixMs) {
     std::string out;
     for (const trace::Record& r : batch.records) {
         Json line = {{"seq", r.seq}, {"us", r.at.us}, {"cause", r.cause}, {"node", r.node.toByte()}};
+        if (startUnixMs != 0) line["unixMs"] = startUnixMs + r.at.ms();
         line["event"] = std::string(trace::eventName(r.event));
         trace::Event event = r.event;
         trace::visitFields(event, [&](const char* name, const auto& field) { line[name] = value(field, tables); });

@@ -9,6 +9,7 @@
 namespace qs::campaign {
 
 /// Returns one line of JSON per record. `tables` must contain all entries up to the end of the batch.
-std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables);
+/// If `startUnixMs` is not 0, "unixMs" has the wall-clock time of each record.
+std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables, std::int64_t startUnixMs = 0);
 
 }  // namespace qs::campaign

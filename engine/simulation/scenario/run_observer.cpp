@@ -54,6 +54,16 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
     }
 }
 
+void RunObserver::restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables) {
+    trace::TxnRef committed;
+    for (const auto& [node, log] : checkpoint.logs)
+        if (tables.zxid(log.lastCommittedTxn) > tables.zxid(committed)) committed = log.lastCommittedTxn;
+    m_order = check::CommittedOrder(committed);
+    m_proposed.clear();
+    for (const trace::Record& r : checkpoint.retained)
+        if (trace::as<trace::Proposed>(r) || trace::as<trace::ServingStarted>(r)) observe({r}, tables);
+}
+
 void RunObserver::observe(std::vector<client::ResponseWithClientName> responses) {
     if (responses.empty()) return;
     const auto count = [this](const client::ResponseWithClientName& response) {

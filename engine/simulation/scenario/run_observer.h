@@ -10,6 +10,7 @@
 
 #include "engine/invariants/committed_order.h"
 #include "engine/simulation/scenario/scenario.h"
+#include "engine/trace/record/checkpoint.h"
 
 namespace qs::scenario {
 
@@ -17,6 +18,8 @@ class RunObserver {
 public:
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
     void observe(std::vector<client::ResponseWithClientName> responses);
+    /// Continues at a checkpoint, whose tables replace the earlier ones.
+    void restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables);
     void onRequestSent(const std::string& client) {
         ++m_pending[client];
         ++m_requestCounts[client];

@@ -7,6 +7,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
+#include "engine/base/phrases.h"
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/zookeeper/tree/path_pattern.h"
 
@@ -288,14 +289,14 @@ public:
                 s.checkIds.empty() || std::find(s.checkIds.begin(), s.checkIds.end(), c.id) != s.checkIds.end();
             if (isSelected && c.violationCount > 0 && !m_evaluator.m_expected.contains(c.id))
                 return failed(std::string(c.id) + " was violated");
-            if (isSelected && !s.checkIds.empty() && !c.isObservable)
-                return failed(std::string(c.id) + " is not observable on this cluster");
         }
         // A checker that found a violation before the trace became partial still counts as observable.
         const auto canFail = [](const trace::CheckerStatus& c) { return c.isObservable && c.violationCount == 0; };
         if (!m_checks.empty() && std::ranges::none_of(m_checks, canFail))
-            return failed(
-                "no invariant is observable, because the disks contain history that the trace does not cover");
+            return failed(makeText<Phrase::NotChecked>().english);
+        for (const trace::CheckerStatus& c : m_checks)
+            if (!c.isObservable && std::ranges::count(s.checkIds, c.id) > 0)
+                return failed(std::string(c.id) + " is not observable on this cluster");
         return true;
     }
 

@@ -20,6 +20,11 @@ public:
     /// Records what later steps need to know about an executed command.
     void onCommand(const command::Command& done);
     void forgetPastWrites() { m_observer.forgetPastWrites(); }
+    /// See RunObserver::restore().
+    void restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables) {
+        m_latestRecords.clear();
+        m_observer.restore(checkpoint, tables);
+    }
     const RunObserver& observer() const { return m_observer; }
     void observe(std::vector<client::ResponseWithClientName> responses) { m_observer.observe(std::move(responses)); }
     /// Records that the scenario sent a request from this client.

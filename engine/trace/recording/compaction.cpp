@@ -30,6 +30,8 @@ using TransientEvents =
 constexpr std::size_t RetainedCommits = 4;
 /// The maximum number of Multi-Paxos slots whose records are retained.
 constexpr std::size_t MaxRetainedSlots = 4096;
+/// The limit for the transactions in retained messages. A frozen server can have any number of them on their way.
+constexpr std::size_t MaxCarriedBytes = std::size_t{8} << 20U;
 
 /// The records that set a connection's watches on one path. A server has one table for data watches and one for child
 /// watches.
@@ -345,8 +347,14 @@ std::vector<Record> Compactor::retained(const tree::Tree& committed) const {
         addAll(records);
         if (as<DiskLost>(*records.front())) lostDisks[records.front()->node] = records.front()->seq;
     }
-    for (const auto& [seq, message] : m_messages)
+    std::size_t carriedBytes = 0;
+    for (auto each = m_messages.rbegin(); each != m_messages.rend(); ++each) {
+        const MessageRecords& message = each->second;
+        const auto* packet = std::get_if<SentPacket>(&std::get<MessageSent>(message.sent->event).content);
+        const TxnDefinition* carried = packet ? m_segment.tables.find(packet->txn) : nullptr;
+        if (carried && (carriedBytes += contentSize(*carried->entry.txn)) > MaxCarriedBytes) continue;
         addAll({message.sent, message.held, message.released});
+    }
     for (const auto& [zxid, proposal] : m_proposals)
         addAll(proposal.records);
     for (const auto& [slot, records] : m_slots)

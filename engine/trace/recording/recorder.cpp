@@ -18,8 +18,9 @@ constexpr std::size_t MaxContentFactor = 4;
 /// A checkpoint is at most this many times as large as the rest of its segment.
 constexpr std::size_t MaxCheckpointFactor = 4;
 /// An imported transaction brings its predecessors with it, up to one that the segment has, if there are at most this
-/// many. Otherwise it needs a tree.
+/// many with at most this size. Otherwise it needs a tree.
 constexpr std::size_t MaxLinkedTxns = 4096;
+constexpr std::size_t MaxLinkedBytes = std::size_t{4} << 20U;
 /// A tree is taken up to this many transactions and bytes before the imported transaction, so that the transaction log
 /// of an idle ensemble still shows its latest entries.
 constexpr std::size_t MaxContextTxns = 64;
@@ -29,10 +30,13 @@ void addToSummary(const Record& record, SegmentSummary& summary) {
     summary.lastSeq = record.seq;
     summary.endTime = record.at;
     if (as<Committed>(record) || as<ValueChosen>(record) || as<VersionStored>(record)) ++summary.commitCount;
-    if (as<EpochEstablished>(record)) ++summary.electionCount;
+    const auto add = [&record](std::uint32_t& count, std::vector<VirtualTime>& times) {
+        if (++count <= SegmentSummary::MaxTimes) times.push_back(record.at);
+    };
+    if (as<EpochEstablished>(record)) add(summary.electionCount, summary.electionTimes);
     const auto* link = as<LinkChanged>(record);
     if (as<NodeKilled>(record) || as<NodeFrozen>(record) || (link && link->state == LinkState::Cut))
-        ++summary.faultCount;
+        add(summary.faultCount, summary.faultTimes);
 }
 
 /// Calls `onText` and `onTxn` for each reference in the event.
@@ -132,15 +136,7 @@ void Recorder::startSegment() {
 
 Recorder::Mark Recorder::mark() const {
     const Segment& current = m_recording.currentSegment();
-    return {m_recording.lastSegment(),
-            current.summary,
-            current.checkerStatuses,
-            current.tables.texts().size(),
-            current.tables.txns().size(),
-            current.narrations.size(),
-            current.violations.size(),
-            m_defined,
-            m_bytes,
+    return {m_recording.lastSegment(), current.summary, current.checkerStatuses, current.end(), m_defined, m_bytes,
             m_checkpointBytes};
 }
 
@@ -155,19 +151,21 @@ bool Recorder::truncate(const Mark& mark) {
     kept->summary = mark.summary;
     kept->checkpoint = whole.checkpoint;
     kept->checkerStatuses = mark.checkerStatuses;
-    for (const TextDefinition& text : std::span(whole.tables.texts()).first(mark.textCount))
+    for (const TextDefinition& text : std::span(whole.tables.texts()).first(mark.position.texts))
         kept->tables.add(text);
-    for (const TxnDefinition& txn : std::span(whole.tables.txns()).first(mark.txnCount))
+    for (const TxnDefinition& txn : std::span(whole.tables.txns()).first(mark.position.txns))
         kept->tables.add(txn);
     const auto copyFirst = [](const auto& from, std::size_t count, auto& to) {
         to.assign(from.begin(), from.begin() + static_cast<std::ptrdiff_t>(count));
     };
-    copyFirst(whole.records, mark.summary.lastSeq + 1 - mark.summary.firstSeq, kept->records);
-    copyFirst(whole.narrations, mark.narrationCount, kept->narrations);
-    copyFirst(whole.violations, mark.violationCount, kept->violations);
+    copyFirst(whole.records, mark.position.records, kept->records);
+    copyFirst(whole.narrations, mark.position.narrations, kept->narrations);
+    copyFirst(whole.violations, mark.position.violations, kept->violations);
     m_sizes.resize(m_sizes.size() - (m_recording.lastSegment() - mark.segment));
     m_recording.replaceFrom(mark.segment, std::move(kept));
     m_previous = *previous;
+    m_recentTexts.clear();  // The segments have them too.
+    m_recentTextBytes = 0;
     m_defined = mark.defined;
     m_bytes = mark.bytes;
     m_checkpointBytes = mark.checkpointBytes;
@@ -180,6 +178,11 @@ void Recorder::defineNextText(const Batch& batch) {
     const Text& text = batch.texts.at(m_defined.texts - m_beforeBatch.texts);
     m_recording.currentSegment().tables.add(TextDefinition{{++m_defined.texts}, text});
     m_bytes += text.english.size();
+    m_recentTextBytes += m_recentTexts.emplace_back(text).english.size();
+    for (;
+         m_recentTexts.size() > 2 * Interner::MaxIndexedTexts || m_recentTextBytes > 2 * Interner::MaxIndexedTextBytes;
+         m_recentTexts.pop_front())
+        m_recentTextBytes -= m_recentTexts.front().english.size();
 }
 
 void Recorder::defineNextTxn(const Batch& batch) {
@@ -200,6 +203,8 @@ void Recorder::addTxn(TxnDefinition txn, Segment& to) {
 template <class Ref>
 SegmentPtr Recorder::findSource(Ref ref, std::uint32_t TableSizes::*size) {
     if (m_previous && m_previous->tables.find(ref)) return m_previous;
+    while (m_sizes.size() > m_recording.lastSegment() - m_recording.firstSegment())
+        m_sizes.pop_front();
     const auto defining = std::ranges::lower_bound(m_sizes, ref.index, {}, size);
     const auto source =
         m_recording.segment(m_recording.firstSegment() + static_cast<std::size_t>(defining - m_sizes.begin()));
@@ -208,8 +213,12 @@ SegmentPtr Recorder::findSource(Ref ref, std::uint32_t TableSizes::*size) {
 
 void Recorder::import(TextRef ref, Segment& to) {
     if (ref.index == 0 || to.tables.find(ref)) return;
-    const SegmentPtr source = findSource(ref, &TableSizes::texts);
-    to.tables.add(source ? *source->tables.find(ref) : TextDefinition{ref, "?"});
+    if (const std::size_t age = m_defined.texts - ref.index; age < m_recentTexts.size()) {
+        to.tables.add(TextDefinition{ref, m_recentTexts[m_recentTexts.size() - 1 - age]});
+    } else {
+        const SegmentPtr source = findSource(ref, &TableSizes::texts);
+        to.tables.add(source ? *source->tables.find(ref) : TextDefinition{ref, "?"});
+    }
     m_bytes += to.tables.text(ref).size();
 }
 
@@ -217,12 +226,17 @@ void Recorder::import(TxnRef ref, Segment& to) {
     if (!ref || to.tables.find(ref)) return;
     const SegmentPtr source = findSource(ref, &TableSizes::txns);
     if (!source) return addTxn({ref, {tree::placeholderTxn({}), {}}, 1}, to);
-    std::vector<const TxnDefinition*> chain;  // newest first
+    std::vector<const TxnDefinition*> chain;                                                       // newest first
+    const auto canLinkTo = [&to](TxnRef previous) { return to.tables.zxid(previous) != Zxid{}; };  // not if it is lost
     bool isLinked = false;
-    for (const TxnDefinition* txn = source->tables.find(ref); txn && !isLinked && chain.size() < MaxLinkedTxns;
+    std::size_t chainBytes = 0;
+    for (const TxnDefinition* txn = source->tables.find(ref);
+         txn && !isLinked && chain.size() < MaxLinkedTxns && chainBytes < MaxLinkedBytes;
          txn = source->tables.find(txn->entry.previous)) {
         chain.push_back(txn);
-        isLinked = to.tables.find(txn->entry.previous) != nullptr;
+        chainBytes += contentSize(*txn->entry.txn);
+        isLinked = canLinkTo(txn->entry.previous);
+        if (!isLinked && to.tables.find(txn->entry.previous)) break;
     }
     if (!isLinked) {
         std::size_t length = 1;
@@ -232,14 +246,27 @@ void Recorder::import(TxnRef ref, Segment& to) {
     }
     for (auto each = chain.rbegin(); each != chain.rend(); ++each) {
         TxnDefinition txn = **each;
-        if (to.tables.find(txn.entry.previous)) {
+        if (canLinkTo(txn.entry.previous)) {
             txn.entry.treeAfterTxn = nullptr;
         } else if (txn.entry.previous && !txn.entry.treeAfterTxn) {
             txn.entry.treeAfterTxn =
                 std::make_shared<const tree::Tree>(source->tables.treeAfter(txn.ref, m_initialTree));
         }
+        if (txn.entry.treeAfterTxn && to.tables.find(txn.entry.previous)) txn.entry.previous = {};
         addTxn(std::move(txn), to);
     }
+}
+
+Result<std::string> encodeRecording(const EnsembleSettings& settings, const Batch& trace) {
+    Recording recording(
+        {settings}, [] { return makeMemoryFile(); }, UINT64_MAX);
+    Recorder(recording).append(trace);
+    const auto contents = recording.problem() ? *recording.problem() : recording.contents();
+    if (!contents) return contents.error();
+    std::string out;
+    for (const FileRange& range : *contents)
+        out += *range.file->read(range.offset, range.size);
+    return out;
 }
 
 }  // namespace qs::trace

@@ -10,6 +10,8 @@ namespace qs::trace {
 class Recorder {
 public:
     static constexpr std::size_t DefaultSegmentRecords = 8'192;
+    /// For recordings that no window follows. Longer segments take less time and space, but make seeking slower.
+    static constexpr std::size_t LongSegmentRecords = 32'768;
 
     /// The number of texts and transactions that the trace has defined up to some point.
     struct TableSizes {
@@ -21,11 +23,7 @@ public:
         std::size_t segment = 0;
         SegmentSummary summary;
         std::vector<CheckerStatus> checkerStatuses;
-        // The lengths of the segment's lists.
-        std::size_t textCount = 0;
-        std::size_t txnCount = 0;
-        std::size_t narrationCount = 0;
-        std::size_t violationCount = 0;
+        SegmentPosition position;
         // The values of the recorder's members.
         TableSizes defined;
         std::size_t bytes = 0;
@@ -67,8 +65,14 @@ private:
     SegmentPtr m_previous;     ///< The segment before the current one, or null.
     /// m_defined at the end of each finished segment that the recording still has, oldest first.
     std::deque<TableSizes> m_sizes;
+    /// The texts that the producer can still refer to without defining them again, oldest first.
+    std::deque<Text> m_recentTexts;
+    std::size_t m_recentTextBytes = 0;
     std::size_t m_bytes = 0;            ///< The approximate size of the current segment.
     std::size_t m_checkpointBytes = 0;  ///< The part of m_bytes that the checkpoint and its table entries account for.
 };
+
+/// Returns the bytes of a recording file with one whole trace in virtual time.
+Result<std::string> encodeRecording(const EnsembleSettings& settings, const Batch& trace);
 
 }  // namespace qs::trace

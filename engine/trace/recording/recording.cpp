@@ -1,6 +1,7 @@
 #include "engine/trace/recording/recording.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/base/format.h"
 
@@ -11,6 +12,7 @@ namespace {
 constexpr std::size_t RecentSegments = 3;
 /// The disk quota is split into this many files, so that the oldest part can be deleted.
 constexpr std::uint64_t FilesPerQuota = 16;
+constexpr const char* UnfinishedText = "the file ends before the run does";
 
 class MemoryFile final : public RecordingFile {
 public:
@@ -40,38 +42,46 @@ RecordingFilePtr makeMemoryFile(std::string bytes) {
     return std::make_shared<MemoryFile>(std::move(bytes));
 }
 
-Recording::Recording(RecordingHeader header, FileFactory createFile, std::uint64_t maxDiskBytes)
+Recording::Recording(RecordingHeader header, FileFactory createFile, std::uint64_t maxDiskBytes,
+                     std::vector<CheckerStatus> checkers)
     : m_header(std::move(header)),
       m_createFile(std::move(createFile)),
       m_maxDiskBytes(maxDiskBytes),
+      m_checkers(std::move(checkers)),
       m_entries(1),
       m_recent{std::make_shared<Segment>()} {}
 
 // --- Reading ---------------------------------------------------------------------------------------------------------
 
-Result<Recording> Recording::open(const RecordingFilePtr& file, std::vector<CheckerStatus> checkers) {
-    const auto start = file->read(0, MaxRecordingHeaderBytes);
-    if (!start) return start.error();
-    std::size_t headerBytes = 0;
-    const auto header = decodeRecordingHeader(*start, headerBytes);
-    if (!header) return header.error();
-    Recording out(*header, {}, 0);
-    out.m_checkers = std::move(checkers);
+Result<Recording> Recording::open(const std::vector<RecordingFilePtr>& files, std::vector<CheckerStatus> checkers) {
+    Recording out({}, {}, UINT64_MAX, std::move(checkers));
     out.m_entries.clear();
     out.m_recent.clear();
-    for (std::uint64_t offset = headerBytes;;) {
-        const auto size = out.indexBlock(file, offset);
-        if (!size) out.m_problem = size.error();
-        if (!size || *size == 0) break;
-        offset += *size;
-    }
+    out.m_files.assign(files.begin(), files.end());
+    for (const RecordingFilePtr& file : files)
+        out.m_problem = out.indexFile(file);
     // A crash can leave a block whose index reached the disk but whose payload did not.
     for (; !out.m_entries.empty(); out.m_entries.pop_back()) {
         const auto last = out.segment(out.lastSegment());
         if (last) return out;
         out.m_problem = last.error();
     }
-    return out.m_problem.value_or(Error{fmt::format("byte {}", headerBytes), "the recording is empty"});
+    return out.m_problem.value_or(Error{"byte 0", "the recording is empty"});
+}
+
+std::optional<Error> Recording::indexFile(const RecordingFilePtr& file) {
+    const auto start = file->read(0, MaxRecordingHeaderBytes);
+    if (!start) return start.error();
+    std::size_t headerBytes = 0;
+    const auto header = decodeRecordingHeader(*start, headerBytes);
+    if (!header) return header.error();
+    m_header = *header;
+    for (std::uint64_t offset = headerBytes;;) {
+        const auto size = indexBlock(file, offset);
+        if (!size) return size.error();
+        if (*size == 0) return std::nullopt;
+        offset += *size;
+    }
 }
 
 /// Returns 0 at the end marker.
@@ -80,23 +90,38 @@ Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::u
     const auto prefix = file->read(offset, BlockPrefixBytes);
     if (!prefix) return prefix.error();
     if (*prefix == RecordingEndMarker) return std::uint64_t{0};
+    if (prefix->empty()) return errorHere(UnfinishedText);
     if (prefix->size() < BlockPrefixBytes) return errorHere("the file is truncated");
-    const auto lengths = decodeBlockLengths(*prefix, offset);
-    if (!lengths) return lengths.error();
-    if (offset + lengths->totalBytes > file->size()) return errorHere("the file ends inside this block");
-    const auto bytes = file->read(offset, lengths->indexBytes);
+    const auto layout = decodeBlockLayout(*prefix, offset);
+    if (!layout) return layout.error();
+    if (offset + layout->totalBytes > file->size()) return errorHere("the file ends inside this block");
+    const auto bytes = file->read(offset, layout->indexBytes);
     if (!bytes) return bytes.error();
     const auto index = decodeBlockIndex(*bytes, offset);
     if (!index) return index.error();
-    if (!m_entries.empty()) {
-        const SegmentSummary& before = m_entries.back().summary;
-        if (index->summary.firstSeq != before.lastSeq + 1 || index->summary.startTime != before.endTime)
-            return errorHere("the block does not continue the previous one");
+    const SegmentSummary& summary = index->summary;
+    const bool isFirstInFile = m_entries.empty() || m_entries.back().blocks.file != file;
+    const bool follows = !m_entries.empty() && summary.follows(m_entries.back().summary);
+    if (layout->isContinuation ? isFirstInFile || !summary.extends(m_entries.back().summary)
+                               : !isFirstInFile && !follows)
+        return errorHere("the block does not continue the previous one");
+    if (!layout->isContinuation) {
+        if (!follows) m_entries.clear();
+        m_entries.push_back({{}, {file, offset, 0}, m_violations.size()});
     }
-    m_entries.push_back({index->summary, {file, offset, lengths->totalBytes}});
-    for (const Violation& violation : index->violations)
+    m_entries.back().summary = summary;
+    m_entries.back().blocks.size += layout->totalBytes;
+    addViolations(index->violations);
+    return layout->totalBytes;
+}
+
+bool Recording::isUnfinished() const {
+    return m_problem && m_problem->text.english == UnfinishedText;
+}
+
+void Recording::addViolations(std::span<const Violation> violations) {
+    for (const Violation& violation : violations)
         if (m_violations.size() < MaxViolations) m_violations.push_back(violation);
-    return lengths->totalBytes;
 }
 
 std::shared_ptr<Segment> Recording::recentSegment(std::size_t number) const {
@@ -130,24 +155,67 @@ Result<SegmentPtr> Recording::segment(std::size_t number) {
                other.startTime == wanted.startTime && other.endTime == wanted.endTime;
     };
     if (m_lastRead && isWanted(m_lastRead->summary)) return m_lastRead;
-    const auto bytes = entry.block.file->read(entry.block.offset, entry.block.size);
+    const FileRange& blocks = entry.blocks;
+    const auto bytes = blocks.file->read(blocks.offset, blocks.size);
     if (!bytes) return bytes.error();
-    auto decoded = decodeBlock(*bytes, entry.block.offset, m_header.settings, m_checkers);
-    if (!decoded) return decoded.error();
-    if (!isWanted(decoded->summary))
-        return Error{fmt::format("byte {}", entry.block.offset), "the file has changed since it was opened"};
-    return m_lastRead = std::make_shared<const Segment>(std::move(decoded).value());
+    auto out = std::make_shared<Segment>();
+    for (std::size_t at = 0; at < bytes->size();) {
+        const std::string_view rest = std::string_view(*bytes).substr(at);
+        const auto layout = decodeBlockLayout(rest, blocks.offset + at);
+        if (!layout) return layout.error();
+        const std::string_view block = rest.substr(0, layout->totalBytes);
+        if (auto error = decodeBlock(block, blocks.offset + at, m_header.settings, m_checkers, *out)) return *error;
+        at += block.size();
+    }
+    if (bytes->empty() || !isWanted(out->summary))
+        return Error{fmt::format("byte {}", blocks.offset), "the file has changed since it was opened"};
+    return m_lastRead = std::move(out);
 }
 
-// --- Writing ---------------------------------------------------------------------------------------------------------
+Batch Recording::progress(std::size_t firstViolation) {
+    Batch out;
+    out.endTime = summary(lastSegment()).endTime;
+    out.violations.assign(m_violations.begin() + static_cast<std::ptrdiff_t>(firstViolation), m_violations.end());
+    if (const auto last = segment(lastSegment())) out.checkerStatuses = (*last)->checkerStatuses;
+    return out;
+}
+
+// --- Adding segments -------------------------------------------------------------------------------------------------
 
 void Recording::startSegment(std::shared_ptr<Segment> next) {
-    m_entries.back().summary = currentSegment().summary;
-    if (!m_problem) m_problem = store(currentSegment(), m_entries.back().block);
-    m_entries.push_back({next->summary, {}});
+    if (!m_recent.empty()) {
+        flush();
+        m_entries.back().summary = currentSegment().summary;
+    }
+    m_entries.push_back({next->summary, {}, m_violations.size()});
     m_recent.push_back(std::move(next));
     if (m_recent.size() > RecentSegments) m_recent.pop_front();
-    dropOldSegments();
+    m_rejectedBytes = 0;
+    makeRoom();
+}
+
+Result<Batch> Recording::appendBlock(std::string_view block) {
+    const auto layout = decodeBlockLayout(block, 0);
+    if (!layout) return layout.error();
+    const auto segment = layout->isContinuation && !m_recent.empty() ? m_recent.back() : std::make_shared<Segment>();
+    const std::size_t knownViolations = segment->violations.size();
+    if (auto error = decodeBlock(block, 0, m_header.settings, m_checkers, *segment)) return *error;
+    if (!layout->isContinuation) {
+        const SegmentSummary& added = segment->summary;
+        if (m_recent.empty()) m_problem.reset();  // The last file of a running ensemble is always incomplete.
+        for (; m_recent.empty() && !m_entries.empty() && m_entries.back().summary.firstSeq >= added.firstSeq;
+             m_entries.pop_back())
+            m_violations.resize(m_entries.back().earlierViolations);
+        if (m_entries.empty() || added.firstSeq == 1 || !added.follows(summary(lastSegment()))) {
+            m_firstSegment += m_entries.size() + 1;  // The unused number makes every TraceWindow overtaken.
+            m_entries.clear();
+            m_recent.clear();
+        }
+        startSegment(segment);
+    }
+    const std::size_t firstNew = m_violations.size();
+    addViolations(std::span(segment->violations).subspan(knownViolations));
+    return progress(firstNew);
 }
 
 void Recording::replaceFrom(std::size_t number, std::shared_ptr<Segment> current) {
@@ -158,43 +226,93 @@ void Recording::replaceFrom(std::size_t number, std::shared_ptr<Segment> current
     m_lastRead.reset();
 }
 
-std::optional<Error> Recording::store(const Segment& segment, FileRange& block) {
-    const auto bytes = encodeBlock(segment);
+// --- Writing files ---------------------------------------------------------------------------------------------------
+
+void Recording::flush() {
+    const bool isUpToDate = isStored() && m_stored == currentSegment().end();
+    if (m_problem || isUpToDate || m_maxDiskBytes <= m_rejectedBytes) return;
+    m_problem = store();
+    if (m_problem) makeRoom();
+}
+
+std::optional<Error> Recording::store() {
+    FileRange& blocks = m_entries.back().blocks;
+    const bool continues = blocks.file != nullptr;
+    const auto bytes = encodeBlock(currentSegment(), continues ? std::optional(m_stored) : std::nullopt);
     if (!bytes) return bytes.error();
-    if (m_files.empty() || m_files.back()->size() >= m_maxDiskBytes / FilesPerQuota) {
+    if (!continues && m_openFile && m_openFile->size() >= m_maxDiskBytes / FilesPerQuota)
+        if (auto error = closeFile()) return error;
+    const std::string header = encodeRecordingHeader(m_header);
+    const std::uint64_t neededBytes = header.size() + bytes->size() + RecordingEndMarker.size();
+    if (neededBytes > m_maxDiskBytes) {
+        // The files stay, but the segments in them no longer precede those in memory.
+        m_rejectedBytes = neededBytes;
+        for (Entry& entry : m_entries)
+            entry.blocks = {};
+        makeRoom();
+        return closeFile();
+    }
+    makeRoom(neededBytes);
+    if (continues && !blocks.file) return store();  // The beginning of the segment has been dropped with its file.
+    if (!m_openFile) {
         const auto created = m_createFile();
         if (!created) return created.error();
-        m_files.push_back(*created);
+        m_files.push_back(m_openFile = *created);
+        if (auto error = m_openFile->append(header)) return error;
     }
-    const std::uint64_t offset = m_files.back()->size();
-    if (auto error = m_files.back()->append(*bytes)) return error;
-    block = {m_files.back(), offset, bytes->size()};
+    const std::uint64_t offset = continues ? blocks.offset : m_openFile->size();
+    if (auto error = m_openFile->append(*bytes)) return error;
+    blocks = {m_openFile, offset, m_openFile->size() - offset};
+    m_stored = currentSegment().end();
     return std::nullopt;
+}
+
+std::optional<Error> Recording::closeFile() {
+    return m_openFile ? std::exchange(m_openFile, nullptr)->append(RecordingEndMarker) : std::nullopt;
+}
+
+void Recording::close() {
+    flush();
+    if (!m_problem) m_problem = closeFile();
+}
+
+void Recording::setFileFactory(FileFactory createFile) {
+    m_createFile = std::move(createFile);
+    m_problem.reset();
 }
 
 void Recording::setMaxDiskBytes(std::uint64_t bytes) {
     m_maxDiskBytes = bytes;
-    dropOldSegments();
+    makeRoom();
 }
 
-void Recording::dropOldSegments() {
-    std::uint64_t used = 0;
+std::uint64_t Recording::diskBytes() const {
+    std::uint64_t out = 0;
     for (const RecordingFilePtr& file : m_files)
-        used += file->size();
-    for (; !m_files.empty() && (m_problem || used > m_maxDiskBytes); m_files.pop_front()) {
-        used -= m_files.front()->size();
+        out += file->size();
+    return out;
+}
+
+void Recording::makeRoom(std::uint64_t neededBytes) {
+    for (std::uint64_t used = diskBytes(); !m_files.empty() && (m_problem || used + neededBytes > m_maxDiskBytes);
+         m_files.pop_front()) {
+        const RecordingFilePtr& file = m_files.front();
+        used -= file->size();
         for (Entry& entry : m_entries)
-            if (entry.block.file == m_files.front()) entry.block = {};
+            if (entry.blocks.file == file) entry.blocks = {};
+        if (file == m_openFile) m_openFile.reset();
+        file->discard();
     }
-    for (; !m_entries.front().block.file && m_entries.size() > m_recent.size(); ++m_firstSegment)
+    for (; !m_entries.front().blocks.file && m_entries.size() > m_recent.size(); ++m_firstSegment)
         m_entries.pop_front();
 }
 
 Result<std::vector<FileRange>> Recording::contents() const {
     std::vector<FileRange> out{rangeInMemory(encodeRecordingHeader(m_header))};
     for (std::size_t number = firstSegment(); number <= lastSegment(); ++number) {
-        if (const FileRange& block = m_entries[number - m_firstSegment].block; block.file) {
-            out.push_back(block);
+        const bool isCurrent = number == lastSegment() && !m_recent.empty();
+        if (const FileRange& blocks = m_entries[number - m_firstSegment].blocks; blocks.file && !isCurrent) {
+            out.push_back(blocks);
             continue;
         }
         auto bytes = encodeBlock(*recentSegment(number));
@@ -203,6 +321,27 @@ Result<std::vector<FileRange>> Recording::contents() const {
     }
     out.push_back(rangeInMemory(std::string(RecordingEndMarker)));
     return out;
+}
+
+// --- BlockReader -----------------------------------------------------------------------------------------------------
+
+Result<std::string> BlockReader::next() {
+    if (isOvertaken()) {
+        m_number = m_recording.lastSegment();
+        m_position.reset();
+    }
+    for (;; ++m_number, m_position.reset()) {
+        const auto segment = m_recording.segment(m_number);
+        if (!segment) return segment.error();
+        if (const SegmentPosition end = (*segment)->end(); m_position != end)
+            return encodeBlock(**segment, std::exchange(m_position, end), m_compression);
+        if (m_number == m_recording.lastSegment()) return std::string();
+    }
+}
+
+void BlockReader::skipToEnd() {
+    m_number = m_recording.lastSegment();
+    m_position = m_recording.currentSegment().end();
 }
 
 }  // namespace qs::trace

@@ -4,21 +4,26 @@
 
 #include <algorithm>
 #include <memory>
+#include <span>
 
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
-#include "engine/trace/stream/encoding.h"
+#include "engine/trace/recording/record_packer.h"
 #include "engine/zookeeper/codec/snapshot.h"
 
 namespace qs::trace {
 
 namespace {
 
+constexpr std::uint32_t FormatVersion = 3;
 constexpr std::string_view BlockMagic = "QSEG";
+constexpr std::string_view ContinuationMagic = "QCON";
 constexpr std::size_t MaxSummaryBytes = std::size_t{16} << 20U;
 constexpr std::size_t MaxPayloadBytes = std::size_t{1} << 30U;
 constexpr std::size_t MaxDeflateRatio = 1032;  ///< DEFLATE cannot expand data by a larger factor.
+constexpr std::uint32_t PackedListFlag = 1U << 31U;
+constexpr std::size_t TypicalRecordBytes = 24;
 constexpr int MaxTextDepth = 4;
 constexpr std::uint64_t MaxSeq = std::uint64_t{1} << 62U;
 
@@ -35,6 +40,11 @@ void encodeList(Encoder& out, const List& list, Write write) {
         write(each);
 }
 
+template <class Element>
+std::span<const Element> tailOf(const std::vector<Element>& list, std::size_t from) {
+    return std::span(list).subspan(from);
+}
+
 void encodeText(Encoder& out, const Text& text) {
     out.bytes(text.english);
     out.bytes(text.phrase == Phrase::None ? std::string_view() : nameOf(text.phrase));
@@ -42,19 +52,20 @@ void encodeText(Encoder& out, const Text& text) {
 }
 
 /// Sequence numbers, times and causes are stored as differences, which compress much better.
-void encodeRecords(Encoder& out, const std::vector<Record>& records) {
+void encodeRecords(std::string& bytes, std::span<const Record> records) {
+    Encoder(bytes).count(records.size() | PackedListFlag);
+    RecordPacker packer;
     const Record none;
     const Record* before = &none;
-    encodeList(out, records, [&](const Record& record) {
-        out.integer(record.seq - before->seq);
-        out.integer(record.at.us - before->at.us);
-        out.integer(record.cause == 0 ? 0 : record.seq - record.cause);
-        out.event(record);
+    for (const Record& record : records) {
+        packer.pack({record.seq - before->seq, static_cast<std::uint64_t>(record.at.us - before->at.us),
+                     record.cause == 0 ? 0 : record.seq - record.cause},
+                    record, bytes);
         before = &record;
-    });
+    }
 }
 
-std::string encodeSummary(const Segment& segment) {
+std::string encodeSummary(const Segment& segment, const SegmentPosition& from) {
     std::string bytes;
     Encoder out(bytes);
     const SegmentSummary& summary = segment.summary;
@@ -64,22 +75,45 @@ std::string encodeSummary(const Segment& segment) {
     out.field(summary.endTime);
     for (const std::uint32_t count : {summary.commitCount, summary.electionCount, summary.faultCount})
         out.integer(count);
-    encodeList(out, segment.violations, [&out](const Violation& violation) {
+    encodeList(out, tailOf(segment.violations, from.violations), [&out](const Violation& violation) {
         out.bytes(violation.checkerId);
         out.integer(violation.recordSeq);
         encodeText(out, violation.text);
     });
+    for (const auto* times : {&summary.electionTimes, &summary.faultTimes})
+        encodeList(out, *times, [&out](VirtualTime time) { out.field(time); });
     return bytes;
 }
 
-std::string encodePayload(const Segment& segment) {
-    std::string bytes;
+void encodeCheckpoint(std::string& bytes, const Checkpoint& checkpoint) {
+    encodeRecords(bytes, checkpoint.retained);
     Encoder out(bytes);
-    encodeList(out, segment.tables.texts(), [&out](const TextDefinition& text) {
+    encodeList(out, checkpoint.logs, [&out](const auto& log) {
+        out.field(log.first);
+        LogPosition position = log.second;
+        const auto write = [&out](const char*, const auto& field) { out.field(field); };
+        fields(write, position);
+    });
+    encodeList(out, checkpoint.clients, [&out](const auto& client) {
+        out.bytes(client.first);
+        out.integer(client.second.requestCount);
+        out.field(client.second.session);
+    });
+}
+
+std::string encodePayload(const Segment& segment, const std::optional<SegmentPosition>& position) {
+    const SegmentPosition from = position.value_or(SegmentPosition());
+    std::string bytes;
+    std::size_t expectedBytes = (segment.records.size() - from.records) * TypicalRecordBytes;
+    for (const TxnDefinition& txn : tailOf(segment.tables.txns(), from.txns))
+        expectedBytes += contentSize(*txn.entry.txn);
+    bytes.reserve(expectedBytes);
+    Encoder out(bytes);
+    encodeList(out, tailOf(segment.tables.texts(), from.texts), [&out](const TextDefinition& text) {
         out.field(text.ref);
         encodeText(out, text.text);
     });
-    encodeList(out, segment.tables.txns(), [&out](const TxnDefinition& txn) {
+    encodeList(out, tailOf(segment.tables.txns(), from.txns), [&out](const TxnDefinition& txn) {
         out.field(txn.ref);
         out.field(txn.entry.previous);
         out.integer(txn.position);
@@ -87,20 +121,9 @@ std::string encodePayload(const Segment& segment) {
         out.field(txn.entry.treeAfterTxn != nullptr);
         if (txn.entry.treeAfterTxn) out.bytes(codec::encodeSnapshot(*txn.entry.treeAfterTxn));
     });
-    encodeRecords(out, segment.checkpoint.retained);
-    encodeList(out, segment.checkpoint.logs, [&out](const auto& log) {
-        out.field(log.first);
-        LogPosition position = log.second;
-        const auto write = [&out](const char*, const auto& field) { out.field(field); };
-        fields(write, position);
-    });
-    encodeList(out, segment.checkpoint.clients, [&out](const auto& client) {
-        out.bytes(client.first);
-        out.integer(client.second.requestCount);
-        out.field(client.second.session);
-    });
-    encodeRecords(out, segment.records);
-    encodeList(out, segment.narrations, [&out](const Narration& narration) {
+    if (!position) encodeCheckpoint(bytes, segment.checkpoint);
+    encodeRecords(bytes, tailOf(segment.records, from.records));
+    encodeList(out, tailOf(segment.narrations, from.narrations), [&out](const Narration& narration) {
         out.field(narration.at);
         out.integer(narration.precedingSeq);
         out.bytes(narration.message.text);
@@ -111,21 +134,24 @@ std::string encodePayload(const Segment& segment) {
         for (const std::uint64_t count : {status.evaluationCount, status.exercisedCount, status.violationCount})
             out.integer(count);
     });
+    for (const CheckerStatus& status : segment.checkerStatuses)
+        out.field(status.isObservable);
     return bytes;
 }
 
-std::string compressPayload(std::string_view bytes) {
+std::string compressPayload(std::string_view bytes, [[maybe_unused]] Compression compression) {
 #ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
-    constexpr int Level = 0;  // A fuzzer can only mutate uncompressed data usefully.
+    const int level = 0;  // A fuzzer can only mutate uncompressed data usefully.
 #else
-    constexpr int Level = 1;  // the fastest
+    const int level = compression == Compression::Fast ? 1 : 0;
 #endif
     const std::unique_ptr<libdeflate_compressor, decltype(&libdeflate_free_compressor)> compressor(
-        libdeflate_alloc_compressor(Level), libdeflate_free_compressor);
+        libdeflate_alloc_compressor(level), libdeflate_free_compressor);
     QS_CHECK(compressor);
-    std::string out(libdeflate_deflate_compress_bound(compressor.get(), bytes.size()), '\0');
-    out.resize(libdeflate_deflate_compress(compressor.get(), bytes.data(), bytes.size(), out.data(), out.size()));
-    return out;
+    // The output is usually far smaller than its bound, so most of this memory is never touched.
+    const std::size_t bound = libdeflate_deflate_compress_bound(compressor.get(), bytes.size());
+    const auto out = std::make_unique_for_overwrite<char[]>(bound);
+    return {out.get(), libdeflate_deflate_compress(compressor.get(), bytes.data(), bytes.size(), out.get(), bound)};
 }
 
 // --- Decoding --------------------------------------------------------------------------------------------------------
@@ -156,16 +182,36 @@ Text decodeText(Decoder& in, int depth = 0) {
 class PayloadDecoder {
 public:
     PayloadDecoder(std::string_view payload, const EnsembleSettings& settings, Segment& out)
-        : m_in(payload, 0), m_limits{settings.membership.allMembers(), settings.protocol}, m_out(out) {}
+        : m_in(payload, 0),
+          m_limits{settings.membership.allMembers().unite(out.servers), settings.protocol},
+          m_out(out) {}
 
-    /// Returns the first error. Its location is an offset in the payload.
-    std::optional<Error> decode(const std::vector<CheckerStatus>& checkers) {
-        const SegmentSummary& summary = m_out.summary;
+    /// `summary` is that of the block. Returns the first error. Its location is an offset in the payload.
+    std::optional<Error> decode(const SegmentSummary& summary, bool isContinuation,
+                                const std::vector<CheckerStatus>& checkers) {
+        decodeList(m_in, [this] { readText(); });
+        decodeList(m_in, [this] { readTxn(); });
+        if (!isContinuation) readCheckpoint(summary);
+        const std::uint64_t firstSeq = summary.firstSeq + m_out.records.size();
+        const VirtualTime start = m_out.records.empty() ? summary.startTime : m_out.records.back().at;
+        const std::vector<Record> records = readRecords(firstSeq, summary.lastSeq, start, summary.endTime);
+        if (firstSeq + records.size() != summary.lastSeq + 1) m_in.fail("records are missing");
+        decodeList(m_in, [&] { readNarration(summary); });
+        const std::vector<CheckerStatus> statuses = readStatuses(checkers);
+        if (!m_in.atEnd()) m_in.fail("unexpected data after the last list", m_in.at());
+        if (!m_in.ok()) return m_in.error();
+        m_out.summary = summary;
+        m_out.records.insert(m_out.records.end(), records.begin(), records.end());
+        m_out.checkerStatuses = statuses;
+        m_out.servers = m_limits.members;
+        return std::nullopt;
+    }
+
+private:
+    void readCheckpoint(const SegmentSummary& summary) {
         Checkpoint& checkpoint = m_out.checkpoint;
         checkpoint.lastSeq = summary.firstSeq - 1;
         checkpoint.time = summary.startTime;
-        decodeList(m_in, [this] { readText(); });
-        decodeList(m_in, [this] { readTxn(); });
         checkpoint.retained = readRecords(1, checkpoint.lastSeq, {}, summary.startTime);
         decodeList(m_in, [this] { readLogPosition(); });
         decodeList(m_in, [&] {
@@ -173,15 +219,8 @@ public:
             client.requestCount = m_in.integer<std::uint64_t>();
             client.session.value = m_in.integer<std::int64_t>();
         });
-        m_out.records = readRecords(summary.firstSeq, summary.lastSeq, summary.startTime, summary.endTime);
-        if (m_out.records.size() != summary.lastSeq - checkpoint.lastSeq) m_in.fail("records are missing");
-        decodeList(m_in, [this] { readNarration(); });
-        decodeList(m_in, [&] { readStatus(checkers); });
-        if (!m_in.atEnd()) m_in.fail("unexpected data after the last list", m_in.at());
-        return m_in.ok() ? std::nullopt : std::optional(m_in.error());
     }
 
-private:
     template <class Field>
     void checkDefined(const Field& field) {
         if constexpr (std::is_same_v<Field, TextRef> || std::is_same_v<Field, TxnRef>)
@@ -215,21 +254,34 @@ private:
     std::vector<Record> readRecords(std::uint64_t firstSeq, std::uint64_t lastSeq, VirtualTime from, VirtualTime to) {
         std::vector<Record> out;
         Record record;
-        decodeList(m_in, [&] {
-            const auto distance = m_in.integer<std::uint64_t>();
+        const auto read = [&](Decoder& in) {
+            const auto distance = in.integer<std::uint64_t>();
             if (distance == 0 || distance > lastSeq - record.seq || record.seq + distance < firstSeq)
-                return m_in.fail("invalid record number");
+                return in.fail("invalid record number");
             record.seq += distance;
-            const VirtualTime elapsed = m_in.timestamp();
-            if (elapsed > to - record.at || record.at + elapsed < from) return m_in.fail("invalid timestamp");
+            const VirtualTime elapsed = in.timestamp();
+            if (elapsed > to - record.at || record.at + elapsed < from) return in.fail("invalid timestamp");
             record.at = record.at + elapsed;
-            const auto causeDistance = m_in.integer<std::uint64_t>();
-            if (causeDistance >= record.seq) return m_in.fail("invalid cause");
+            const auto causeDistance = in.integer<std::uint64_t>();
+            if (causeDistance >= record.seq) return in.fail("invalid cause");
             record.cause = causeDistance == 0 ? 0 : record.seq - causeDistance;
-            m_in.event(record, m_limits);
+            in.event(record, m_limits);
             visitFields(record.event, [this](const char*, const auto& field) { checkDefined(field); });
             out.push_back(record);
-        });
+        };
+        const auto countAndFlag = m_in.integer<std::uint32_t>();
+        const std::uint32_t count = countAndFlag & ~PackedListFlag;
+        if (count > MaxSegmentEntries) m_in.fail("list is too long");
+        RecordPacker packer;
+        for (std::uint32_t i = 0; i < count && m_in.ok(); ++i) {
+            if (count == countAndFlag) {
+                read(m_in);
+                continue;
+            }
+            Decoder unpacked(packer.unpack(m_in), 0);
+            read(unpacked);
+            if (!unpacked.ok()) m_in.fail(unpacked.error().text.english);
+        }
         return out;
     }
 
@@ -246,22 +298,29 @@ private:
         fields(read, m_out.checkpoint.logs[node]);
     }
 
-    void readNarration() {
+    void readNarration(const SegmentSummary& summary) {
         Narration narration;
         narration.at = m_in.timestamp();
         narration.precedingSeq = m_in.integer<std::uint64_t>();
-        if (narration.precedingSeq > m_out.summary.lastSeq) m_in.fail("narration follows a later record");
+        if (narration.precedingSeq > summary.lastSeq) m_in.fail("narration follows a later record");
         narration.message.text = m_in.bytes();
         narration.message.chinese = m_in.bytes();
         m_out.narrations.push_back(std::move(narration));
     }
 
-    void readStatus(const std::vector<CheckerStatus>& checkers) {
-        const auto known = std::ranges::find(checkers, m_in.bytes(), &CheckerStatus::id);
-        CheckerStatus status = known == checkers.end() ? CheckerStatus() : *known;
-        for (std::uint64_t* count : {&status.evaluationCount, &status.exercisedCount, &status.violationCount})
-            *count = m_in.integer<std::uint64_t>();
-        if (known != checkers.end()) m_out.checkerStatuses.push_back(status);
+    std::vector<CheckerStatus> readStatuses(const std::vector<CheckerStatus>& checkers) {
+        std::vector<CheckerStatus> out;
+        decodeList(m_in, [&] {
+            const auto known = std::ranges::find(checkers, m_in.bytes(), &CheckerStatus::id);
+            CheckerStatus& status = out.emplace_back(known == checkers.end() ? CheckerStatus() : *known);
+            for (std::uint64_t* count : {&status.evaluationCount, &status.exercisedCount, &status.violationCount})
+                *count = m_in.integer<std::uint64_t>();
+        });
+        if (!m_in.atEnd())  // The flags are new in version 3.
+            for (CheckerStatus& status : out)
+                status.isObservable = m_in.boolean();
+        std::erase_if(out, [](const CheckerStatus& status) { return status.id.empty(); });
+        return out;
     }
 
     Decoder m_in;
@@ -270,6 +329,7 @@ private:
 };
 
 struct BlockPrefix {
+    bool isContinuation = false;
     std::uint32_t summaryBytes = 0;
     std::uint32_t compressedBytes = 0;
     std::uint32_t payloadBytes = 0;
@@ -279,8 +339,10 @@ struct BlockPrefix {
 };
 
 BlockPrefix decodePrefix(Decoder& in) {
-    if (in.integer<std::uint32_t>() != readLittleEndian(BlockMagic)) in.fail("expected the start of a block");
     BlockPrefix out;
+    const auto magic = in.integer<std::uint32_t>();
+    out.isContinuation = magic == readLittleEndian(ContinuationMagic);
+    if (!out.isContinuation && magic != readLittleEndian(BlockMagic)) in.fail("expected the start of a block");
     out.summaryBytes = in.integer<std::uint32_t>();
     if (out.summaryBytes > MaxSummaryBytes) in.fail("block summary is too long");
     out.compressedBytes = in.integer<std::uint32_t>();
@@ -297,9 +359,10 @@ BlockPrefix decodePrefix(Decoder& in) {
 std::string encodeRecordingHeader(const RecordingHeader& header) {
     std::string bytes(RecordingMagic);
     Encoder out(bytes);
-    out.integer(std::uint32_t{header.settings.coverage.isComplete() ? 1U : 2U});
+    out.integer(FormatVersion);
     out.integer(header.startUnixMs);
     out.field(header.tracesAllReads);
+    out.field(!header.settings.coverage.isComplete());
     out.settings(header.settings);
     out.checksum(0);
     return bytes;
@@ -309,27 +372,29 @@ Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_
     if (!bytes.starts_with(RecordingMagic)) return errorAt(0, "not a recording: missing QSRECORD signature");
     Decoder in(bytes, RecordingMagic.size());
     const auto version = in.integer<std::uint32_t>();
-    if (version != 1 && version != 2)
-        in.fail(fmt::format("the recording has format version {}, and this build reads versions 1 and 2", version));
+    if (version < 1 || version > FormatVersion)
+        in.fail(fmt::format("the recording has format version {}, and this build reads versions 1 to {}", version,
+                            FormatVersion));
     RecordingHeader out;
     out.startUnixMs = in.timestamp().us;
     out.tracesAllReads = in.boolean();
-    out.settings = in.settings(version == 2);
+    out.settings = in.settings(version < 3 ? version == 2 : in.boolean());
     in.verifyChecksum(0);
     if (!in.ok()) return in.error();
     size = in.at();
     return out;
 }
 
-Result<std::string> encodeBlock(const Segment& segment) {
-    const std::string summary = encodeSummary(segment);
-    const std::string payload = encodePayload(segment);
+Result<std::string> encodeBlock(const Segment& segment, const std::optional<SegmentPosition>& from,
+                                Compression compression) {
+    const std::string summary = encodeSummary(segment, from.value_or(SegmentPosition()));
+    const std::string payload = encodePayload(segment, from);
     const std::size_t longestList = std::max({segment.records.size(), segment.checkpoint.retained.size(),
                                               segment.tables.texts().size(), segment.tables.txns().size()});
     if (summary.size() > MaxSummaryBytes || payload.size() > MaxPayloadBytes / 2 || longestList > MaxSegmentEntries)
         return Error{{}, makeText<Phrase::StateTooLargeToRecord>()};
-    const std::string compressed = compressPayload(payload);
-    std::string bytes(BlockMagic);
+    const std::string compressed = compressPayload(payload, compression);
+    std::string bytes(from ? ContinuationMagic : BlockMagic);
     Encoder out(bytes);
     for (const std::size_t size : {summary.size(), compressed.size(), payload.size()})
         out.count(size);
@@ -339,11 +404,11 @@ Result<std::string> encodeBlock(const Segment& segment) {
     return bytes + compressed;
 }
 
-Result<BlockLengths> decodeBlockLengths(std::string_view bytes, std::uint64_t offset) {
+Result<BlockLayout> decodeBlockLayout(std::string_view bytes, std::uint64_t offset) {
     Decoder in(bytes, 0, offset);
     const BlockPrefix prefix = decodePrefix(in);
     if (!in.ok()) return in.error();
-    return BlockLengths{prefix.indexBytes(), prefix.indexBytes() + prefix.compressedBytes};
+    return BlockLayout{prefix.isContinuation, prefix.indexBytes(), prefix.indexBytes() + prefix.compressedBytes};
 }
 
 Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
@@ -358,24 +423,30 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
     summary.startTime = in.timestamp();
     summary.endTime = in.timestamp();
     if (summary.endTime < summary.startTime) in.fail("the block ends before it starts");
+    if (!in.ok()) return in.error();
     for (std::uint32_t* count : {&summary.commitCount, &summary.electionCount, &summary.faultCount})
         *count = in.integer<std::uint32_t>();
     decodeList(in, [&] {
         out.violations.push_back({std::string(in.bytes()), in.integer<std::uint64_t>(), decodeText(in)});
     });
+    if (in.at() + sizeof(std::uint32_t) < prefix.indexBytes())  // The times are new in version 3.
+        for (auto* times : {&summary.electionTimes, &summary.faultTimes})
+            decodeList(in, [&] { times->push_back(std::clamp(in.timestamp(), summary.startTime, summary.endTime)); });
     in.verifyChecksum(0);
     if (in.at() != prefix.indexBytes()) in.fail("block summary has the wrong length", 0);
     if (!in.ok()) return in.error();
     return out;
 }
 
-Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
-                            const std::vector<CheckerStatus>& checkers) {
-    auto index = decodeBlockIndex(bytes, offset);
-    if (!index) return index;
-    Segment out = std::move(index).value();
+std::optional<Error> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
+                                 const std::vector<CheckerStatus>& checkers, Segment& segment) {
+    const auto index = decodeBlockIndex(bytes, offset);
+    if (!index) return index.error();
     Decoder in(bytes, 0, offset);
     const BlockPrefix prefix = decodePrefix(in);
+    const bool isEmpty = segment.servers.empty();
+    if (prefix.isContinuation ? isEmpty || !index->summary.extends(segment.summary) : !isEmpty)
+        return errorAt(offset, "the block does not continue the previous one");
     const std::string_view compressed = bytes.substr(prefix.indexBytes());
     const std::uint64_t payloadOffset = offset + prefix.indexBytes();
     if (compressed.size() != prefix.compressedBytes) return errorAt(offset + bytes.size(), "unexpected end of file");
@@ -387,10 +458,12 @@ Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, const 
     if (libdeflate_deflate_decompress(decompressor.get(), compressed.data(), compressed.size(), payload.data(),
                                       payload.size(), nullptr) != LIBDEFLATE_SUCCESS)
         return errorAt(payloadOffset, "invalid compressed data");
-    if (const auto error = PayloadDecoder(payload, settings, out).decode(checkers))
+    if (const auto error =
+            PayloadDecoder(payload, settings, segment).decode(index->summary, prefix.isContinuation, checkers))
         return errorAt(payloadOffset, fmt::format("{} (at {} of the uncompressed block)", error->text.english,
                                                   error->location.english));
-    return out;
+    segment.violations.insert(segment.violations.end(), index->violations.begin(), index->violations.end());
+    return std::nullopt;
 }
 
 }  // namespace qs::trace

@@ -4,6 +4,7 @@
 // every text and transaction that it refers to. Errors have the location "byte N", where N is an offset in the file.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -34,21 +35,26 @@ std::string encodeRecordingHeader(const RecordingHeader& header);
 /// Decodes the header at the start of `bytes`, and stores its length in `size`.
 Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size);
 
-/// Returns the block that holds the segment. Fails if the segment exceeds the limits of the format.
-Result<std::string> encodeBlock(const Segment& segment);
+enum class Compression : std::uint8_t { None, Fast };
 
-/// The lengths of a block, from its first BlockPrefixBytes bytes.
-struct BlockLengths {
-    std::size_t indexBytes = 0;  ///< The length of the part that decodeBlockIndex() needs.
+/// Returns a block with the segment so far. If `from` is set, the block continues the blocks that hold the segment up
+/// to that position. Fails if the segment exceeds the limits of the format.
+Result<std::string> encodeBlock(const Segment& segment, const std::optional<SegmentPosition>& from = {},
+                                Compression compression = Compression::Fast);
+
+/// What the first BlockPrefixBytes bytes of a block tell.
+struct BlockLayout {
+    bool isContinuation = false;  ///< The block adds to the segment of the previous block.
+    std::size_t indexBytes = 0;   ///< The length of the part that decodeBlockIndex() needs.
     std::uint64_t totalBytes = 0;
 };
 /// In the following functions, `bytes` starts with the block, and `offset` is the block's position in the file.
-Result<BlockLengths> decodeBlockLengths(std::string_view bytes, std::uint64_t offset);
-/// Returns a segment that has only its summary and violations.
+Result<BlockLayout> decodeBlockLayout(std::string_view bytes, std::uint64_t offset);
+/// Returns a segment that has only the summary so far, and the violations of this block.
 Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset);
-/// Returns the whole segment. `checkers` provides the names of the invariants. The statuses of other invariants are
-/// omitted.
-Result<Segment> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
-                            const std::vector<CheckerStatus>& checkers);
+/// Adds the block to `segment`, which must be empty unless the block is a continuation. `checkers` provides the names
+/// of the invariants. The statuses of other invariants are omitted. After an error, no records have been added.
+std::optional<Error> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
+                                 const std::vector<CheckerStatus>& checkers, Segment& segment);
 
 }  // namespace qs::trace

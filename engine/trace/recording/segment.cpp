@@ -10,7 +10,7 @@ void SegmentTables::add(TextDefinition text) {
 }
 
 void SegmentTables::add(TxnDefinition txn) {
-    m_txnPositions.emplace(txn.ref.index, m_txns.size());
+    m_txnPositions.emplace_hint(m_txnPositions.end(), txn.ref.index, m_txns.size());
     m_txns.push_back(std::move(txn));
 }
 
@@ -20,6 +20,9 @@ const TextDefinition* SegmentTables::find(TextRef ref) const {
 }
 
 const TxnDefinition* SegmentTables::find(TxnRef ref) const {
+    // The newest definitions usually have consecutive indices.
+    const std::size_t age = m_txns.empty() ? 0 : m_txns.back().ref.index - ref.index;
+    if (age < m_txns.size() && m_txns[m_txns.size() - 1 - age].ref == ref) return &m_txns[m_txns.size() - 1 - age];
     const auto found = m_txnPositions.find(ref.index);
     return found == m_txnPositions.end() ? nullptr : &m_txns[found->second];
 }
@@ -48,6 +51,11 @@ tree::Tree SegmentTables::treeAfter(TxnRef ref, const tree::Tree& initial) const
     tree::Tree out = base ? *base->entry.treeAfterTxn : initial;
     std::for_each(later.rbegin(), later.rend(), [&out](const tree::Txn* txn) { out.apply(*txn); });
     return out;
+}
+
+SegmentPosition Segment::end() const {
+    return {tables.texts().size(), tables.txns().size(), records.size(),
+            narrations.size(),     violations.size(),    summary.endTime};
 }
 
 const Record* Segment::findRecord(std::uint64_t seq) const {

@@ -21,6 +21,19 @@ struct SegmentSummary {
     std::uint32_t commitCount = 0;    ///< Committed transactions, chosen values and stored versions.
     std::uint32_t electionCount = 0;  ///< Established epochs.
     std::uint32_t faultCount = 0;     ///< Crashed or frozen nodes, and cut links.
+    /// The times of the first MaxTimes elections and faults. Versions 1 and 2 of the format lack them.
+    std::vector<VirtualTime> electionTimes = {};
+    std::vector<VirtualTime> faultTimes = {};
+    static constexpr std::size_t MaxTimes = 32;
+
+    /// Returns true if `earlier` describes the beginning of the same segment.
+    bool extends(const SegmentSummary& earlier) const {
+        return firstSeq == earlier.firstSeq && startTime == earlier.startTime && lastSeq >= earlier.lastSeq;
+    }
+    /// Returns true if `previous` describes the whole segment before this one.
+    bool follows(const SegmentSummary& previous) const {
+        return firstSeq == previous.lastSeq + 1 && startTime == previous.endTime;
+    }
 };
 
 struct TextDefinition {
@@ -63,6 +76,17 @@ private:
     std::map<std::uint32_t, std::size_t> m_txnPositions;   ///< Indices into m_txns, by TxnRef::index.
 };
 
+/// A point in a segment that is still growing, given by the lengths of its lists.
+struct SegmentPosition {
+    std::size_t texts = 0;
+    std::size_t txns = 0;
+    std::size_t records = 0;
+    std::size_t narrations = 0;
+    std::size_t violations = 0;
+    VirtualTime time;
+    bool operator==(const SegmentPosition&) const = default;
+};
+
 struct Segment {
     SegmentSummary summary;
     Checkpoint checkpoint;
@@ -71,7 +95,9 @@ struct Segment {
     std::vector<Narration> narrations;
     std::vector<Violation> violations;
     std::vector<CheckerStatus> checkerStatuses;  ///< The totals from the start of the run to the end of the segment.
+    NodeSet servers;  ///< The nodes that later records may refer to. Only decodeBlock() sets and needs them.
 
+    SegmentPosition end() const;
     /// Returns the record from `records` or from the checkpoint, or null.
     const Record* findRecord(std::uint64_t seq) const;
 };

@@ -37,14 +37,6 @@ public:
     std::size_t estimatedBytes() const { return m_estimatedBytes; }
 
 private:
-    /// The number of elements of each list of the current segment that have been read.
-    struct Position {
-        std::size_t texts = 0;
-        std::size_t txns = 0;
-        std::size_t records = 0;
-        std::size_t narrations = 0;
-    };
-
     bool load(std::size_t number);
     bool hasUnread() const;
     void readTables(Batch& out);
@@ -57,8 +49,8 @@ private:
     Recording& m_recording;
     const std::size_t m_firstSegment;
     std::size_t m_number;
-    SegmentPtr m_segment;  ///< Null before the first read().
-    Position m_read;
+    SegmentPtr m_segment;    ///< Null before the first read().
+    SegmentPosition m_read;  ///< The part of m_segment that has been read.
     std::uint64_t m_firstSeq;
     std::uint64_t m_lastSeq;
     VirtualTime m_endTime;

@@ -309,10 +309,16 @@ void Decoder::fail(std::string problem, std::size_t at) {
     if (ok()) m_error = Error{fmt::format("byte {}", m_baseOffset + at), std::move(problem)};
 }
 
+void Decoder::failAtEnd() {
+    fail("unexpected end of stream");
+}
+
 std::string_view Decoder::bytes() {
     const auto length = integer<std::uint32_t>();
     if (ok() && length > m_bytes.size() - m_at) fail("length extends past the end of the stream");
-    return ok() ? take(length) : std::string_view();
+    if (!ok()) return {};
+    m_at += length;
+    return m_bytes.substr(m_at - length, length);
 }
 
 bool Decoder::boolean() {

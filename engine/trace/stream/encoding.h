@@ -97,8 +97,10 @@ public:
     template <class T>
     T integer() {
         m_valueAt = m_at;
-        const char* bytes = take(sizeof(T)).data();  // The size is a constant below, so that the copy is one load.
-        return ok() ? static_cast<T>(readLittleEndian({bytes, sizeof(T)})) : T{};
+        if (!ok() || sizeof(T) > m_bytes.size() - m_at) [[unlikely]]
+            return failAtEnd(), T{};
+        m_at += sizeof(T);
+        return static_cast<T>(readLittleEndian({m_bytes.data() + m_valueAt, sizeof(T)}));
     }
     std::string_view bytes();
     bool boolean();
@@ -125,12 +127,7 @@ public:
     bool atEnd() const { return m_at == m_bytes.size(); }
 
 private:
-    std::string_view take(std::size_t count) {
-        if (count > m_bytes.size() - m_at) fail("unexpected end of stream");
-        if (!ok()) return {};
-        m_at += count;
-        return m_bytes.substr(m_at - count, count);
-    }
+    void failAtEnd();
 
     std::string_view m_bytes;
     std::size_t m_at;

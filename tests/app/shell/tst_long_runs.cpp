@@ -91,7 +91,7 @@ QString compareSeeking(const trace::EnsembleSettings& settings, const std::vecto
         played.append(batch);
         memory.recorder.append(batch);
     }
-    auto opened = trace::Recording::open(trace::makeMemoryFile(memory.bytes()), {});
+    auto opened = trace::Recording::open({trace::makeMemoryFile(memory.bytes())}, {});
     if (!opened) return QString::fromStdString(opened.error().message());
     trace::Recording recording = std::move(opened).value();
     if (recording.problem()) return QString::fromStdString(recording.problem()->message());

@@ -121,8 +121,14 @@ void HistoryBar::paintActivity(QPainter& p) const {
         const std::size_t last = columnOf(segment.endTime);
         for (std::size_t i = first; i <= last; ++i)
             columns[i].commitsPerSecond = std::max(columns[i].commitsPerSecond, rate);
-        columns[(first + last) / 2].hasElection |= segment.electionCount > 0;
-        columns[(first + last) / 2].hasFault |= segment.faultCount > 0;
+        const auto mark = [&](bool ActivityColumn::*symbol, std::uint32_t count,
+                              const std::vector<VirtualTime>& times) {
+            if (count > 0 && times.empty()) columns[(first + last) / 2].*symbol = true;
+            for (const VirtualTime time : times)
+                columns[columnOf(time)].*symbol = true;
+        };
+        mark(&ActivityColumn::hasElection, segment.electionCount, segment.electionTimes);
+        mark(&ActivityColumn::hasFault, segment.faultCount, segment.faultTimes);
     };
     if (extent.earlierSegments) std::ranges::for_each(*extent.earlierSegments, add);
     add(extent.lastSegment);

@@ -1,5 +1,5 @@
 // Tests DaemonServer, which lets GUIs connect to a cluster's daemon. DaemonBackend acts as the GUI. Each GUI receives
-// the full trace, regardless of when it connects, and the responses to its own commands.
+// the whole history, regardless of when it connects, and the responses to its own commands.
 #include <QLocalServer>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -8,6 +8,8 @@
 
 #include "app/backend/daemon/daemon_backend.h"
 #include "app/backend/daemon/daemon_server.h"
+#include "app/backend/recording/cluster_history.h"
+#include "engine/trace/recording/trace_window.h"
 #include "tests/support/batches.h"
 
 namespace tst_daemon_server {
@@ -47,12 +49,15 @@ public:
 class DaemonClient {
 public:
     explicit DaemonClient(const DaemonBackendOptions& options) : backend(options) {
-        QObject::connect(&backend, &Backend::batchReady, &backend, [this](const trace::BatchPtr& batch) {
+        QObject::connect(&backend, &Backend::recordingOpened, &backend, [this](const auto& opened) {
+            m_recording = opened;
+            m_recording->setFileFactory([] { return trace::makeMemoryFile(); });
+            read();
+        });
+        QObject::connect(&backend, &Backend::blockReceived, &backend, [this](const QByteArray& block) {
             backend.acknowledge();
-            for (const trace::Record& record : batch->records)
-                records.push_back(record.seq);
-            texts += batch->texts.size();
-            upTo = batch->endTime;
+            QVERIFY(m_recording->appendBlock(block.toStdString()).ok());
+            read();
         });
         backend.start();
     }
@@ -60,6 +65,19 @@ public:
     std::vector<std::uint64_t> records;
     std::size_t texts = 0;
     VirtualTime upTo;
+
+private:
+    void read() {
+        if (!m_window || m_window->isOvertaken()) m_window.emplace(*m_recording, m_recording->firstSegment());
+        const trace::Batch batch = m_window->read(SIZE_MAX).batch;
+        for (const trace::Record& record : batch.records)
+            records.push_back(record.seq);
+        texts += batch.texts.size();
+        upTo = batch.endTime;
+    }
+
+    std::shared_ptr<trace::Recording> m_recording;
+    std::optional<trace::TraceWindow> m_window;
 };
 
 }  // namespace
@@ -72,22 +90,31 @@ class TstDaemonServer : public QObject {
     const SocketAddress m_address{m_options.cluster};
     std::unique_ptr<BackendHandle> m_handle;
     std::unique_ptr<CommandDispatcher> m_dispatcher;
+    std::unique_ptr<HistoryWriter> m_history;
     std::unique_ptr<DaemonServer> m_server;
     std::unique_ptr<test::Batches> m_batches;
 
-    void startDaemon(qint64 maxBytes = DaemonServer::MaxTraceBytes) {
+    void startDaemon(std::uint64_t maxBytes = 1U << 24U) {
         m_handle = std::make_unique<BackendHandle>(std::make_unique<IdleBackend>());
         m_dispatcher = std::make_unique<CommandDispatcher>(*m_handle);
-        m_server = std::make_unique<DaemonServer>(m_options.cluster, settingsOf(m_options), *m_handle, *m_dispatcher,
-                                                  maxBytes);
+        m_history.reset();
+        m_history =
+            std::make_unique<HistoryWriter>(m_options.cluster.historyDirectory(),
+                                            trace::RecordingHeader{settingsOf(m_options), ++m_startUnixMs}, maxBytes);
+        m_server = std::make_unique<DaemonServer>(m_options.cluster, m_history->recording(), *m_handle, *m_dispatcher);
         m_batches = std::make_unique<test::Batches>();
         QVERIFY(m_server->listen().empty());
     }
     void feedRecords(int count) {
         for (int i = 0; i < count; ++i)
             m_batches->add(VirtualTime{++m_now}, 1, trace::ServingStopped{});
-        m_server->feed(m_batches->take());
+        feed(m_batches->take());
     }
+    void feed(const trace::Batch& batch) {
+        (void)m_history->append(batch);
+        m_server->publishTrace();
+    }
+    std::int64_t m_startUnixMs = 0;
     std::int64_t m_now = 0;
 
 private slots:
@@ -144,15 +171,15 @@ private slots:
 
     /// A GUI receives the records from before it connected, and all later ones.
     void sendsFullTraceToEveryClient() {
-        m_server->feed({VirtualTime{}, {}, {"a text without records"}, {}, {}, {}, {}});
+        feed({VirtualTime{}, {}, {"a text without records"}, {}, {}, {}, {}});
         feedRecords(3);
-        feedRecords(10'000);
+        feedRecords(100'000);
         DaemonClient first(m_options);
-        QTRY_COMPARE(first.records.size(), std::size_t{10'003});
+        QTRY_COMPARE(first.records.size(), std::size_t{100'003});
         feedRecords(2);
         DaemonClient second(m_options);
-        QTRY_COMPARE(first.records.size(), std::size_t{10'005});
-        QTRY_COMPARE(second.records.size(), std::size_t{10'005});
+        QTRY_COMPARE(first.records.size(), std::size_t{100'005});
+        QTRY_COMPARE(second.records.size(), std::size_t{100'005});
         for (const DaemonClient* each : {&first, &second}) {
             QCOMPARE(each->texts, std::size_t{1});
             for (std::size_t i = 0; i < each->records.size(); ++i)
@@ -160,7 +187,7 @@ private slots:
         }
         trace::Batch nothing;
         nothing.endTime = VirtualTime{m_now + 5'000};
-        m_server->feed(nothing);
+        feed(nothing);
         QTRY_VERIFY(first.upTo == nothing.endTime);
         QTRY_VERIFY(second.upTo == nothing.endTime);
     }
@@ -254,25 +281,37 @@ private slots:
         QVERIFY(!answered.at(0).at(1).toBool());
     }
 
-    /// Beyond the limit, an attached GUI keeps receiving the trace. A later one gets none, but can still send commands.
-    void dropsOldTraceAtSizeLimit() {
+    /// A GUI that attaches later starts at the oldest checkpoint that the history still has.
+    void dropsOldHistoryAtSizeLimit() {
+        constexpr std::size_t Segment = trace::Recorder::LongSegmentRecords;
+        constexpr qint64 Limit = 5'000;
         m_server.reset();
-        startDaemon(20'000);
+        startDaemon(Limit);
         DaemonClient client(m_options);
-        for (std::size_t count = 500; count <= 5000; count += 500) {
-            feedRecords(500);
+        for (std::size_t count = Segment; count <= 12 * Segment; count += Segment) {
+            feedRecords(Segment);
             QTRY_COMPARE(client.records.size(), count);
         }
+        qint64 bytes = 0;
+        for (const QString& file : historyFiles(m_options.cluster.historyDirectory()))
+            bytes += QFileInfo(file).size();
+        QVERIFY2(bytes > Limit / 2 && bytes <= Limit, QByteArray::number(bytes));
         DaemonClient late(m_options);
-        QSignalSpy logged(&late.backend, &Backend::messageLogged);
-        QTRY_COMPARE(logged.size(), 1);
-        QVERIFY(english(logged.at(0).at(0)).contains(QStringLiteral("cannot be shown")));
+        QTRY_VERIFY(!late.records.empty() && late.records.back() == 12 * Segment);
+        QVERIFY(late.records.front() > 1 && late.records.size() > Segment);
+    }
+    /// Without any history, a GUI that has not read for a long time continues at the latest checkpoint.
+    void slowClientSkipsToThePresent() {
+        constexpr std::size_t Total = 12 * trace::Recorder::LongSegmentRecords;
+        m_server.reset();
+        startDaemon(0);
+        DaemonClient client(m_options);
         feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{5001});
-        QSignalSpy responses(&late.backend, &Backend::commandFinished);
-        late.backend.execute(command::HealAll{}, trace::CommandSource::User);
-        QTRY_COMPARE(responses.size(), 1);
-        QVERIFY(late.records.empty() && logged.size() == 1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        feedRecords(Total - 1);
+        QTRY_COMPARE(client.records.back(), Total);
+        QVERIFY(client.records.size() < Total / 2);
+        QVERIFY(historyFiles(m_options.cluster.historyDirectory()).isEmpty());
     }
     void sharesReadTracingBetweenGuis() {
         DaemonClient first(m_options);

@@ -155,7 +155,7 @@ public:
         const trace::RecordingFilePtr file = trace::makeMemoryFile();
         for (const auto ranges = m_recording->contents(); const trace::FileRange& range : *ranges)
             (void)file->append(range.file->read(range.offset, range.size).value());
-        auto saved = trace::Recording::open(file, check::initialStatuses(m_header.settings.protocol)).value();
+        auto saved = trace::Recording::open({file}, check::initialStatuses(m_header.settings.protocol)).value();
         std::string out;
         const trace::Batch all = trace::TraceWindow(saved, 0).read(SIZE_MAX).batch;
         trace::StreamWriter(out, m_header.settings).write(all);

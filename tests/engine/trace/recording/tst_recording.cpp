@@ -7,10 +7,12 @@
 #include "engine/invariants/checker.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/fields.h"
+#include "engine/trace/recording/compaction.h"
 #include "engine/trace/recording/trace_window.h"
 #include "engine/trace/stream/encoding.h"
 #include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/stream/stream_writer.h"
+#include "engine/trace_reader/trace_reader.h"
 #include "tests/support/recordings.h"
 
 namespace tst_recording {
@@ -73,6 +75,24 @@ std::string dump(const std::vector<Batch>& batches) {
     return out;
 }
 
+std::string contentsOf(const RecordingFilePtr& file) {
+    return file->read(0, file->size()).value();
+}
+
+/// Returns the file of a recording that was flushed after every batch, so that it has continuation blocks.
+std::string flushedRecordingOf(const Trace& trace, std::size_t segmentRecords) {
+    const RecordingFilePtr file = makeMemoryFile();
+    Recording recording(
+        {trace.settings}, [file] { return file; }, UINT64_MAX);
+    Recorder recorder(recording, segmentRecords);
+    for (const Batch& batch : trace.batches) {
+        recorder.append(batch);
+        recording.flush();
+    }
+    recording.close();
+    return contentsOf(file);
+}
+
 std::string recordingOf(const Trace& trace, std::size_t segmentRecords) {
     test::MemoryRecorder memory(trace.settings, segmentRecords);
     for (const Batch& batch : trace.batches)
@@ -81,7 +101,7 @@ std::string recordingOf(const Trace& trace, std::size_t segmentRecords) {
 }
 
 Result<Recording> openBytes(std::string bytes) {
-    return Recording::open(makeMemoryFile(std::move(bytes)), check::initialStatuses(Protocol::Zab));
+    return Recording::open({makeMemoryFile(std::move(bytes))}, check::initialStatuses(Protocol::Zab));
 }
 
 std::string dump(Recording recording) {
@@ -142,6 +162,8 @@ private slots:
             QVERIFY2(opened.ok(), opened.ok() ? "" : opened.error().message().c_str());
             Recording recording = std::move(opened).value();
             QVERIFY(!recording.problem());
+            const SegmentSummary& first = recording.summary(0);
+            QVERIFY(first.electionTimes.size() == first.electionCount && first.faultTimes.size() == first.faultCount);
             QCOMPARE(recording.lastSegment() > 10, segmentRecords < 100);
             const auto& statuses = (*recording.segment(recording.lastSegment()))->checkerStatuses;
             QCOMPARE(statuses.size(), trace.batches.back().checkerStatuses.size());
@@ -152,7 +174,7 @@ private slots:
 
     void truncatedFileOpensUpToItsLastBlock() {
         const Trace trace = traceOf(5);
-        const std::string bytes = recordingOf(trace, 60);
+        const std::string bytes = flushedRecordingOf(trace, 60);
         const std::string whole = dump(trace.batches);
         std::size_t longest = 0;
         for (std::size_t size = 0; size < bytes.size(); size += size + 8 < bytes.size() ? 7 : 1) {
@@ -167,7 +189,7 @@ private slots:
 
     void everyCorruptByteIsDetected() {
         const Trace trace = traceOf(2);
-        const std::string bytes = recordingOf(trace, 100);
+        const std::string bytes = flushedRecordingOf(trace, 100);
         for (std::size_t at = 0; at < bytes.size(); at += 3) {
             std::string damaged = bytes;
             damaged[at] ^= 0x10;
@@ -185,9 +207,9 @@ private slots:
 
     void newerVersionIsRefused() {
         std::string bytes = recordingOf(traceOf(0), 100);
-        bytes[RecordingMagic.size()] = 3;
+        bytes[RecordingMagic.size()] = 4;
         QCOMPARE(openBytes(bytes).error().message(),
-                 "byte 8: the recording has format version 3, and this build reads versions 1 and 2");
+                 "byte 8: the recording has format version 4, and this build reads versions 1 to 3");
     }
 
     void quotaDropsTheOldestSegments() {
@@ -209,6 +231,80 @@ private slots:
         // The path was defined in a segment that has been dropped.
         QVERIFY(dump({part.batch}).find("path=/a") != std::string::npos);
         QCOMPARE(part.batch.records.back().seq, trace.batches[trace.batches.size() - 2].records.back().seq);
+    }
+
+    /// Each file is a recording of its own, and together they are the whole trace, even if the writer is killed.
+    void flushedFilesAreRecordings() {
+        const Trace trace = traceOf(150);
+        std::vector<RecordingFilePtr> files;
+        Recording recording(
+            {trace.settings}, [&files] { return files.emplace_back(makeMemoryFile()); }, 800'000);
+        Recorder recorder(recording, 200);
+        for (const Batch& batch : trace.batches) {
+            recorder.append(batch);
+            recording.flush();
+        }
+        QVERIFY(files.size() > 2 && recording.firstSegment() == 0);
+        for (const RecordingFilePtr& file : files)
+            QCOMPARE(openBytes(contentsOf(file)).value().isUnfinished(), file == files.back());
+        QVERIFY(dump(openRecording(files).value()) == dump(trace.batches));
+        files.erase(files.end() - 2);
+        QVERIFY(dump(openRecording(files).value()) == dump(openRecording({files.back()}).value()));
+    }
+
+    void blocksReproduceTheRecording() {
+        const Trace trace = traceOf(50);
+        test::MemoryRecorder source(trace.settings, 70);
+        Recording copy(
+            {trace.settings}, [] { return makeMemoryFile(); }, UINT64_MAX, check::initialStatuses(Protocol::Zab));
+        BlockReader reader(source.recording, 0, Compression::None);
+        for (Batch batch : trace.batches) {
+            batch.violations.push_back({"Z-01", batch.records.back().seq, "text"});
+            batch.checkerStatuses.front().isObservable = false;
+            source.recorder.append(batch);
+            std::size_t violations = 0;
+            for (auto block = reader.next(); !block->empty(); block = reader.next())
+                violations += copy.appendBlock(*block).value().violations.size();
+            QCOMPARE(violations, std::size_t{1});
+            QVERIFY(copy.progress().endTime == batch.endTime && !copy.progress().checkerStatuses.front().isObservable);
+        }
+        QVERIFY(dump(copy) == dump(trace.batches));
+    }
+
+    /// The producer refers to a text without defining it again, long after its last use.
+    void textOutlivesItsSegment() {
+        test::MemoryRecorder memory(EnsembleSettings{Membership::ofSize(3, 0)}, 1, 0);
+        Batch batch;
+        batch.texts = {"remembered"};
+        for (std::uint64_t seq = 1; seq <= 20; ++seq)
+            batch.records.push_back({seq, {}, 0, NodeId{1}, seq % 19 == 1 ? Event(Notice{{1}}) : ServingStopped{}});
+        memory.recorder.append(batch);
+        QCOMPARE(memory.recording.currentSegment().tables.text({1}), "remembered");
+    }
+
+    /// A transaction that is lost with its segment must not take the tree of its successor with it.
+    void treeIsRestoredAfterLostTransactions() {
+        const Trace trace = traceOf(150);
+        const auto lastTree = [&trace](std::uint64_t quota, std::size_t segmentRecords) {
+            test::MemoryRecorder memory(trace.settings, segmentRecords, quota);
+            for (const Batch& batch : trace.batches)
+                memory.recorder.append(batch);
+            const Segment& last = memory.recording.currentSegment();
+            const TxnRef applied = checkpointAfter(last, tree::Tree()).logs.at(NodeId{1}).lastAppliedTxn;
+            return last.tables.treeAfter(applied, tree::Tree()).digest();
+        };
+        for (const std::size_t segmentRecords : {100U, 400U, 1000U})
+            QCOMPARE(lastTree(0, segmentRecords), lastTree(UINT64_MAX, segmentRecords));
+    }
+
+    void oversizedSegmentSparesOlderFiles() {
+        const Trace trace = traceOf(100);
+        test::MemoryRecorder memory(trace.settings, 100'000, 2'000);
+        memory.recording.addOlderFile(makeMemoryFile(std::string(500, 'x')));
+        for (const Batch& batch : trace.batches)
+            memory.recorder.append(batch);
+        memory.recording.flush();
+        QVERIFY(!memory.recording.isStored() && memory.recording.diskBytes() == 500);
     }
 
     void writeErrorKeepsTheNewestSegments() {
@@ -246,6 +342,7 @@ private slots:
     void goldenFilesStillOpen() {
         checkGoldenFiles({}, "version8.trace", "version1.qsrec");
         checkGoldenFiles(ProxyCoverage, "version9.trace", "version2.qsrec");
+        checkGoldenFiles(ProxyCoverage, "version9.trace", "version3.qsrec");
     }
 
 private:
@@ -260,7 +357,8 @@ private:
         const std::string stream = golden(streamName, written);
         QVERIFY(StreamReader::open(stream).value().settings().coverage == coverage);
         QVERIFY(dump({StreamReader::open(stream).value().next(SIZE_MAX).value()}) == expected);
-        Recording recording = openBytes(golden(recordingName, recordingOf(trace, 60))).value();
+        QVERIFY(dump(convertTraceStream(stream).value()) == expected);
+        Recording recording = openBytes(golden(recordingName, flushedRecordingOf(trace, 60))).value();
         QVERIFY(recording.header().settings.coverage == coverage);
         QVERIFY(dump(std::move(recording)) == expected);
     }

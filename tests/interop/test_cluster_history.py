@@ -1,0 +1,216 @@
+"""Tests the history of a named cluster, and the invariant checks of a cluster that starts from its disks."""
+
+import os
+import pathlib
+import re
+import shutil
+import signal
+import struct
+import subprocess
+import sys
+import time
+import unittest
+
+from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, Headless, main, require
+from kazoo.security import make_digest_acl
+from kazoo_clients import client, stop
+from named_cluster import ClusterCase
+
+SIMULATOR = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
+MIB = 1 << 20
+
+
+def write(zk, count, data=bytes, size=100, window=200):
+    zk.ensure_path("/load")
+    for done in range(0, count, window):
+        for result in [zk.set_async("/load", data(size)) for _ in range(min(window, count - done))]:
+            result.get(timeout=DEADLINE)
+
+
+def run(*command, **options):
+    return subprocess.run(list(map(str, command)), capture_output=True, text=True, timeout=DEADLINE, check=False, **options)
+
+
+class HistoryCase(ClusterCase):
+    def client(self, address):
+        zk = client(address, timeout=30)
+        self.addCleanup(stop, zk)
+        return zk
+
+    def files(self):
+        return sorted(pathlib.Path(self.cluster.directory, "history").glob("*.qsrec"))
+
+    def play(self, *statements):
+        done = run(PROGRAM, "run", "-", "--cluster", "demo", input="\n".join(statements) + "\n", env=self.cluster.environment)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def record(self):
+        path = os.path.join(self.home, "saved.qsrec")
+        self.cluster.ok("record", path)
+        return path
+
+    def simulator(self, *arguments):
+        done = run(SIMULATOR, *arguments)
+        self.assertEqual(done.returncode, 0, done.stdout[-2000:] + done.stderr)
+        return done.stdout
+
+
+class History(HistoryCase):
+    def assert_private_with_wall_clock(self, path, since):
+        self.assertEqual(os.stat(path).st_mode & 0o777, 0o600)
+        magic, _, start = struct.unpack("<8sIq", pathlib.Path(path).read_bytes()[:20])
+        self.assertEqual(magic, b"QSRECORD")
+        self.assertTrue(since - 1 <= start / 1000 <= time.time())
+
+    def test_survives_a_stop_and_a_crash(self):
+        since = time.time()
+        self.create()
+        self.znode("create", "/before-stop")
+        self.assertIn("/before-stop", self.simulator("trace", self.record()))
+        self.cluster.ok("stop")
+        self.assertIn("/before-stop", self.simulator("trace", self.record()))
+        self.cluster.start()
+        self.znode("create", "/before-crash")
+        require(lambda: "/before-crash" in run(SIMULATOR, "trace", self.files()[-1]).stdout, "the write is in the history")
+        os.kill(self.cluster.daemon(), signal.SIGKILL)
+        require(lambda: "crashed" in self.cluster("status").stdout, "the daemon has exited")
+        saved = self.record()
+        self.assertIn("/before-crash", self.simulator("trace", saved))
+        self.assertRegex(self.simulator("trace", saved), time.strftime(r"(?m)^\d+  %Y-[\d-]+ [\d:,]+ .*/before-crash"))
+        self.assertRegex(self.simulator("check", self.files()[0]), r"\nok: \d+ records")
+        self.assertRegex(self.simulator("check", self.files()[1]), r"was killed\nok: \d+ records")
+        for path in saved, *self.files():
+            self.assert_private_with_wall_clock(path, since)
+        self.cluster.start()
+        self.assertRegex(self.cluster.ok("logs"), "did not shut down; the history ends at .*" + self.files()[1].name)
+        self.cluster.ok("remove")
+        self.assertFalse(os.path.exists(self.cluster.directory))
+
+    def test_trace_option_writes_a_recording_that_can_be_exported(self):
+        since = time.time()
+        trace, diagram = os.path.join(self.home, "run.qsrec"), pathlib.Path(self.home, "run.mmd")
+        with Headless(backend="local", arguments=["--trace", trace]) as local:
+            local.ok("client a at 1")
+            local.ok("client a: create /exported")
+            local.ok("expect committed path=/exported")
+        self.assert_private_with_wall_clock(trace, since)
+        for out in diagram, diagram.with_suffix(".png"):
+            done = run(PROGRAM, "export", trace, out)
+            self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("->>", diagram.read_text())
+        self.assertIn("outside the recording", run(PROGRAM, "export", trace, diagram, "--from", "3600s").stderr)
+
+    def test_oldest_files_give_way(self):
+        """Also covers a run that follows the cluster through many checkpoints, and one that attaches afterwards."""
+        self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, "--history", 2)
+        with Headless(cluster=self.cluster) as attached:
+            attached.ok("client a at 1")
+            attached.ok("client a: create /early")
+            attached.ok("expect committed path=/early")
+            first = self.files()[0]
+            write(self.client(attached.servers), 15_000, os.urandom)
+            self.assertFalse(first.exists())
+            self.assertTrue(MIB < sum(file.stat().st_size for file in self.files()) <= 2 * MIB)
+            for statement in "expect committed path=/early", "wait client a", "expect present path=/load on all", "verify S-01":
+                attached.ok(statement)
+            self.play("wait client a", "expect present path=/early on all", "client b at 2", "client b: create /late",
+                      "expect committed path=/late", "verify S-01")
+            self.assertRegex(self.simulator("check", self.record()), r"lacks the beginning.*\nok: ")
+
+    def test_memory_is_bounded_in_bytes(self):
+        if "libasan" in run("ldd", PROGRAM).stdout or "libtsan" in run("ldd", PROGRAM).stdout:
+            self.skipTest("a sanitizer holds on to freed memory")
+        zk = self.client(self.create("--production-times"))
+        self.cluster.ok("exec", "kill follower")
+        write(zk, 400, size=1_000_000, window=4)
+        self.assertEqual(len(zk.get("/load", watch=lambda event: None)[0]), 1_000_000)
+        for command in "status", "restart":  # The servers then start with a log of 400 MB.
+            self.cluster.ok(command)
+            self.play("expect present path=/load on leader", "verify S-03")
+            status = pathlib.Path("/proc/%d/status" % self.cluster.daemon()).read_text()
+            self.assertLess(int(re.search(r"VmRSS:\s+(\d+)", status).group(1)), 200_000)
+
+    def test_large_tree_is_checked(self):
+        """The tree exceeds the size after which a server starts a new trace stream."""
+        zk = client(self.create("--production-times", "--set", "snapCount=8"), timeout=30)
+        zk.create("/big")
+        for number in range(48):
+            zk.create("/big/%d" % number, bytes(1_000_000))
+        stop(zk)
+        self.cluster.ok("restart")
+        self.play("expect present path=/big/1 on all", "client a at 1", "client a: create /big/new",
+                  "expect committed path=/big/new", "verify S-06")
+
+    def test_gives_way_to_data_on_a_small_disk(self):
+        if "QS_SMALL_DISK" not in os.environ:
+            mount = ["unshare", "--map-root-user", "--mount", "sh", "-c", 'mount -t tmpfs -o size=32m,mode=700 none "$0" && exec "$@"',
+                     self.home]
+            if run(*mount, "true").returncode != 0:
+                self.skipTest("cannot mount a file system")
+            done = run(*mount, sys.executable, "-B", __file__, PROGRAM, self.id().partition(".")[2],
+                       env=dict(os.environ, QS_SMALL_DISK=self.home))
+            return self.assertEqual(done.returncode, 0, done.stderr)
+        disk = os.environ["QS_SMALL_DISK"]
+        self.cluster = Cluster(disk, "demo")
+        self.addCleanup(self.cluster, "stop")
+        zk = self.client(self.create())
+        write(zk, 3_000)
+        self.assertTrue(self.files())
+        filler = pathlib.Path(disk, "filler")
+        filler.write_bytes(b"x" * (shutil.disk_usage(disk).free - 12 * MIB))
+        write(zk, 3_000)
+        self.assertEqual((self.files(), self.states()), ([], ["serving"] * 3))
+        self.assertIn("the history is not being stored", self.cluster.ok("logs"))
+        self.play("expect present path=/load on all", "verify S-01")
+        filler.unlink()
+        require(lambda: write(zk, 1) or self.files(), "the history is stored again")
+
+
+class Recovery(HistoryCase):
+    ARGUMENTS = ()
+    CHECKS = "S-01 S-03 S-06 S-09 S-12 " + ("Z-03 Z-11 Z-18" if PROTOCOL == "zab" else "P-11 P-15")
+
+    def use(self, zk, tag):
+        """Reads and changes what earlier calls have left, including what only a snapshot has."""
+        zk.add_auth("digest", "a:b")
+        for path in "/secret", "/large", "/large/child", "/small":
+            if not zk.exists(path, watch=lambda event: None):
+                zk.create(path, b"x" * 5000 if path == "/large" else b"x", acl=[make_digest_acl("a", "b", all=True)] if path == "/secret" else None)
+        zk.get_children("/large", watch=lambda event: None)
+        zk.get("/large", watch=lambda event: None)
+        zk.delete("/secret")
+        zk.create("/secret", acl=[make_digest_acl("a", "b", all=True)])
+        zk.create("/large/" + tag, ephemeral=True)
+        for _ in range(30):
+            zk.create("/small/n", sequence=True)
+        failing = zk.transaction()
+        failing.set_data("/small", b"y")
+        failing.delete("/missing")
+        failing.commit()
+        zk.set("/large", tag.encode() * 2000)
+
+    def test_checks_start_from_the_recovered_state(self):
+        address = self.create("--set", "snapCount=10", *self.ARGUMENTS)
+        earlier = self.client(address)
+        self.use(earlier, "first")
+        for tag, lagging in ("second", None), ("third", 1), ("fourth", 3):
+            if lagging:
+                self.cluster.ok("stop", lagging)
+                self.use(client(address), tag + "-missed")
+                if tag == "fourth":
+                    self.cluster.ok("start", lagging)  # The leader sends what it has already applied.
+            self.cluster.ok("restart")
+            zk = client(address)
+            self.use(zk, tag)
+            self.cluster.ok("restart", 2)
+            require(lambda: earlier.connected and zk.connected, "the clients have reconnected")
+            stop(zk)
+            if tag == "third":
+                earlier.restart()  # This deletes an ephemeral znode that only the snapshots have.
+            self.play("expect converged", "verify", "verify " + self.CHECKS)
+            self.assertRegex(self.simulator("check", self.record()), r"S-01.*holds[\s\S]*\nok: ")
+            self.assertIn('"invariantsChecked": true', self.cluster.ok("status", "--json"))
+
+
+if __name__ == "__main__":
+    main()
