@@ -1,25 +1,19 @@
 // Measures the throughput of three Apache ZooKeeper servers alternately with and without the proxies of a local
 // cluster. The proxied figures include the daemon, which records and checks the trace.
 //   usage: bench_proxy QUORUMSCOPE [PAIRS [SECONDS]]
-#include <unistd.h>
-
 #include <algorithm>
 #include <array>
 #include <cstdio>
-#include <cstdlib>
-#include <filesystem>
 
 #include "engine/base/check.h"
-#include "engine/base/format.h"
+#include "tests/bench/managed_cluster.h"
 #include "tests/bench/servers/client.h"
-#include "tests/bench/servers/ensemble.h"
 #include "tests/bench/servers/load.h"
 
 namespace {
 
 using namespace qs::bench;
 
-constexpr const char* Folder = "/var/tmp";
 constexpr std::pair<const char*, Load> Loads[] = {
     {"pipelined 1 KiB writes", {.connections = 8, .window = 64}},
     {"pipelined 1 KiB reads", {.connections = 24, .window = 64, .reads = 1, .writes = 0}},
@@ -53,20 +47,10 @@ void measureDirect(double seconds, Samples& samples) {
 }
 
 void measureProxied(const std::string& program, double seconds, Samples& samples) {
-    const std::string home = fmt::format("{}/quorumscope-bench-{}", Folder, ::getpid());
-    const auto cluster = [&](const std::string& arguments) {
-        const std::string line =
-            fmt::format("QUORUMSCOPE_HOME='{}' '{}' cluster {} >/dev/null", home, program, arguments);
-        if (std::system(line.c_str()) != 0) throw std::runtime_error("failed: " + line);
-    };
-    const std::uint16_t port = freePorts(3);
-    cluster(
-        fmt::format("create bench --port {} --production-times --set preAllocSize=65536 --start --owner {} --apache",
-                    port, ::getpid()));
-    measure({port, static_cast<std::uint16_t>(port + 1), static_cast<std::uint16_t>(port + 2)}, seconds, samples);
-    cluster("status bench");  // This fails after an invariant violation.
-    cluster("remove bench");
-    std::filesystem::remove_all(home);
+    const ManagedCluster cluster(program, "--set preAllocSize=65536 --apache");
+    measure(cluster.ports(), seconds, samples);
+    cluster.run("cluster status bench");  // This fails after an invariant violation.
+    cluster.run("cluster remove bench");
 }
 
 double median(std::vector<double> values) {
