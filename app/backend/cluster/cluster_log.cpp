@@ -71,7 +71,8 @@ void ClusterLogReader::readFile(NodeId server, qint64 maxBytes, QList<LogEntry>&
             out.append({last.time, server, last.level, line.trimmed()});
             continue;
         }
-        const QString level = match.captured(2);
+        // Apache ZooKeeper prints each file that it purges. Any other line without a level is a fatal error.
+        const QString level = line.startsWith(u"Removing file: ") ? u"INFO"_s : match.captured(2);
         out.append({match.captured(1), server,
                     level == u"INFO"   ? LogEntry::Level::Info
                     : level == u"WARN" ? LogEntry::Level::Warn
