@@ -178,8 +178,8 @@ class Recovery(HistoryCase):
                 zk.create(path, b"x" * 5000 if path == "/large" else b"x", acl=[make_digest_acl("a", "b", all=True)] if path == "/secret" else None)
         zk.get_children("/large", watch=lambda event: None)
         zk.get("/large", watch=lambda event: None)
-        zk.delete("/secret")
-        zk.create("/secret", acl=[make_digest_acl("a", "b", all=True)])
+        # Deleting it could leave Apache ZooKeeper 3.8.0 with a snapshot that it cannot load ("Failed to fetch acls").
+        zk.set("/secret", tag.encode())
         zk.create("/large/" + tag, ephemeral=True)
         for _ in range(30):
             zk.create("/small/n", sequence=True)

@@ -26,7 +26,7 @@ pids() { status | awk '/ serving / { print $5 }'; }
 restarted() { serving 3 && [ "$(pids | grep -cvxFf before)" = "$1" ]; }
 has() { [ "$(q znode get "${3:-demo}" "$1")" = "$2" ]; }
 http() { python3 -c 'import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read())' "http://127.0.0.1:$1" | grep -q "$2"; }
-scenario() { printf '%s\n' 'expect leader' 'at 4.1s' 'kill leader' 'expect leader' 'at 5s' > "$1"; }
+scenario() { printf '%s\n' 'expect leader' 'at 4100ms' 'kill leader' 'expect leader' 'at 5s' > "$1"; }
 program() { printf '#!/bin/sh\necho $ZOOKEEPER_HOSTS > hosts\n' > "$1" && chmod +x "$1"; }
 old() {
     q cluster create old --start && q znode create old /app old
@@ -63,8 +63,8 @@ EFFECTS = [
     (r"cluster config demo( tickTime)?", "", "grep -x tickTime=500 out"),
     (r"cluster config demo -", "", "q cluster config demo | grep sessionSecret"),
     (r"cluster config demo maxSessionTimeout=60000", "", "q cluster config demo | grep -x maxSessionTimeout=60000"),
-    (r"cluster config demo metricsProvider.httpPort=7000 .*", "", "q cluster restart demo && http 7002/metrics znode_count"),
-    (r"cluster config demo admin.serverPort=8080 .*", "", "q cluster restart demo && http 8082/commands/ruok ruok"),
+    (r"cluster config demo metricsProvider.httpPort=7000", "", "q cluster restart demo && http 7002/metrics znode_count"),
+    (r"cluster config demo admin.serverPort=8080", "", "q cluster restart demo && http 8082/commands/ruok ruok"),
     (r"cluster list --json", "", "grep '\"name\": \"demo\"' out"),
     (r"cluster status demo", "", "grep leading out"),
     (r"cluster logs demo (2|--follow)", "", "grep 'server 2' out"),
@@ -96,11 +96,11 @@ EFFECTS = [
     (r"export run.scenario (slide.png|election.svg|election.mmd|failover.gif|handout.html)( .*)?", "scenario run.scenario",
      "find slide.* election.* failover.* handout.* -size +100c | grep ."),
     (r"export run.scenario outcomes.gif .*",
-     r"""printf '%s\n' 'at 4.1s' 'branch "original"' 'at 5s' 'branch "early crash"' 'kill leader' 'at 5s' > run.scenario""",
+     r"""printf '%s\n' 'at 4100ms' 'branch "original"' 'at 5s' 'branch "early crash"' 'kill leader' 'at 5s' > run.scenario""",
      "test -s outcomes.gif"),
     (r"compare \S+ --report report.html", "cp resources/comparisons/one_partition_two_outcomes.comparison partition.comparison",
      "grep -q '<table' report.html"),
-    (r"sim (check|trace) FILE", "scenario in && quorumscope-sim run in --trace FILE", "grep -E '^ok: |LEADING' out"),
+    (r"sim (check|trace) FILE", "scenario in && quorumscope-sim run in --trace FILE", "grep -E '^ok: |established' out"),
     (r"sim compare .*", "", "grep -i zab out"),
     (r"sim fuzz .*", "", "grep -i seeds out"),
     (r"sim list (checks|scenarios)", "", "grep -E '^Z-01|zab_overview' out"),

@@ -73,6 +73,10 @@ class InterruptedChanges(ClusterCase):
         for action, steps in (("add-server", 25), ("remove-server", 12), ("restart", 10), ("rolling", 10), ("config", 6)):
             for kind in ("daemon", "command", "server"):
                 for step in rng.sample(range(1, steps + 1), min(self.STEPS, steps)):
+                    if self.cluster.servers()[-1]["id"] > 55:  # A cluster never reuses an ID, and has only 63.
+                        self.cluster.ok("remove")
+                        self.create(*self.ARGUMENTS)
+                        written = []
                     written.append(self.znode("create", "/data/", "-ps").decode().strip().rpartition("/")[2])
                     servers = self.cluster.servers()
                     change = {"remove-server": [action, rng.choice(servers)["id"]], "rolling": ["restart", "--rolling"],
