@@ -152,6 +152,7 @@ QWidget* WindowPanels::makeInvariants() {
 
 QList<Panel> WindowPanels::describePanels() {
     const auto faults = [this] {
+        if (m_live.hasClusterStopped() && m_index.isLive()) return 0;
         return static_cast<int>(activeFaults(m_index).size()) + (m_live.armedTriggerText().isEmpty() ? 0 : 1);
     };
     const auto violated = [this] {
