@@ -86,7 +86,7 @@ std::optional<Error> ClusterLifecycle::launchDaemon() {
     if (const Text busy = findBusyPort(*set); !busy.empty()) return Error{{}, busy};
     m_membership = set->membership;
     const NodeSet startable = set->startableServers().intersect(m_membership.allMembers());
-    const std::optional<Error> problem = set->firstProblemOf(m_membership.allMembers());
+    std::optional<Error> problem = set->firstProblemOf(m_membership.allMembers());
     if (problem && !m_membership.isQuorum(startable)) return problem;
     QProcess launcher;
     launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
