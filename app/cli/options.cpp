@@ -459,7 +459,7 @@ void ArgumentParser::addOtherActions() {
                                         "  quorumscope cluster exec demo help");
     exec.addOption("COMMAND", "", "The command; \"help\" lists all commands", anyText(m_options.command));
     const cli::Command record =
-        addAction(Record, "record", Group, "Save the history since the last start, also after a stop or a crash",
+        addAction(Record, "record", Group, "Save the stored history of the latest run, also after a stop or a crash",
                   "  quorumscope cluster record demo failover.qsrec\n  quorumscope failover.qsrec");
     record.addOption("FILE", "", "The recording to write", fileName(m_options.recordingPath)).required();
     const cli::Command open =

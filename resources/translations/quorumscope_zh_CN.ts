@@ -7797,8 +7797,8 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>HistoryPager</name>
     <message>
-        <source>The run had not ended at the end of this recording. It is still running, or it was killed.</source>
-        <translation>此录制文件结束时，运行尚未结束：它仍在运行，或已被强制终止。</translation>
+        <source>This recording is unfinished. Its run is still in progress, or was killed.</source>
+        <translation>此录制文件尚未完成：对应的运行仍在进行，或已被强制终止。</translation>
     </message>
 </context>
 <context>
