@@ -17,8 +17,8 @@ namespace qs::app {
 namespace {
 
 /// Returns the zoo.cfg lines for the settings in which a scenario's ensemble differs from the default one.
-QStringList settingLinesOf(const sim::SimulatorConfig& config) {
-    const sim::SimulatorConfig defaults;
+QStringList settingLinesOf(const simulator::SimulatorConfig& config) {
+    const simulator::SimulatorConfig defaults;
     QStringList out;
     const auto add = [&out](const char* key, auto value, auto usual) {
         if (value != usual) out << QString::fromStdString(fmt::format("{}={}", key, value));
@@ -33,7 +33,7 @@ QStringList settingLinesOf(const sim::SimulatorConfig& config) {
 }
 
 /// Returns false if the scenario has weights or groups that give it other quorums than `members` has.
-bool hasQuorumsOf(const sim::SimulatorConfig& config, const Membership& members) {
+bool hasQuorumsOf(const simulator::SimulatorConfig& config, const Membership& members) {
     if (config.weights.empty() && config.groups.empty()) return true;
     const Membership wanted = config.membership();
     const std::uint64_t voters = wanted.voters.bits();

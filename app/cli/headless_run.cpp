@@ -50,10 +50,10 @@ int writeAll(const QByteArray& bytes) {
     return 0;
 }
 
-sim::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
+simulator::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
     if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&kind)) return simulator->config;
     const trace::EnsembleSettings settings = settingsOf(kind);
-    sim::SimulatorConfig out;
+    simulator::SimulatorConfig out;
     out.protocol = settings.protocol;
     out.voterCount = settings.membership.voters.size();
     out.observerCount = settings.membership.observers.size();

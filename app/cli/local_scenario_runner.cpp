@@ -81,8 +81,8 @@ control::SetTrigger triggerFor(const scenario::WaitForEvent& on) {
 }
 
 /// Returns the name of a setting of the `ensemble` line that the servers lack, or null if the line uses none.
-const char* unsupportedSetting(const sim::SimulatorConfig& config, bool isApache) {
-    const sim::SimulatorConfig defaults;
+const char* unsupportedSetting(const simulator::SimulatorConfig& config, bool isApache) {
+    const simulator::SimulatorConfig defaults;
     if (config.variant != defaults.variant) return "variant";
     if (config.zxidCounterAtEpochStart != defaults.zxidCounterAtEpochStart) return "startCounter";
     if (config.initialSequenceNumber != defaults.initialSequenceNumber) return "firstSequence";

@@ -60,7 +60,7 @@ OptionValue oneOf(QString& out, const QStringList& choices) {
 }
 
 template <class Out, class Number>
-OptionValue integer(Out& out, sim::Bounds<Number> bounds) {
+OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {
     return cli::integer([&out](std::uint64_t value) { out = static_cast<Number>(value); },
                         static_cast<std::uint64_t>(bounds.min), static_cast<std::uint64_t>(bounds.max));
 }
@@ -111,7 +111,7 @@ private:
     /// Adds a subcommand of `cluster`. All except `list` take the cluster's name.
     cli::Command addAction(ClusterAction action, const char* name, const char* group, const char* description,
                            const char* examples);
-    OptionValue serverId() { return integer(m_options.server, sim::Bounds<int>{1, NodeId::MaxTraceableId}); }
+    OptionValue serverId() { return integer(m_options.server, simulator::Bounds<int>{1, NodeId::MaxTraceableId}); }
     OptionValue serverIdOrLeader();
     void addEnsembleOptions(cli::Command app, bool includesSimulator);
     void addSettingOptions(cli::Command app);
@@ -195,7 +195,7 @@ cli::Command ArgumentParser::addAction(ClusterAction action, const char* name, c
     app.addOption("--language", "LANGUAGE", "", oneOf(m_options.language, {u"en"_s, u"zh_CN"_s})).group("");
     if (action == ClusterAction::Create || action == ClusterAction::Start)
         app.addOption("--owner", "PID", "If this command starts the cluster, stop it when process PID exits",
-                      integer(m_options.ownerPid, sim::Bounds<qint64>{1, std::numeric_limits<int>::max()}));
+                      integer(m_options.ownerPid, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()}));
     if (action == ClusterAction::Start || action == ClusterAction::Logs)
         app.addOption("SERVER", "", "ID of one server (default: all)", serverId());
     if (action == ClusterAction::Stop || action == ClusterAction::Restart)
@@ -221,9 +221,9 @@ void ArgumentParser::addEnsembleOptions(cli::Command app, bool includesSimulator
     };
     const auto add = [app](const auto&... arguments) { app.addOption(arguments...).group("Ensemble"); };
     add("--servers,--replicas", "N", "Number of voters, 1 to 9 (default: 3)",
-        integer(out.voterCount, sim::bounds::VoterCountRange));
+        integer(out.voterCount, simulator::bounds::VoterCountRange));
     add("--observers", "K", "Number of observers, 0 to 9 (default: 0)",
-        integer(out.observerCount, sim::bounds::ObserverCountRange));
+        integer(out.observerCount, simulator::bounds::ObserverCountRange));
     QStringList protocols{u"zab"_s, u"multipaxos"_s};
     if (includesSimulator) protocols << u"eventual"_s;
     add("--protocol", "PROTOCOL",
@@ -233,14 +233,14 @@ void ArgumentParser::addEnsembleOptions(cli::Command app, bool includesSimulator
     add("--port,--client-port", "P",
         "Client port of server 1; the others use consecutive ports (default: 2181). Local servers talk to each other "
         "on free ports from about P+100",
-        integer(out.clientPort, sim::Bounds<quint16>{1, MaxPort}));
+        integer(out.clientPort, simulator::Bounds<quint16>{1, MaxPort}));
     add("--listen", "ADDRESS",
         "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
         "A non-loopback address gives other computers unauthenticated access",
         storedBy(address, u"an IPv4 address such as 192.168.1.7 or 0.0.0.0"_s));
     if (!includesSimulator) return;
     add("--seed", "N", "Random seed for the simulator (default: 1)",
-        integer(out.seed, sim::Bounds<quint64>{0, std::numeric_limits<quint64>::max()}));
+        integer(out.seed, simulator::Bounds<quint64>{0, std::numeric_limits<quint64>::max()}));
     add("--speed", "X", "Virtual seconds per real second (default: 1, or automatic in the window)",
         storedBy(speed, u"a number from 0.001 to 1000"_s));
 }
@@ -494,7 +494,7 @@ void ArgumentParser::addZnodeActions() {
     };
     const auto addVersion = [&out](cli::Command app) {
         return app.addOption("--if-version", "N", "Fail unless the znode has this data version",
-                             integer(out.version, sim::Bounds<int>{0, std::numeric_limits<int>::max()}));
+                             integer(out.version, simulator::Bounds<int>{0, std::numeric_limits<int>::max()}));
     };
     add(List, "ls", "List the children of a znode",
         "  quorumscope znode ls demo /\n  quorumscope znode ls demo /app -R")
@@ -515,7 +515,7 @@ void ArgumentParser::addZnodeActions() {
         create.addFlag("-s,--sequential", "Append a sequence number to the name", out.isSequential);
     const cli::Option ttl =
         create.addOption("--ttl", "MS", "Delete the znode after it has been unchanged and childless for MS ms",
-                         integer(out.ttlMs, sim::Bounds<qint64>{1, tree::MaxTtlMs}));
+                         integer(out.ttlMs, simulator::Bounds<qint64>{1, tree::MaxTtlMs}));
     create.addFlag("--container", "Delete the znode after its last child", out.isContainer)
         .excludes(sequential)
         .excludes(ttl);

@@ -47,7 +47,7 @@ QString commandHelp() {
         "all, or a comma-separated list of these. LINK is SET->SET or SET<->SET");
 }
 
-StatementReader::StatementReader(sim::SimulatorConfig ensemble, CommandDispatcher& dispatcher)
+StatementReader::StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher)
     : m_ensemble(std::move(ensemble)), m_dispatcher(dispatcher), m_input(STDIN_FILENO) {
     connect(&m_input, &AsyncLineReader::lineRead, this, &StatementReader::enqueue);
     connect(&m_input, &AsyncLineReader::lineTooLong, this,

@@ -19,7 +19,7 @@ class StatementReader : public QObject {
     Q_OBJECT
 public:
     /// `ensemble` describes the running ensemble. `dispatcher` must outlive this object.
-    StatementReader(sim::SimulatorConfig ensemble, CommandDispatcher& dispatcher);
+    StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher);
 
     /// Input is queued until this is called.
     void start();
@@ -59,7 +59,7 @@ private:
     std::optional<Error> play(const QList<qsizetype>& lineCounts);
     void respond(int exitCode, const QString& text);
 
-    const sim::SimulatorConfig m_ensemble;
+    const simulator::SimulatorConfig m_ensemble;
     CommandDispatcher& m_dispatcher;
     AsyncLineReader m_input;
     QQueue<QByteArray> m_lines;

@@ -12,7 +12,7 @@
 #include "engine/invariants/tree_checker.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -191,4 +191,4 @@ std::unique_ptr<Checker> makeAccessControlChecker(CommittedTreePtr tree) {
     return makeChecker<AccessControl>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

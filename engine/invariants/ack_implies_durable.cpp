@@ -3,7 +3,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -74,4 +74,4 @@ std::unique_ptr<Checker> makeAckImpliesDurableChecker(const Membership& membersh
     return makeChecker<AckImpliesDurable>(membership);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

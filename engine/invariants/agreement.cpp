@@ -4,7 +4,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -77,4 +77,4 @@ std::unique_ptr<Checker> makeAgreementChecker() {
     return makeChecker<Agreement>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

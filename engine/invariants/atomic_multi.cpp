@@ -3,7 +3,7 @@
 #include "engine/invariants/replica_digest_comparator.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -38,4 +38,4 @@ std::unique_ptr<Checker> makeAtomicMultiChecker(CommittedTreePtr tree) {
     return makeChecker<AtomicMulti>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

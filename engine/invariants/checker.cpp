@@ -8,7 +8,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/invariants/slot_history.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 std::string txnName(const tree::TxnBody& body) {
     const std::string kind(tree::txnTypeName(body));
@@ -277,4 +277,4 @@ std::uint64_t CheckerSuite::violationCount() const {
     return out;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

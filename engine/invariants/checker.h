@@ -15,7 +15,7 @@
 #include "engine/trace/record/ensemble_settings.h"
 #include "engine/trace/record/event_type_set.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class CommittedTree;
 class DurableLogs;
@@ -129,4 +129,4 @@ private:
     std::uint64_t m_outOfModelSeq = 0;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

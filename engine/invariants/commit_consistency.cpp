@@ -4,7 +4,7 @@
 #include "engine/invariants/history_tree.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -39,4 +39,4 @@ std::unique_ptr<Checker> makeCommitConsistencyChecker() {
     return makeChecker<CommitConsistency>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

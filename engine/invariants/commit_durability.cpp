@@ -6,7 +6,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -70,4 +70,4 @@ std::unique_ptr<Checker> makeCommitDurabilityChecker(const Membership& membershi
     return makeChecker<CommitDurability>(membership);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

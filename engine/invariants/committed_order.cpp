@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::check {
+namespace qs::invariants {
 
 const std::vector<trace::TxnRef>& CommittedOrder::advance(const trace::Record& record, const trace::Tables& tables) {
     m_newlyCommitted.clear();
@@ -24,4 +24,4 @@ const std::vector<trace::TxnRef>& CommittedOrder::advance(const trace::Record& r
     return m_newlyCommitted;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

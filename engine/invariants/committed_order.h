@@ -8,7 +8,7 @@
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class CommittedOrder {
 public:
@@ -27,4 +27,4 @@ private:
     std::vector<trace::TxnRef> m_newlyCommitted;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

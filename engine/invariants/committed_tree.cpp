@@ -7,7 +7,7 @@
 #include "engine/invariants/partition_point.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -330,4 +330,4 @@ void CommittedTree::closeSession(const tree::Txn& txn, const tree::CloseSessionT
         remove(txn, path);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -17,7 +17,7 @@
 #include "engine/zookeeper/tree/content_hash.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class CommittedTree {
 public:
@@ -125,4 +125,4 @@ inline CommittedTreePtr makeCommittedTree(std::int32_t firstSequence = 0) {
     return std::make_shared<CommittedTree>(firstSequence);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -8,7 +8,7 @@
 #include "engine/invariants/tree_checker.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -121,4 +121,4 @@ std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree,
     return makeChecker<ConsistentPrefixReads>(std::move(tree), checksLeaderSyncs);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -2,7 +2,7 @@
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -44,4 +44,4 @@ std::unique_ptr<Checker> makeDurableEpochsChecker() {
     return makeChecker<DurableEpochs>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

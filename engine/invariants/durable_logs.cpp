@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::check {
+namespace qs::invariants {
 
 bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tables) {
     const auto* e = trace::as<trace::Persisted>(record);
@@ -67,4 +67,4 @@ bool DurableLogs::contains(NodeId node, trace::TxnRef txn, const trace::Tables& 
     return txn && find(node, tables.zxid(txn), tables) == txn;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

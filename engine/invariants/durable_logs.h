@@ -8,7 +8,7 @@
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class DurableLogs {
 public:
@@ -49,4 +49,4 @@ private:
     std::uint64_t m_seen = 0;  ///< sequence number of the last relevant record
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

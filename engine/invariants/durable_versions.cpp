@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::check {
+namespace qs::invariants {
 
 DurableVersions::Version DurableVersions::versionOf(trace::TxnRef txn, const trace::Tables& tables) {
     const tree::Txn& content = *tables.txn(txn);
@@ -82,4 +82,4 @@ bool DurableVersions::isOnAnyServer(std::string_view path, Zxid version) const {
     });
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -9,7 +9,7 @@
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class DurableVersions {
 public:
@@ -60,4 +60,4 @@ private:
     std::map<NodeId, DurableServerState> m_servers;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

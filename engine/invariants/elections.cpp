@@ -7,7 +7,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -186,4 +186,4 @@ std::unique_ptr<Checker> makeElectionsChecker(const Membership& membership, cons
     return makeChecker<Elections>(membership, limits);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

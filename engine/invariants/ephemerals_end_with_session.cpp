@@ -6,7 +6,7 @@
 #include "engine/invariants/replica_digest_comparator.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -91,4 +91,4 @@ std::unique_ptr<Checker> makeEphemeralCleanupChecker(CommittedTreePtr tree) {
     return makeChecker<EphemeralsEndWithSession>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -7,7 +7,7 @@
 #include "engine/invariants/read_only_servers.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -68,4 +68,4 @@ std::unique_ptr<Checker> makeEventPermissionChecker(CommittedTreePtr tree) {
     return makeChecker<EventsNeedRead>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

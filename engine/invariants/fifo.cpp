@@ -6,7 +6,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -105,4 +105,4 @@ std::unique_ptr<Checker> makeFifoChecker() {
     return makeChecker<Fifo>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

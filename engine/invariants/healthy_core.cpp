@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::check {
+namespace qs::invariants {
 
 bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
     bool isFault = false;
@@ -110,4 +110,4 @@ NodeSet HealthyCore::nodes() const {
     return {};
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

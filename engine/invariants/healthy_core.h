@@ -8,7 +8,7 @@
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class HealthyCore {
 public:
@@ -56,4 +56,4 @@ private:
     VirtualTime m_quietSince;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -6,7 +6,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -80,4 +80,4 @@ std::unique_ptr<Checker> makeHistoryConsistencyChecker(const Membership& members
     return makeChecker<HistoryConsistency>(membership);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

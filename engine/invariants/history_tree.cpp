@@ -1,6 +1,6 @@
 #include "engine/invariants/history_tree.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 bool isHistoryPrefix(trace::TxnRef a, trace::TxnRef b, const trace::Tables& tables) {
     const Zxid end = tables.zxid(a);
@@ -9,4 +9,4 @@ bool isHistoryPrefix(trace::TxnRef a, trace::TxnRef b, const trace::Tables& tabl
     return a == b;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -4,10 +4,10 @@
 
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 /// Returns true if the history that ends at `a` is a prefix of the one that ends at `b`. Runs in time linear in the
 /// distance between them.
 bool isHistoryPrefix(trace::TxnRef a, trace::TxnRef b, const trace::Tables& tables);
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -4,7 +4,7 @@
 
 #include "engine/zookeeper/tree/content_hash.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 void ConnectionIdentities::update(const trace::Record& record) {
     if (const auto* e = trace::as<trace::Authenticated>(record)) m_hashes[e->connection].push_back(e->identity);
@@ -32,4 +32,4 @@ std::optional<bool> aclPermits(const tree::AclList& acl, tree::AclPermission per
     return byAddress ? std::nullopt : std::optional(false);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

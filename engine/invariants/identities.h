@@ -10,7 +10,7 @@
 #include "engine/trace/record/tables.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 using IdentityHashes = std::vector<std::uint64_t>;  ///< values of tree::identityHash()
 
@@ -34,4 +34,4 @@ inline bool isRestrictedAcl(const tree::AclList& acl) {
     return acl != tree::openAcl() && *acl != *tree::openAcl();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

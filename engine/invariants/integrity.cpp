@@ -3,7 +3,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -40,4 +40,4 @@ std::unique_ptr<Checker> makeIntegrityChecker() {
     return makeChecker<Integrity>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -4,7 +4,7 @@
 #include "engine/invariants/history_tree.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -60,4 +60,4 @@ std::unique_ptr<Checker> makeLeaderCompletenessChecker() {
     return makeChecker<LeaderCompleteness>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

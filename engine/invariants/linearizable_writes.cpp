@@ -9,7 +9,7 @@
 #include "engine/invariants/tree_checker.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -111,4 +111,4 @@ std::unique_ptr<Checker> makeLinearizableWritesChecker(CommittedTreePtr tree) {
     return makeChecker<LinearizableWrites>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -7,7 +7,7 @@
 #include "engine/invariants/history_tree.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -250,4 +250,4 @@ std::unique_ptr<Checker> makeLivenessChecker(const Membership& membership, const
     return makeChecker<Liveness>(membership, limits, id);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

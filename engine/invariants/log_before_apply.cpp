@@ -6,7 +6,7 @@
 #include "engine/invariants/txn_list.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -47,4 +47,4 @@ std::unique_ptr<Checker> makeLogBeforeApplyChecker(const Membership& membership)
     return makeChecker<LogBeforeApply>(membership);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -4,7 +4,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/invariants/durable_logs.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class LogChecker : public Checker {
 public:
@@ -19,4 +19,4 @@ protected:
     std::shared_ptr<DurableLogs> m_disks = std::make_shared<DurableLogs>();
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -7,7 +7,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -83,4 +83,4 @@ std::unique_ptr<Checker> makeMemoryMatchesLogChecker() {
     return makeChecker<MemoryMatchesLog>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

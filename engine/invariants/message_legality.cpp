@@ -9,7 +9,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -277,4 +277,4 @@ std::unique_ptr<Checker> makeMessageLegalityChecker(const Membership& membership
     return makeChecker<MessageLegality>(membership);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

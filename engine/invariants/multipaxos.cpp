@@ -8,7 +8,7 @@
 #include "engine/invariants/slot_history.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -292,4 +292,4 @@ std::vector<std::unique_ptr<Checker>> makeMultiPaxosCheckers(const trace::Ensemb
     return out;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -8,7 +8,7 @@
 #include "engine/invariants/read_only_servers.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -127,4 +127,4 @@ std::unique_ptr<Checker> makeLostEventChecker(CommittedTreePtr tree) {
     return makeChecker<NoEventLost>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

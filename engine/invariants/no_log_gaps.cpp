@@ -2,7 +2,7 @@
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -34,4 +34,4 @@ std::unique_ptr<Checker> makeNoLogGapsChecker() {
     return makeChecker<NoLogGaps>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -8,7 +8,7 @@
 
 #include "engine/trace/record/event_type_set.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class OldestServedZxid {
 public:
@@ -43,4 +43,4 @@ private:
     std::map<NodeId, Node> m_nodes;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-namespace qs::check::opcode {
+namespace qs::invariants::opcode {
 
 inline constexpr std::int32_t Create = 1;
 inline constexpr std::int32_t Delete = 2;
@@ -37,4 +37,4 @@ inline bool isSetWatches(std::int32_t code) {
     return code == SetWatches || code == SetWatches2;
 }
 
-}  // namespace qs::check::opcode
+}  // namespace qs::invariants::opcode

@@ -4,7 +4,7 @@
 #include <map>
 #include <optional>
 
-namespace qs::check {
+namespace qs::invariants {
 
 /// Removes and returns the first value that was inserted with `key`, or returns nullopt if there is none.
 template <class Key, class Call>
@@ -14,4 +14,4 @@ std::optional<Call> takeOldest(std::multimap<Key, Call>& calls, const Key& key) 
     return std::move(calls.extract(oldest).mapped());
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-namespace qs::check {
+namespace qs::invariants {
 
 /// Returns the first index below `count` for which isBefore(index) is false, or `count` if there is none. isBefore()
 /// must also be false for all later indices.
@@ -21,4 +21,4 @@ std::size_t partitionPoint(std::size_t count, Predicate isBefore) {
     return low;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -8,7 +8,7 @@
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class PaxosAcceptorStates {
 public:
@@ -61,4 +61,4 @@ private:
     std::map<NodeId, Acceptor> m_acceptors;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -2,7 +2,7 @@
 #include "engine/invariants/paxos_acceptor_states.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -143,4 +143,4 @@ std::unique_ptr<Checker> makeStateLossChecker(const PaxosRules& rules) {
     return makeChecker<LostStateReported>(rules);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -3,7 +3,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -117,4 +117,4 @@ std::unique_ptr<Checker> makeLearnerSafetyChecker(const PaxosRules& rules) {
     return makeChecker<LearnerSafety>(rules);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -6,7 +6,7 @@
 #include "engine/invariants/paxos_acceptor_states.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -175,4 +175,4 @@ std::unique_ptr<Checker> makeSoleProposerProgressChecker(const trace::EnsembleSe
     return makeChecker<SoleProposerProgress>(settings);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

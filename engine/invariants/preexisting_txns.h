@@ -5,7 +5,7 @@
 #include "engine/base/membership.h"
 #include "engine/trace/record/event_type_set.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class PreexistingTxns {
 public:
@@ -30,4 +30,4 @@ private:
     NodeSet m_reading;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

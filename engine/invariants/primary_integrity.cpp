@@ -4,7 +4,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -86,4 +86,4 @@ std::unique_ptr<Checker> makePrimaryIntegrityChecker() {
     return makeChecker<PrimaryIntegrity>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

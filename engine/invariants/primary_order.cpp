@@ -3,7 +3,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -76,4 +76,4 @@ std::unique_ptr<Checker> makeGlobalPrimaryOrderChecker() {
     return makeChecker<GlobalPrimaryOrder>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

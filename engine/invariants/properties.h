@@ -6,7 +6,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/invariants/committed_tree.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 /// Z-01: at most one leader is ever established for an epoch.
 std::unique_ptr<Checker> makeSingleLeaderPerEpochChecker();
@@ -152,4 +152,4 @@ std::unique_ptr<Checker> makeReadWriteQuorumsChecker(const trace::EnsembleSettin
 /// with siblings enabled, a version is retained until a client that has read it overwrites it.
 std::unique_ptr<Checker> makeNoLostUpdatesChecker(const trace::EnsembleSettings& settings);
 
-}  // namespace qs::check
+}  // namespace qs::invariants

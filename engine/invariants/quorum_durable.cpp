@@ -4,7 +4,7 @@
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/zookeeper/config/server_list.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -75,4 +75,4 @@ std::unique_ptr<Checker> makeQuorumDurabilityChecker(const Membership& membershi
     return makeChecker<CommitIsQuorumDurable>(membership);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <map>
 
-namespace qs::check {
+namespace qs::invariants {
 
 template <class Number>
 class RangeSet {
@@ -34,4 +34,4 @@ private:
     std::map<Number, Number> m_ranges;  ///< half-open ranges, from begin to end
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -4,7 +4,7 @@
 
 #include "engine/trace/record/event_type_set.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class ReadOnlyServers {
 public:
@@ -22,4 +22,4 @@ private:
     NodeSet m_nodes;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -7,7 +7,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -207,4 +207,4 @@ RegisterHistory::Verdict RegisterHistory::verify(const SearchBudget& budget) con
     return out;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

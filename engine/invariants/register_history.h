@@ -12,7 +12,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 /// One operation on a register. A register behaves like a znode: it may be absent, and its version starts at 0 and
 /// increases by 1 with each set.
@@ -56,4 +56,4 @@ private:
     std::map<std::string, std::vector<RegisterOp>> m_ops;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

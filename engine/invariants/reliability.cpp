@@ -8,7 +8,7 @@
 #include "engine/invariants/read_only_servers.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::unique_ptr<Checker> makeReliabilityChecker(CommittedTreePtr tree) {
     return makeChecker<Reliability>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -1,6 +1,6 @@
 #include "engine/invariants/replica_digest_comparator.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 ReplicaDigestComparator::Comparison ReplicaDigestComparator::update(const trace::Record& record,
                                                                     const trace::Tables& tables,
@@ -16,4 +16,4 @@ ReplicaDigestComparator::Comparison ReplicaDigestComparator::update(const trace:
     return diverged ? Comparison::Diverged : Comparison::Same;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

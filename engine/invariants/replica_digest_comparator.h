@@ -6,7 +6,7 @@
 
 #include "engine/invariants/committed_tree.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class ReplicaDigestComparator {
 public:
@@ -27,4 +27,4 @@ private:
     std::map<NodeId, bool> m_diverged;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -7,7 +7,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -81,4 +81,4 @@ std::unique_ptr<Checker> makeSequentialNamesChecker(CommittedTreePtr tree) {
     return makeChecker<SequentialNames>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

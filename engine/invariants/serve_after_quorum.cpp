@@ -5,7 +5,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/trace/record/membership_tracker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -55,4 +55,4 @@ std::unique_ptr<Checker> makeServeAfterQuorumChecker(const Membership& membershi
     return makeChecker<ServeAfterQuorum>(membership);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

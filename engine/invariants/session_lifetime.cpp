@@ -5,7 +5,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/invariants/range_set.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -49,4 +49,4 @@ std::unique_ptr<Checker> makeSessionLifetimeChecker() {
     return makeChecker<SessionLifetime>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

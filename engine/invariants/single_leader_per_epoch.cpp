@@ -3,7 +3,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -33,4 +33,4 @@ std::unique_ptr<Checker> makeSingleLeaderPerEpochChecker() {
     return makeChecker<SingleLeaderPerEpoch>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -4,7 +4,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -62,4 +62,4 @@ std::unique_ptr<Checker> makeSingleSystemImageChecker() {
     return makeChecker<SingleSystemImage>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

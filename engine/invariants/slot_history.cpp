@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::check {
+namespace qs::invariants {
 
 void SlotHistory::advance(const trace::Record& record) {
     if (record.seq <= m_seenSeq) return;
@@ -67,4 +67,4 @@ std::size_t SlotHistory::voteCountOf(NodeId node, std::uint64_t first, Ballot ba
     return out;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

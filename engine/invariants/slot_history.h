@@ -8,7 +8,7 @@
 #include "engine/base/persistent_map.h"
 #include "engine/trace/record/event_type_set.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class SlotHistory {
 public:
@@ -52,4 +52,4 @@ private:
     std::map<NodeId, Ballot> m_promises;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -11,7 +11,7 @@
 #include "engine/invariants/properties.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -381,4 +381,4 @@ std::unique_ptr<Checker> makeReadWriteQuorumsChecker(const trace::EnsembleSettin
     return makeChecker<ReadWriteQuorums>(settings);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

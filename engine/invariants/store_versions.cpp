@@ -6,7 +6,7 @@
 #include "engine/invariants/healthy_core.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -151,4 +151,4 @@ std::unique_ptr<Checker> makeConvergenceChecker(const trace::EnsembleSettings& s
     return makeChecker<Convergence>(settings);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -5,7 +5,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/invariants/committed_tree.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class TreeChecker : public Checker {
 public:
@@ -43,4 +43,4 @@ private:
     std::size_t m_next = 0;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -5,7 +5,7 @@
 
 #include "engine/base/check.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 TxnList TxnList::historyOf(trace::TxnRef end, const trace::Tables& tables) {
     std::vector<std::pair<std::uint32_t, std::uint32_t>> ranges;  // first and last number of each range, newest first
@@ -48,4 +48,4 @@ std::size_t TxnList::find(trace::TxnRef txn) const {
     return index < m_size && (*this)[index] == txn ? index : m_size;
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

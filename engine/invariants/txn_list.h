@@ -9,7 +9,7 @@
 #include "engine/invariants/range_set.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class TxnList {
 public:
@@ -53,4 +53,4 @@ private:
     RangeSet<std::uint32_t> m_indices;  ///< by TxnRef::index
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

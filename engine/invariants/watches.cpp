@@ -7,7 +7,7 @@
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 using tree::WatchEventType;
 
@@ -311,4 +311,4 @@ std::unique_ptr<Checker> makeSpuriousEventChecker() {
     return makeChecker<NoEventWithoutCause>();
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -13,7 +13,7 @@
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 class WatchTracker {
 public:
@@ -76,4 +76,4 @@ private:
     NodeSet m_recovered;  ///< the nodes that have loaded their disk at least once
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -3,7 +3,7 @@
 #include "engine/invariants/replica_digest_comparator.h"
 #include "engine/invariants/tree_checker.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -46,4 +46,4 @@ std::unique_ptr<Checker> makeZnodeVersionsChecker(CommittedTreePtr tree) {
     return makeChecker<ZnodeVersions>(std::move(tree));
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

@@ -3,7 +3,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 namespace {
 
@@ -66,4 +66,4 @@ std::unique_ptr<Checker> makeZxidDisciplineChecker(std::uint32_t startCounter) {
     return makeChecker<ZxidDiscipline>(startCounter);
 }
 
-}  // namespace qs::check
+}  // namespace qs::invariants

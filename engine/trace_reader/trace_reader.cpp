@@ -7,7 +7,9 @@
 #include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/stream/stream_writer.h"
 
-namespace qs::trace {
+namespace qs::trace_reader {
+
+using namespace trace;
 
 bool isTraceStream(std::string_view start) {
     return start.starts_with(StreamMagic);
@@ -29,7 +31,7 @@ Result<Recording> openRecording(const std::vector<RecordingFilePtr>& files) {
     const auto start = files.back()->read(0, MaxRecordingHeaderBytes);
     const auto header = start ? decodeTraceHeader(*start) : start.error();
     if (!header) return header.error();
-    return Recording::open(files, check::CheckerSuite(header->settings).statuses());
+    return Recording::open(files, invariants::CheckerSuite(header->settings).statuses());
 }
 
 Result<Recording> convertTraceStream(std::string_view stream, const std::function<bool()>& isCanceled) {
@@ -41,7 +43,7 @@ Result<Recording> convertTraceStream(std::string_view stream, const std::functio
     Recording converted(
         {reader.settings()}, [&files] { return files.emplace_back(makeMemoryFile()); }, UINT64_MAX);
     Recorder recorder(converted);
-    check::CheckerSuite suite(reader.settings());
+    invariants::CheckerSuite suite(reader.settings());
     Tables tables;
     tables.setPaxosRoles(reader.settings().paxosRules);
     std::optional<Error> problem;
@@ -69,4 +71,4 @@ Result<Recording> convertTraceStream(std::string_view stream, const std::functio
     return out;
 }
 
-}  // namespace qs::trace
+}  // namespace qs::trace_reader

@@ -10,7 +10,7 @@ using namespace qs;
 namespace {
 
 /// Creates the znodes numbered from `from` up to but excluding `to`, one at a time.
-void create(sim::Simulator& simulator, int from, int to) {
+void create(simulator::Simulator& simulator, int from, int to) {
     for (int i = from; i < to; ++i) {
         const auto command = command::parse("client c: create /n" + std::to_string(i) + " data").value();
         if (!simulator.execute(command, trace::CommandSource::Campaign).ok()) qFatal("command rejected");
@@ -20,9 +20,9 @@ void create(sim::Simulator& simulator, int from, int to) {
     }
 }
 
-std::uint64_t allocationsPerCopy(const sim::Simulator& simulator) {
+std::uint64_t allocationsPerCopy(const simulator::Simulator& simulator) {
     const auto before = test::allocated;
-    const sim::Simulator copy(simulator);
+    const simulator::Simulator copy(simulator);
     return (test::allocated - before).blocks;
 }
 
@@ -32,7 +32,7 @@ class BenchCheckpoint : public QObject {
     Q_OBJECT
 private slots:
     void checkpointCostDoesNotGrowWithRunLength() {
-        sim::Simulator simulator(sim::SimulatorConfig{});
+        simulator::Simulator simulator(simulator::SimulatorConfig{});
         simulator.runUntil(VirtualTime::ofMs(3000));
         if (!simulator.execute(command::parse("client c at all").value(), trace::CommandSource::Campaign).ok())
             qFatal("command rejected");

@@ -88,8 +88,8 @@ public:
     VirtualTime now() const { return m_simulator.now(); }
 
 private:
-    static sim::SimulatorConfig makeConfig(std::uint64_t seed) {
-        sim::SimulatorConfig c;
+    static simulator::SimulatorConfig makeConfig(std::uint64_t seed) {
+        simulator::SimulatorConfig c;
         c.seed = seed;
         return c;
     }
@@ -102,8 +102,7 @@ private:
         m_repairAt = m_simulator.now() + FaultDuration;
         const Membership& membership = m_simulator.membership();
         const bool isDiskFault = m_rng.withProbability(1, 3);
-        m_faults +=
-            execute(isDiskFault ? campaign::drawDiskFault(membership, m_rng) : campaign::drawFault(membership, m_rng));
+        m_faults += execute(isDiskFault ? fuzz::drawDiskFault(membership, m_rng) : fuzz::drawFault(membership, m_rng));
     }
     void repair() {
         m_repairAt = VirtualTime::never();
@@ -121,8 +120,8 @@ private:
     }
 
     Rng m_rng;
-    sim::Simulator m_simulator;
-    std::optional<check::CheckerSuite> m_suite;
+    simulator::Simulator m_simulator;
+    std::optional<invariants::CheckerSuite> m_suite;
     std::map<std::string, bool> m_created;
     std::uint64_t m_operations = 0;
     std::uint64_t m_records = 0;
@@ -161,16 +160,16 @@ BENCHMARK_CAPTURE(loadAndFaults, all_checks_on, true)->Unit(benchmark::kMillisec
 
 // --- Checkpoints and memory ----------------------------------------------------------------------------------------
 
-sim::Simulator settled(int voters) {
-    sim::SimulatorConfig c;
+simulator::Simulator settled(int voters) {
+    simulator::SimulatorConfig c;
     c.voterCount = voters;
-    sim::Simulator simulator(c);
+    simulator::Simulator simulator(c);
     simulator.runUntil(VirtualTime::ofMs(3000));
     return simulator;
 }
 
 void checkpoint(benchmark::State& state) {
-    sim::Simulator simulator = settled(5);
+    simulator::Simulator simulator = settled(5);
     const auto execute = [&](const std::string& text) {
         (void)simulator.execute(command::parse(text).value(), trace::CommandSource::Campaign).ok();
     };
@@ -182,7 +181,7 @@ void checkpoint(benchmark::State& state) {
     if (simulator.treeOf(simulator.leader())->size() < 1000) state.SkipWithError("the znodes were not created");
     (void)simulator.takeBatch();
     for (auto _ : state) {
-        sim::Simulator copy(simulator);
+        simulator::Simulator copy(simulator);
         benchmark::DoNotOptimize(copy);
     }
 }
@@ -194,7 +193,7 @@ void idleEnsemble(benchmark::State& state) {
     double each = 0;
     for (auto _ : state) {
         const std::size_t before = allocated;
-        std::vector<sim::Simulator> simulators;
+        std::vector<simulator::Simulator> simulators;
         for (std::size_t i = 0; i < Count; ++i) {
             simulators.push_back(settled(3));
             simulators.back().runUntil(VirtualTime::ofMs(10000));

@@ -54,7 +54,7 @@ std::string withChecksums(std::string_view pieces) {
     while (pieces.size() > 2) {
         const std::size_t length = 256U * static_cast<unsigned char>(pieces[0]) + static_cast<unsigned char>(pieces[1]);
         const std::string_view piece = pieces.substr(2, std::max<std::size_t>(length, 1));
-        out += machine::encodeRecordBatch(piece);
+        out += protocols::encodeRecordBatch(piece);
         pieces.remove_prefix(2 + piece.size());
     }
     return out;

@@ -38,7 +38,7 @@ void readWindow(trace::Recording& recording, std::size_t first) {
 }  // namespace
 
 void fuzz::run(std::string_view bytes) {
-    static const auto checkers = check::initialStatuses(Protocol::Zab);
+    static const auto checkers = invariants::initialStatuses(Protocol::Zab);
     auto opened = trace::Recording::open({trace::makeMemoryFile(std::string(bytes))}, checkers);
     if (!opened) return checkError(opened.error());
     trace::Recording recording = std::move(opened).value();

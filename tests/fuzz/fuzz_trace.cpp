@@ -30,7 +30,7 @@ void fuzz::run(std::string_view stream) {
     std::string once;
     const auto error = copy(stream, once);
     std::ostringstream words;
-    const auto sameError = campaign::printTrace(stream, false, words);
+    const auto sameError = cli::printTrace(stream, false, words);
     QS_CHECK(error.has_value() == sameError.has_value());
     if (error) {
         QS_CHECK(error->location.english.starts_with("byte ") && error->message() == sameError->message());
@@ -38,6 +38,6 @@ void fuzz::run(std::string_view stream) {
     }
     std::string twice;
     QS_CHECK(!copy(once, twice) && once == twice);
-    QS_CHECK(!campaign::printTrace(stream, true, words));
-    QS_CHECK(campaign::checkTrace(stream).ok());
+    QS_CHECK(!cli::printTrace(stream, true, words));
+    QS_CHECK(cli::checkTrace(stream).ok());
 }

@@ -126,7 +126,7 @@ void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
 /// Adds Multi-Paxos frames and files, both as they are and as pieces without their checksums.
 void addMultiPaxos(Corpus& corpus) {
     using namespace multipaxos;
-    const auto pieceOf = [](std::string_view write) { return piece(0, machine::decodeRecordBatch(write)).substr(1); };
+    const auto pieceOf = [](std::string_view write) { return piece(0, protocols::decodeRecordBatch(write)).substr(1); };
     const DurableState state = samples::withVotes();
     for (const Message& message : samples::messages()) {
         corpus.add('\0' + std::string(WireMagic) + encodeFrame(Hello{samples::One, "voters 1"}) + encodeFrame(message));

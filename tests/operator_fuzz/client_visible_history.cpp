@@ -5,7 +5,7 @@
 #include "engine/base/format.h"
 #include "tests/operator_fuzz/synthetic_data_dir.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 void ClientVisibleHistory::reportViolation(OperatorInvariant invariant, const std::string& message) {
     if (m_violated ||
@@ -101,4 +101,4 @@ void ClientVisibleHistory::observe(const FileServer& s, const trace::EmittedEven
     }
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

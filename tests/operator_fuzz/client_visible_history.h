@@ -7,7 +7,7 @@
 
 #include "tests/operator_fuzz/file_server.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// The invariants that the operator fuzzer checks, in the same order as OperatorInvariants.
 enum class OperatorInvariant : std::uint8_t {
@@ -91,4 +91,4 @@ private:
     std::string m_violationMessage;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

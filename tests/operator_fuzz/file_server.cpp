@@ -14,7 +14,7 @@
 #include "engine/server/storage/memory_files.h"
 #include "engine/server/wire/peer_packets.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace fs = std::filesystem;
 
@@ -27,7 +27,7 @@ constexpr std::int32_t SessionTimeoutMs = 600'000;  ///< Long enough that no ses
 constexpr std::int64_t MaxWriteMs = 15;
 
 /// A file system that records which directories have been synced.
-struct RecordingFileSystem : host::FileSystem {
+struct RecordingFileSystem : server::FileSystem {
     std::error_code syncDirectory(const fs::path& directory) override {
         synced.insert(directory);
         return {};
@@ -50,10 +50,10 @@ struct FileServer::Process {
     /// The election connections, together with the objects that must outlive them.
     struct Election {
         wire::SenderInfo speaker;
-        host::PeerAddressBook members;
-        std::unique_ptr<host::Transport> port;
-        host::LinkFaults faults = {};  ///< Always empty, because PeerNetwork injects the faults.
-        std::unique_ptr<host::ElectionConnectionManager> links = {};
+        server::PeerAddressBook members;
+        std::unique_ptr<server::Transport> port;
+        server::LinkFaults faults = {};  ///< Always empty, because PeerNetwork injects the faults.
+        std::unique_ptr<server::ElectionConnectionManager> links = {};
     };
 
     /// Executes the first `count` file operations.
@@ -67,15 +67,15 @@ struct FileServer::Process {
 
     Mode mode;
     config::ZooConfig config;
-    host::DataDirectory files;
+    server::DataDirectory files;
     storage::Store store;
     std::size_t sinceSnapshot = 0;
-    node::Replica replica;
-    host::ReplicaTimers timers;
+    replica::Replica replica;
+    server::ReplicaTimers timers;
     bool isExiting = false;  ///< If true, the replica receives no more inputs.
     std::vector<zab::Persist> pendingWrites = {};
     bool isWriteScheduled = false;
-    machine::Outbox<zab::PeerMessage> outbox = {};
+    protocols::Outbox<zab::PeerMessage> outbox = {};
     Client client = {};
     std::optional<Election> election = {};  ///< Empty for a standalone server.
 };
@@ -141,18 +141,18 @@ std::string FileServer::configText(Mode mode) const {
 
 Result<config::ZooConfig> FileServer::readConfig(Mode mode) const {
     const std::string file = (m_folder / (mode == Mode::Standalone ? "alone.cfg" : "zoo.cfg")).string();
-    const auto readText = [](const std::string& path) -> Result<std::string> { return host::readFileOrEmpty(path); };
-    return config::parseZooConfig(host::readFileOrEmpty(file), file, readText);
+    const auto readText = [](const std::string& path) -> Result<std::string> { return server::readFileOrEmpty(path); };
+    return config::parseZooConfig(server::readFileOrEmpty(file), file, readText);
 }
 
 void FileServer::setConfigVersion(Zxid version) {
     const config::ZooConfig config = readConfig(Mode::Member).value();
     const auto active =
         std::make_shared<const zab::Ensemble>(zab::Ensemble(config.ensemble).withVersion(version.value));
-    QS_CHECK(host::saveEnsemble(config, m_id, {active, nullptr}).empty());
+    QS_CHECK(server::saveEnsemble(config, m_id, {active, nullptr}).empty());
 }
 
-/// Creating a directory in place of the temporary file makes host::replaceFile() fail, even for root.
+/// Creating a directory in place of the temporary file makes server::replaceFile() fail, even for root.
 void FileServer::makeConfigReadOnly() {
     fs::create_directory(m_folder / "zoo.cfg.tmp");
 }
@@ -171,10 +171,10 @@ void FileServer::saveConfiguration(const zab::EnsembleChanged& ensemble) {
     p.election->links->updateEnsemble(ensemble.activeEnsemble);
     m_observer.onConfiguration(*this, *ensemble.activeEnsemble);
     if (ensemble.proposedEnsemble) m_observer.onConfiguration(*this, *ensemble.proposedEnsemble);
-    const std::string problem = host::saveEnsemble(p.config, m_id, ensemble);
-    QS_CHECK(host::saveConfigVersions(p.config, ensemble).empty());
+    const std::string problem = server::saveEnsemble(p.config, m_id, ensemble);
+    QS_CHECK(server::saveConfigVersions(p.config, ensemble).empty());
     if (problem.empty()) return;
-    if (!host::saveEnsembleFallback(p.config, *ensemble.activeEnsemble).empty()) return exitAfterStep(false);
+    if (!server::saveEnsembleFallback(p.config, *ensemble.activeEnsemble).empty()) return exitAfterStep(false);
     m_observer.onConfigSavedInDataDir(*this);
 }
 
@@ -192,24 +192,24 @@ std::string FileServer::tryStart(Mode mode) {
     if (!config) return config.error().message();
     if (!fs::exists(dataDirectory())) m_diskEntryIsSynced = false;
     RecordingFileSystem fileSystem;
-    auto opened = host::openDataDirectory(*config, {}, fileSystem);
+    auto opened = server::openDataDirectory(*config, {}, fileSystem);
     if (fileSystem.synced.contains(fs::absolute(m_folder / "data"))) m_diskEntryIsSynced = true;
     if (!opened) return opened.error().message();
     if (m_fallbackConfigIsReadOnly) fs::create_directory(dataDirectory() / "zoo.cfg.kept.tmp");
 
-    node::ReplicaConfig replica =
-        host::makeReplicaConfig(*config, standalone ? NodeId{1} : m_id, WallMs,
-                                standalone ? 0 : m_scheduler.rng().next(), trace::TraceLevel::Full);
+    replica::ReplicaConfig replica =
+        server::makeReplicaConfig(*config, standalone ? NodeId{1} : m_id, WallMs,
+                                  standalone ? 0 : m_scheduler.rng().next(), trace::TraceLevel::Full);
     replica.acceptsClientReconfig = true;  // As on a server that is not traced.
     replica.peer.commitLogCount = m_settings.commitLogCount;
     replica.peer.maxNotificationInterval = VoteInterval;
     const storage::HistoryLimit keep =
         mode == Mode::WholeLog ? storage::HistoryLimit{} : storage::HistoryLimit{m_settings.commitLogCount};
-    host::DataDirectory files = std::move(opened).value();
-    auto recovered = host::recoverStateFromDisk(*config, files, keep);
+    server::DataDirectory files = std::move(opened).value();
+    auto recovered = server::recoverStateFromDisk(*config, files, keep);
     if (!recovered) return recovered.error().message();
     storage::RecoveryResult found = std::move(recovered).value();
-    if (std::string problem = host::prepareDiskForWriting(*config, files, found); !problem.empty()) return problem;
+    if (std::string problem = server::prepareDiskForWriting(*config, files, found); !problem.empty()) return problem;
 
     const auto wakeAt = [this](TimerKind kind, VirtualTime time) {
         scheduleAfter(time - m_scheduler.now(), [this, kind] {
@@ -217,9 +217,10 @@ std::string FileServer::tryStart(Mode mode) {
         });
     };
     m_process.reset(new Process{mode, *config, std::move(files), std::move(found.store), found.txnsSinceSnapshot,
-                                node::Replica(replica, found.state, m_scheduler.now()), host::ReplicaTimers(wakeAt)});
+                                replica::Replica(replica, found.state, m_scheduler.now()),
+                                server::ReplicaTimers(wakeAt)});
     if (!standalone) openElectionPort(replica.peer.ensemble);
-    node::Effects effects;
+    replica::Effects effects;
     m_process->replica.start(effects);
     execute(effects);
     return {};
@@ -230,12 +231,12 @@ void FileServer::openElectionPort(const zab::EnsemblePtr& ensemble) {
     config::ServerList list = m_process->config.ensemble;
     list.servers.emplace(m_id, serverLineFor(m_id, false));
     m_process->election = Process::Election{
-        {m_id, ensemble->text}, host::PeerAddressBook(m_id, list), m_network.createElectionTransport(m_id)};
+        {m_id, ensemble->text}, server::PeerAddressBook(m_id, list), m_network.createElectionTransport(m_id)};
     Process::Election& e = *m_process->election;
     const zab::EnsemblePtr& proposed = peer().core().proposedEnsemble();
     e.members.update(peer().core().ensemble()->serverList, proposed ? &proposed->serverList : nullptr);
     if (proposed) m_observer.onConfiguration(*this, *proposed);
-    host::ElectionConnectionManager::Callbacks reports;
+    server::ElectionConnectionManager::Callbacks reports;
     reports.onVoteReceived = [this](NodeId from, const codec::ElectionNotification& n) {
         if (const auto vote = wire::decodeVote(n)) handleInput(zab::Input{zab::Received{from, 0, *vote}});
     };
@@ -244,8 +245,8 @@ void FileServer::openElectionPort(const zab::EnsemblePtr& ensemble) {
     reports.onVoteSent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
     reports.onVoteReleased = [](std::uint64_t) {};
     reports.onVoteDropped = [](std::uint64_t, trace::DropReason) {};
-    e.links = std::make_unique<host::ElectionConnectionManager>(*e.port, m_process->config, e.speaker, e.members,
-                                                                e.faults, reports);
+    e.links = std::make_unique<server::ElectionConnectionManager>(*e.port, m_process->config, e.speaker, e.members,
+                                                                  e.faults, reports);
     QS_CHECK(e.links->listen().empty());
 }
 
@@ -255,14 +256,14 @@ void FileServer::scheduleAfter(VirtualTime delay, std::function<void()> task) {
     });
 }
 
-void FileServer::handleInput(const node::Input& input) {
+void FileServer::handleInput(const replica::Input& input) {
     if (!m_process || m_process->isExiting) return;
-    node::Effects effects;
+    replica::Effects effects;
     m_process->replica.step(input, m_scheduler.now(), effects);
     execute(effects);
 }
 
-void FileServer::execute(node::Effects& effects) {
+void FileServer::execute(replica::Effects& effects) {
     Process& p = *m_process;
     const auto handlers = overload{
         [&](zab::Send& e) { p.outbox.send(std::move(e), [this](const zab::Send& message) { transmit(message); }); },
@@ -282,12 +283,12 @@ void FileServer::execute(node::Effects& effects) {
         [&](const zab::Emit& e) { m_observer.onEvent(*this, e.event); },
         [&](const zab::RestartReplica&) { exitAfterStep(true); },
         [&](const zab::EnsembleChanged& e) { saveConfiguration(e); },
-        [](const node::MultiPaxosEffect auto&) { QS_CHECK(false); },
-        [&](const node::ClientSend& e) { onReply(e.bytes); },
-        [&](const node::ClientClose&) { p.client = {}; },
-        [](const node::EnvironmentRequest&) {},
+        [](const replica::MultiPaxosEffect auto&) { QS_CHECK(false); },
+        [&](const replica::ClientSend& e) { onReply(e.bytes); },
+        [&](const replica::ClientClose&) { p.client = {}; },
+        [](const replica::EnvironmentRequest&) {},
     };
-    for (node::Effect& effect : effects)
+    for (replica::Effect& effect : effects)
         std::visit(handlers, effect);
     scheduleWrite();
 }
@@ -369,7 +370,7 @@ void FileServer::losePendingSteps() {
     const std::vector<std::string> names = m_process->files.fileNames().value();
     for (const std::string& name : names) {
         model.execute(storage::Create{name});
-        model.overwrite(name, host::readFileOrEmpty(dataDirectory() / name));
+        model.overwrite(name, server::readFileOrEmpty(dataDirectory() / name));
     }
     model.execute(storage::SyncDirectory{});
     for (std::size_t i = 0; i < done; ++i)
@@ -394,15 +395,15 @@ void FileServer::send(const codec::Request& request, const std::string& createdP
     Process::Client& client = m_process->client;
     if (!client.connection) {
         client.connection = ConnectionId{++m_lastClient};
-        handleInput(node::ClientOpened{client.connection});
+        handleInput(replica::ClientOpened{client.connection});
         codec::ConnectRequest hello;
         hello.timeoutMs = SessionTimeoutMs;
-        handleInput(node::ClientReceived{client.connection, codec::encodeConnectRequest(hello)});
+        handleInput(replica::ClientReceived{client.connection, codec::encodeConnectRequest(hello)});
     }
     if (!client.connection) return;  // The server is not serving and has closed the connection.
     const std::int32_t xid = ++client.lastXid;
     if (!createdPath.empty()) client.createdPaths[xid] = createdPath;
-    handleInput(node::ClientReceived{client.connection, codec::encodeRequest(xid, request)});
+    handleInput(replica::ClientReceived{client.connection, codec::encodeRequest(xid, request)});
 }
 
 void FileServer::onReply(const std::string& bytes) {
@@ -417,4 +418,4 @@ void FileServer::onReply(const std::string& bytes) {
     }
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

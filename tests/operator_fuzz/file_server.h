@@ -14,7 +14,7 @@
 #include "engine/zookeeper/config/zoo_config.h"
 #include "tests/operator_fuzz/peer_network.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class FileServer {
 public:
@@ -81,7 +81,7 @@ public:
     /// Controls whether saving the configuration in the data directory fails.
     void setFallbackConfigReadOnly(bool readOnly);
     /// Passes an input to the replica, unless the server is down.
-    void handleInput(const node::Input& input);
+    void handleInput(const replica::Input& input);
     /// Sends a request from the server's client, unless the server is down. `createdPath` names the persistent znode
     /// that the request creates, if any.
     void send(const codec::Request& request, const std::string& createdPath = {});
@@ -94,7 +94,7 @@ private:
     /// Schedules a task that is dropped if the current process ends first.
     void scheduleAfter(VirtualTime delay, std::function<void()> task);
     void openElectionPort(const zab::EnsemblePtr& ensemble);
-    void execute(node::Effects& effects);
+    void execute(replica::Effects& effects);
     void transmit(const zab::Send& message);
     void onReply(const std::string& bytes);
     void saveConfiguration(const zab::EnsembleChanged& ensemble);
@@ -118,4 +118,4 @@ private:
     std::unique_ptr<Process> m_process;  ///< Null while the server is down.
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -15,7 +15,7 @@
 
 namespace {
 
-using namespace qs::campaign;
+using namespace qs::fuzz;
 
 constexpr const char* Usage = R"(usage: operator_fuzz [OPTION...]
   --seeds A..B   Run this range of seeds (default: 1..20).

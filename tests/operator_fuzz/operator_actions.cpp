@@ -10,7 +10,7 @@
 #include "engine/zookeeper/codec/txn_log.h"
 #include "tests/operator_fuzz/synthetic_data_dir.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace fs = std::filesystem;
 
@@ -145,7 +145,7 @@ void OperatorActions::runStandalone() {
 bool OperatorActions::othersHaveEnsembleId(NodeId id) {
     return std::ranges::all_of(m_cluster.servers(), [id](const auto& each) {
         return each.first == id ||
-               host::readFileOrEmpty(each.second.dataDirectory() / storage::EnsembleIdName).ends_with(" 1");
+               server::readFileOrEmpty(each.second.dataDirectory() / storage::EnsembleIdName).ends_with(" 1");
     });
 }
 
@@ -348,12 +348,12 @@ Result<HistoryEnd> endOf(const fs::path& disk, const std::string& without, const
     config.dataDir = scratch.string();
     fs::remove_all(scratch);
     fs::create_directory(scratch);
-    fs::copy(disk, host::versionDirectory(config.dataDir), fs::copy_options::recursive);
-    if (!without.empty()) fs::remove(host::versionDirectory(config.dataDir) / without);
-    auto files = host::openDataDirectory(config, {});
+    fs::copy(disk, server::versionDirectory(config.dataDir), fs::copy_options::recursive);
+    if (!without.empty()) fs::remove(server::versionDirectory(config.dataDir) / without);
+    auto files = server::openDataDirectory(config, {});
     if (!files) return files.error();
-    host::DataDirectory directory = std::move(files).value();
-    const auto found = host::recoverStateFromDisk(config, directory, {});
+    server::DataDirectory directory = std::move(files).value();
+    const auto found = server::recoverStateFromDisk(config, directory, {});
     if (!found) return found.error();
     const zab::History& history = found->state.history;
     tree::Tree tree = history.baseSnapshot().tree;
@@ -365,7 +365,7 @@ Result<HistoryEnd> endOf(const fs::path& disk, const std::string& without, const
 /// Returns true if the log identifies the preceding transaction. After a crash or a power failure, a new log may have a
 /// missing or partial header.
 bool namesPreviousTxn(const fs::path& log) {
-    const std::string bytes = host::readFileOrEmpty(log);
+    const std::string bytes = server::readFileOrEmpty(log);
     const auto content = codec::readLog(bytes, true);
     return !content || !content->records.empty() ||
            (content->validBytes > 0 && bytes[codec::LogHeaderBytes - 1] != '\0');
@@ -556,4 +556,4 @@ void OperatorActions::onLeaderSynchronizing(NodeId leader) {
     });
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

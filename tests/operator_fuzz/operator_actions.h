@@ -4,7 +4,7 @@
 
 #include "tests/operator_fuzz/operator_fuzz_cluster.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class OperatorActions {
 public:
@@ -72,4 +72,4 @@ private:
     int m_foreignDisks = 0;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

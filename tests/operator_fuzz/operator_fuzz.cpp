@@ -1,6 +1,6 @@
 #include "tests/operator_fuzz/operator_fuzz.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -37,4 +37,4 @@ OperatorFuzzResult runOperatorFuzz(const OperatorFuzzOptions& options) {
     return out;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

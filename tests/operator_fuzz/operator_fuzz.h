@@ -10,7 +10,7 @@
 
 #include "tests/operator_fuzz/client_visible_history.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// The operator actions and environment events that a run counts.
 enum class OperatorEvent : std::uint8_t {
@@ -95,4 +95,4 @@ struct OperatorFuzzResult {
 /// Runs the seeds in order. Starting with the first, every 100th seed runs twice to check determinism.
 OperatorFuzzResult runOperatorFuzz(const OperatorFuzzOptions& options);
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -4,7 +4,7 @@
 
 #include <cstdlib>
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace fs = std::filesystem;
 
@@ -108,4 +108,4 @@ std::string OperatorFuzzCluster::withRelativePaths(std::string text) const {
     return text;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

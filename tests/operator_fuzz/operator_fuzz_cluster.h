@@ -4,7 +4,7 @@
 #include "tests/operator_fuzz/file_server.h"
 #include "tests/operator_fuzz/operator_fuzz.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// A temporary directory, in memory if possible. The destructor removes it with its contents.
 class TemporaryDirectory {
@@ -66,4 +66,4 @@ private:
     int m_paths = 0;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

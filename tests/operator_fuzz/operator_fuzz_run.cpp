@@ -8,7 +8,7 @@
 #include "tests/operator_fuzz/operator_actions.h"
 #include "tests/operator_fuzz/synthetic_data_dir.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace fs = std::filesystem;
 
@@ -295,4 +295,4 @@ OperatorSeedResult fuzzOperatorActionsWithSeed(std::uint64_t seed, const Operato
     return OperatorFuzzRun(seed, options).run();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

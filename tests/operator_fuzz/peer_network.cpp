@@ -4,7 +4,7 @@
 
 #include "engine/zookeeper/codec/txn_record.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -84,4 +84,4 @@ void PeerNetwork::cutLink(NodeId a, NodeId b) {
         if (std::minmax(c.dialer, c.acceptor) == std::minmax(a, b)) reset(connection);
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -1,5 +1,5 @@
 // The simulated network between FileServers. Quorum connections carry whole packets in order. Election connections
-// carry bytes, so that the server's own host::ElectionConnectionManager can run on them.
+// carry bytes, so that the server's own server::ElectionConnectionManager can run on them.
 #pragma once
 
 #include <set>
@@ -7,7 +7,7 @@
 #include "engine/protocols/zab/effects.h"
 #include "tests/operator_fuzz/vote_network.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class PeerNetwork {
 public:
@@ -21,7 +21,9 @@ public:
     PeerNetwork(Scheduler& scheduler, ServerCallbacks servers);
 
     /// Returns the election port for a new process. The server's previous process must be disconnected.
-    std::unique_ptr<host::Transport> createElectionTransport(NodeId server) { return m_votes.createTransport(server); }
+    std::unique_ptr<server::Transport> createElectionTransport(NodeId server) {
+        return m_votes.createTransport(server);
+    }
     /// Opens a quorum connection, or reports ConnectionDown to `from`.
     void connect(NodeId from, NodeId to);
     void send(NodeId from, const zab::Send& send);
@@ -55,4 +57,4 @@ private:
     VoteNetwork m_votes;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

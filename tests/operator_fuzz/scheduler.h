@@ -8,7 +8,7 @@
 #include "engine/base/rng.h"
 #include "engine/base/virtual_time.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class Scheduler {
 public:
@@ -38,4 +38,4 @@ private:
     std::multimap<VirtualTime, std::function<void()>> m_tasks;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

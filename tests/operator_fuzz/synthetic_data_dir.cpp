@@ -7,7 +7,7 @@
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_log.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -92,4 +92,4 @@ tree::Tree writeSyntheticDataDir(const std::filesystem::path& directory, const S
     return tree;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -6,7 +6,7 @@
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// The host name in the server lists of other ensembles.
 inline constexpr std::string_view ForeignHost = "production";
@@ -33,4 +33,4 @@ struct SyntheticDataDirSpec {
 /// Writes the files into `directory`, which must not exist. Returns the tree that they contain.
 tree::Tree writeSyntheticDataDir(const std::filesystem::path& directory, const SyntheticDataDirSpec& disk);
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
-using host::Transport;
+using server::Transport;
 
 /// One end of a connection. Flushed bytes are sent immediately, so only buffered bytes count as unsent.
-class VoteNetwork::End : public host::Connection, public std::enable_shared_from_this<End> {
+class VoteNetwork::End : public server::Connection, public std::enable_shared_from_this<End> {
 public:
     End(Scheduler& scheduler, NodeId own, NodeId other, std::uint16_t ownPort, std::uint16_t port)
         : self(own), peer(other), m_scheduler(scheduler), m_ownPort(ownPort), m_port(port) {}
@@ -149,4 +149,4 @@ void VoteNetwork::breakLinks(NodeId a, NodeId b) {
         if (const auto end = each.lock(); end && std::minmax(end->self, end->peer) == std::minmax(a, b)) end->abort();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -1,5 +1,5 @@
-// The election ports of simulated servers. host::ElectionConnectionManager runs on them in virtual time just as it does
-// on sockets.
+// The election ports of simulated servers. server::ElectionConnectionManager runs on them in virtual time just as it
+// does on sockets.
 #pragma once
 
 #include <functional>
@@ -10,7 +10,7 @@
 #include "engine/server/net/transport.h"
 #include "tests/operator_fuzz/scheduler.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class VoteNetwork {
 public:
@@ -18,7 +18,7 @@ public:
         : m_scheduler(scheduler), m_isCut(std::move(isCut)) {}
 
     /// Returns the transport for a new process. The server's previous process must have ended.
-    std::unique_ptr<host::Transport> createTransport(NodeId server);
+    std::unique_ptr<server::Transport> createTransport(NodeId server);
     /// Closes a process's port and connections. Call this before destroying its ElectionConnectionManager.
     void closeAll(NodeId server);
     /// Breaks the connections between two servers and notifies both ends immediately.
@@ -29,9 +29,9 @@ private:
     class Port;
     struct ListeningPort {
         NodeId server;
-        host::Transport::OnConnection onAccept;
+        server::Transport::OnConnection onAccept;
     };
-    void connect(NodeId from, std::uint16_t port, const host::Transport::OnConnection& onDone);
+    void connect(NodeId from, std::uint16_t port, const server::Transport::OnConnection& onDone);
 
     Scheduler& m_scheduler;
     const std::function<bool(NodeId, NodeId)> m_isCut;
@@ -40,4 +40,4 @@ private:
     std::uint16_t m_lastPort = 0;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

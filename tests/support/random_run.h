@@ -50,7 +50,7 @@ public:
 private:
     static app::SimulatorRun createRun(std::uint64_t seed) {
         Rng rng(seed * 31);
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.seed = seed;
         config.voterCount = 1 + static_cast<int>(rng.uniformBelow(5));
         config.observerCount = static_cast<int>(rng.uniformBelow(2));

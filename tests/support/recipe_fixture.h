@@ -10,7 +10,7 @@
 namespace qs::test {
 
 struct RecipeFixture {
-    sim::Simulator simulator{sim::SimulatorConfig{}};
+    simulator::Simulator simulator{simulator::SimulatorConfig{}};
 
     RecipeFixture() { pass(2000); }
 

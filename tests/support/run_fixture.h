@@ -10,15 +10,15 @@
 namespace qs::app {
 
 struct RunFixture : CommandSink {
-    sim::Simulator simulator;
+    simulator::Simulator simulator;
     Run run{simulator.ensembleSettings()};
     LiveStatus live;
     ViewContext context{run, *this, live};
     QStringList lines;  ///< Commands submitted so far, as text.
 
     explicit RunFixture(int voters = 3) : simulator(configOf(voters)) { pass(3000); }
-    static sim::SimulatorConfig configOf(int voters) {
-        sim::SimulatorConfig out;
+    static simulator::SimulatorConfig configOf(int voters) {
+        simulator::SimulatorConfig out;
         out.voterCount = voters;
         return out;
     }

@@ -14,7 +14,7 @@ namespace qs::app {
 class SimulatorFixture : public CommandSink {
 public:
     explicit SimulatorFixture(int voters = 3, int observers = 0) : SimulatorFixture(configOf(voters, observers)) {}
-    explicit SimulatorFixture(const sim::SimulatorConfig& config)
+    explicit SimulatorFixture(const simulator::SimulatorConfig& config)
         : simulator(config), index(simulator.ensembleSettings()) {
         pass(3000);
     }
@@ -40,15 +40,15 @@ public:
     }
     void observe() { index.append(simulator.takeBatch()); }
 
-    sim::Simulator simulator;
+    simulator::Simulator simulator;
     TraceIndex index;
     ViewState view;
     QStringList lines;       ///< Commands submitted since the last executeCommand(), as text.
     QStringList rejections;  ///< Error messages for the commands that the simulator rejected.
 
 private:
-    static sim::SimulatorConfig configOf(int voters, int observers) {
-        sim::SimulatorConfig out;
+    static simulator::SimulatorConfig configOf(int voters, int observers) {
+        simulator::SimulatorConfig out;
         out.voterCount = voters;
         out.observerCount = observers;
         return out;

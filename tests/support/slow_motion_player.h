@@ -8,7 +8,7 @@
 namespace qs::test {
 
 struct SlowMotionPlayer {
-    sim::Simulator& simulator;
+    simulator::Simulator& simulator;
     app::SimulatorClock clock{simulator.config()};
     qint64 wallUs = 0;  ///< elapsed wall time
 

@@ -5,6 +5,7 @@ app/CMakeLists.txt.
 - A module depends only on earlier modules, and the modules in a top-level directory are declared together. This rules
   out cycles between modules and between directories.
 - The engine does not include Qt. The application's models, backends and command line do not depend on Qt Widgets.
+- An engine source opens only the namespace that is named after its directory, or after the parent of that directory.
 - In the simulator, only process.* and storage.* include protocol-specific headers.
 
 usage: layers.py ROOT"""
@@ -25,6 +26,8 @@ WIDGET_LIBRARIES = {"Qt6::Widgets", "Qt6::Charts"}
 WITHOUT_WIDGETS = ("app/common", "app/backend", "app/model", "app/cli")
 PROTOCOL = re.compile(r"engine/(protocols/(?!common)|server/replica/)")
 PROTOCOL_INDEPENDENT = re.compile(r"engine/simulation/simulator/(?!(process|storage)\.)")
+# Matches a namespace in qs, unless it only declares classes.
+NAMESPACE = re.compile(r"^namespace qs::(\w+)[\w:]* \{(?!(?:\s*(?:class|struct) \w+;)+\s*\})", re.MULTILINE)
 
 
 def declarations(root):
@@ -52,6 +55,15 @@ def check_order(modules):
                        for name in sorted(set(directories)) if directories.count(name) > 1]
 
 
+def check_namespaces(path, text):
+    """engine/base is exempt. It has the namespace qs, and defines some argument types for the command language."""
+    module = os.path.dirname(path)
+    if not module.startswith("engine/") or module == "engine/base":
+        return []
+    return ["%s: the namespace qs::%s is not named after the directory" % (path, name)
+            for name in NAMESPACE.findall(text) if name not in module.split("/")[1:]]
+
+
 def check(root):
     modules = declarations(root)
     findings = check_order(modules)
@@ -64,6 +76,7 @@ def check(root):
         earlier = list(modules)[:list(modules).index(module)]
         allowed = {module}.union(*(fnmatch.filter(earlier, pattern) for pattern in modules[module][0]))
         text = sources.blank(sources.read(root, path), literals=False)
+        findings += check_namespaces(path, text)
         for match in INCLUDE.finditer(text):
             quoted, angled = match.groups()
             location = "%s:%d" % (path, text.count("\n", 0, match.start()) + 1)

@@ -72,6 +72,12 @@ class Layers(Tree):
         for path in "engine/zab/core.h", "engine/loose.h":
             self.assert_one_finding(self.findings(**{path: "\n"}), path + ": no qs_module()")
 
+    def test_namespace_of_another_directory(self):
+        declared = "namespace qs::zab {\nclass Peer;\n}\nnamespace qs::tree {\nint a;\n}\n"
+        self.assertEqual(self.findings(**{"engine/tree/a.h": declared}), [])
+        found = self.findings(**{"engine/tree/a.h": "namespace qs::node {\nclass A {};\n}\n"})
+        self.assert_one_finding(found, "engine/tree/a.h: the namespace qs::node")
+
     def test_protocol_in_the_simulator(self):
         modules = GOOD["engine/CMakeLists.txt"] + "qs_module(protocols/zab)\nqs_module(simulation/simulator USES protocols/zab)\n"
         include = '#include "engine/protocols/zab/peer.h"\n'

@@ -230,8 +230,8 @@ bool DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
     if (history) m_recording = std::make_shared<trace::Recording>(std::move(history).value());
     // The files are missing, or belong to an earlier run, if the daemon has not stored anything yet.
     if (!m_recording || m_recording->header().startUnixMs != header->startUnixMs)
-        m_recording =
-            std::make_shared<trace::Recording>(*header, nullptr, 0, check::CheckerSuite(header->settings).statuses());
+        m_recording = std::make_shared<trace::Recording>(*header, nullptr, 0,
+                                                         invariants::CheckerSuite(header->settings).statuses());
     return true;
 }
 

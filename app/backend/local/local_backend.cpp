@@ -119,7 +119,7 @@ void LocalBackend::startClients() {
     connect(clients, &LocalClients::aboutToRunRecipeStep, this, [this](const std::string& client) {
         if (m_trace.cause() != 0) m_trace.collector().expectRecipeClientStep(client, m_trace.cause());
     });
-    connect(clients, &LocalClients::eventOccurred, this, [this](const recipe::RecipeClients::RecordEvent& note) {
+    connect(clients, &LocalClients::eventOccurred, this, [this](const recipes::RecipeClients::RecordEvent& note) {
         m_trace.collector().addEvent(monotonicNow(), note.event, {note.text, note.detail}, m_trace.cause());
     });
     connect(clients, &LocalClients::responseReceived, this,

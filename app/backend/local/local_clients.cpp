@@ -83,7 +83,7 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
 /// Reports the responses and advances the client's recipe.
 void LocalClients::handleClientEffects(const std::string& client, const client::Effects& effects) {
     const client::Client& machine = m_clients.at(client).socket->stateMachine();
-    recipe::RecipeClients::Effects recipeEffects;
+    recipes::RecipeClients::Effects recipeEffects;
     for (const client::Effect& effect : effects) {
         if (const auto* response = std::get_if<client::Response>(&effect))
             emit responseReceived(client::withClientName(client, *response), machine.session());
@@ -97,7 +97,7 @@ void LocalClients::handleClientEffects(const std::string& client, const client::
 
 Text LocalClients::runRecipe(const command::RunRecipe& command,
                              const std::function<bool(const std::string&)>& isTaken) {
-    recipe::RecipeClients::Effects effects;
+    recipes::RecipeClients::Effects effects;
     Text response = m_recipeClients.run(command, isTaken, effects);
     applyEffects(effects);
     return response;
@@ -106,7 +106,7 @@ Text LocalClients::runRecipe(const command::RunRecipe& command,
 void LocalClients::applyAction(const std::string& name, command::ClientAction::Kind action) {
     using enum command::ClientAction::Kind;
     ClientSocket& client = *m_clients.at(name).socket;
-    recipe::RecipeClients::Effects effects;
+    recipes::RecipeClients::Effects effects;
     switch (action) {
         case Release:
             m_recipeClients.release(name, effects);
@@ -137,30 +137,30 @@ void LocalClients::reportState(const std::string& client, trace::ClientProcessSt
     emit eventOccurred({trace::Event{trace::ClientChanged{{}, state}}, client});
 }
 
-void LocalClients::applyEffects(const recipe::RecipeClients::Effects& effects) {
-    for (const recipe::RecipeClients::Effect& effect : effects) {
+void LocalClients::applyEffects(const recipes::RecipeClients::Effects& effects) {
+    for (const recipes::RecipeClients::Effect& effect : effects) {
         std::visit(
             overload{
-                [&](const recipe::RecipeClients::StartRecipeClient& e) {
+                [&](const recipes::RecipeClients::StartRecipeClient& e) {
                     emit aboutToRunRecipeStep(e.client);
                     startClient({e.client, {{command::NodeSelector::all()}}}, m_servers);
                 },
-                [&](const recipe::RecipeClients::SubmitClientRequest& e) {
+                [&](const recipes::RecipeClients::SubmitClientRequest& e) {
                     emit aboutToRunRecipeStep(e.client);
                     m_clients.at(e.client).socket->submit(e.request);
                 },
-                [&](const recipe::RecipeClients::ScheduleWork& e) {
-                    QTimer::singleShot(std::chrono::milliseconds(recipe::Lock::WriteInterval.ms()), this, [this, e] {
-                        recipe::RecipeClients::Effects next;
+                [&](const recipes::RecipeClients::ScheduleWork& e) {
+                    QTimer::singleShot(std::chrono::milliseconds(recipes::Lock::WriteInterval.ms()), this, [this, e] {
+                        recipes::RecipeClients::Effects next;
                         m_recipeClients.doWork(e.client, e.token,
                                                m_clients.at(e.client).socket->stateMachine().isEstablished(), next);
                         applyEffects(next);
                     });
                 },
-                [&](const recipe::RecipeClients::KillRecipeClient& e) {
+                [&](const recipes::RecipeClients::KillRecipeClient& e) {
                     applyAction(e.client, command::ClientAction::Kind::Kill);
                 },
-                [&](const recipe::RecipeClients::RecordEvent& e) { emit eventOccurred(e); },
+                [&](const recipes::RecipeClients::RecordEvent& e) { emit eventOccurred(e); },
             },
             effect);
     }

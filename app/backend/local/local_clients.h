@@ -33,12 +33,12 @@ public:
     void setServers(std::vector<NodeId> servers) { m_servers = std::move(servers); }
     executor::ClientInfo clientInfo(const std::string& client) const;
     std::set<std::string> names() const;
-    const recipe::RecipeClients& recipes() const { return m_recipeClients; }
+    const recipes::RecipeClients& recipes() const { return m_recipeClients; }
     /// Starts a built-in client. This function and the four after it require a command that the executor has validated.
     void startClient(const command::StartClient& command, std::vector<NodeId> servers);
     void sendRequest(const command::ClientRequest& command);
     void resetConnection(const command::ResetClient& command);
-    /// Starts or updates the recipe's clients, and returns the command's response. See recipe::RecipeClients::run().
+    /// Starts or updates the recipe's clients, and returns the command's response. See recipes::RecipeClients::run().
     Text runRecipe(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
     void applyAction(const std::string& name, command::ClientAction::Kind action);
     /// Closes the sessions of all running clients, so that their ephemeral znodes do not outlive this process. Blocks
@@ -52,7 +52,7 @@ signals:
     /// `client` is about to execute a step of its recipe.
     void aboutToRunRecipeStep(const std::string& client);
     /// Reports a client event that should be recorded in the trace.
-    void eventOccurred(const qs::recipe::RecipeClients::RecordEvent& what);
+    void eventOccurred(const qs::recipes::RecipeClients::RecordEvent& what);
 
 private:
     /// A client, and the command that started it.
@@ -63,13 +63,13 @@ private:
 
     void reportState(const std::string& client, trace::ClientProcessState state);
     void handleClientEffects(const std::string& client, const client::Effects& effects);
-    void applyEffects(const recipe::RecipeClients::Effects& effects);
+    void applyEffects(const recipes::RecipeClients::Effects& effects);
 
     PortLookup m_portOf;
     const QHostAddress m_host;
     std::int32_t m_timeoutMs;
     std::vector<NodeId> m_servers;
-    recipe::RecipeClients m_recipeClients;
+    recipes::RecipeClients m_recipeClients;
     std::map<std::string, Client> m_clients;
 };
 

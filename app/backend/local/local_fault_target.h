@@ -57,7 +57,7 @@ private:
     bool healOtherFaults() override;
     executor::ClientInfo client(const std::string& name) const override;
     std::set<std::string> clientNames() const override;
-    const recipe::RecipeClients& recipes() const override { return m_clients.recipes(); }
+    const recipes::RecipeClients& recipes() const override { return m_clients.recipes(); }
     bool hasSession(SessionId session) override;
     bool isOpen(ConnectionId connection) const override { return m_external.isConnected(connection); }
     bool isNameTaken(const std::string& name, trace::CommandSource) const override {

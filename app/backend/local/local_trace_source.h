@@ -65,7 +65,7 @@ private:
 
     const Sink m_sink;
     control::TraceCollector m_collector;
-    check::CheckerSuite m_suite;
+    invariants::CheckerSuite m_suite;
     std::map<NodeId, Server> m_servers;
     std::uint64_t m_cause = 0;
     std::uint64_t m_violationCount = 0;

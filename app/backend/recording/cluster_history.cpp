@@ -44,13 +44,13 @@ Result<trace::Recording> openHistory(const QString& directory) {
     for (auto path = paths.rbegin(); path != paths.rend(); ++path) {
         const auto file = openRecordingFile(*path);
         const auto start = file ? (*file)->read(0, trace::MaxRecordingHeaderBytes) : file.error();
-        const auto header = start ? trace::decodeTraceHeader(*start) : start.error();
+        const auto header = start ? trace_reader::decodeTraceHeader(*start) : start.error();
         if (!header && files.empty()) continue;  // The daemon was killed just after creating the file.
         if (!header || (!files.empty() && header->startUnixMs != startUnixMs)) break;
         startUnixMs = header->startUnixMs;
         files.insert(files.begin(), *file);
     }
-    auto out = files.empty() ? Error{{}, "the cluster has no history"} : trace::openRecording(files);
+    auto out = files.empty() ? Error{{}, "the cluster has no history"} : trace_reader::openRecording(files);
     if (!out) return Error{directory.toStdString(), out.error().message()};
     return out;
 }

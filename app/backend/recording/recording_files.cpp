@@ -114,23 +114,23 @@ trace::Recording::FileFactory temporaryRecordingFiles(const QString& directory) 
 bool isRecordedTrace(const QString& path) {
     if (path.isEmpty()) return false;
     const auto start = readStartOf(path, trace::RecordingMagic.size());
-    return start && trace::isTrace(*start);
+    return start && trace_reader::isTrace(*start);
 }
 
 Result<trace::RecordingHeader> readTraceHeader(const QString& path) {
     const auto start = readStartOf(path, trace::MaxRecordingHeaderBytes);
-    return start ? withPath(path, trace::decodeTraceHeader(*start)) : start.error();
+    return start ? withPath(path, trace_reader::decodeTraceHeader(*start)) : start.error();
 }
 
 Result<trace::Recording> openTrace(const QString& path) {
     const auto file = openRecordingFile(path);
     const auto start = file ? (*file)->read(0, trace::RecordingMagic.size()) : file.error();
     if (!start) return start.error();
-    if (!trace::isTraceStream(*start)) return withPath(path, trace::openRecording({*file}));
+    if (!trace_reader::isTraceStream(*start)) return withPath(path, trace_reader::openRecording({*file}));
     const auto stream = platform::mapFile(nativePath(path).string());
     if (!stream) return stream.error();
     const auto isCanceled = [] { return QThread::currentThread()->isInterruptionRequested(); };
-    return withPath(path, trace::convertTraceStream({stream->data.get(), stream->size}, isCanceled));
+    return withPath(path, trace_reader::convertTraceStream({stream->data.get(), stream->size}, isCanceled));
 }
 
 std::optional<Error> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,

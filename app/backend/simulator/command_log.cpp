@@ -29,7 +29,7 @@ std::string stepTo(const scenario::ExecutedCommand& next, VirtualTime at, std::u
 
 }  // namespace
 
-CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& question)
+CommandLog::CommandLog(const simulator::SimulatorConfig& config, const BilingualText& question)
     : m_header((question.text.empty() ? "" : "question " + scenario::formatQuotedText(question) + "\n") +
                scenario::formatEnsembleLine(config) + "\n") {}
 

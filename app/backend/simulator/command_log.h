@@ -26,7 +26,7 @@ public:
     };
 
     /// `question` is the scenario's `question` line, and may be empty.
-    explicit CommandLog(const sim::SimulatorConfig& config, const BilingualText& question = {});
+    explicit CommandLog(const simulator::SimulatorConfig& config, const BilingualText& question = {});
 
     void add(const scenario::ExecutedCommand& executed, bool keepAlive = false);
     const Mark& mark() const { return m_end; }

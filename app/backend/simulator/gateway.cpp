@@ -270,8 +270,8 @@ void Gateway::reserveConnectionIds(ConnectionId upTo) {
     m_nextConnection = std::max(m_nextConnection, (upTo.value + 1) | 1U);
 }
 
-void Gateway::deliver(const std::vector<sim::ExternalClientOutput>& outputs, VirtualTime virtualNow) {
-    for (const sim::ExternalClientOutput& output : outputs) {
+void Gateway::deliver(const std::vector<simulator::ExternalClientOutput>& outputs, VirtualTime virtualNow) {
+    for (const simulator::ExternalClientOutput& output : outputs) {
         const auto it = m_clients.find(output.connection);
         if (it == m_clients.end()) continue;
         Client& client = it->second;

@@ -63,7 +63,7 @@ public:
     void setNodeState(NodeId node, bool alive, bool silent);
     /// Stops responding to pings on each connection for which `isIsolated` returns true.
     void applyIsolation(const std::function<bool(ConnectionId)>& isIsolated);
-    void deliver(const std::vector<sim::ExternalClientOutput>& outputs, VirtualTime virtualNow);
+    void deliver(const std::vector<simulator::ExternalClientOutput>& outputs, VirtualTime virtualNow);
     /// Removes and returns the queued commands of all connections, preserving the order within each connection.
     std::vector<ExternalCommand> takeCommands();
     /// Resets a connection because the simulator rejected one of its commands. `reason` is logged.

@@ -62,7 +62,7 @@ void GatewayBridge::updateGateway() {
         m_programs.rename(m_programs.reusableName(m_gateway.programOf(named.connection).processKey, statusOf),
                           named.name);
     }
-    const sim::Simulator& simulator = m_run.simulator();
+    const simulator::Simulator& simulator = m_run.simulator();
     const NodeSet nodes = simulator.membership().allMembers();
     while (m_gateway.replicaCount() < nodes.nodes().back().value)
         m_gateway.addReplica();

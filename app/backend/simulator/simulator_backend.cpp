@@ -41,9 +41,9 @@ QDeadlineTimer timeSlice() {
 }  // namespace
 
 trace::EnsembleSettings settingsOf(const SimulatorBackendOptions& options) {
-    return sim::Simulator(configOf(options)).ensembleSettings();
+    return simulator::Simulator(configOf(options)).ensembleSettings();
 }
-const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options) {
+const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& options) {
     return options.scenario ? options.scenario->config : options.config;
 }
 

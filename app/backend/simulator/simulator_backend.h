@@ -20,7 +20,7 @@
 namespace qs::app {
 
 struct SimulatorBackendOptions {
-    sim::SimulatorConfig config;  ///< ignored if there is a scenario, which has its own configuration
+    simulator::SimulatorConfig config;  ///< ignored if there is a scenario, which has its own configuration
     std::optional<scenario::Scenario> scenario = {};  ///< optional scenario to play; must have no branches
     BranchTree branches = {};                      ///< the branches of the scenario's file; the simulator ignores them
     std::optional<scenario::SavedView> view = {};  ///< the view to restore after a replay; the simulator ignores it
@@ -39,7 +39,7 @@ struct SimulatorBackendOptions {
     Challenge challenge = {};  ///< the challenge that the user is playing; the simulator ignores it
 };
 
-const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options);
+const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& options);
 /// Returns the membership and timeouts that checkers and views need to interpret the trace.
 trace::EnsembleSettings settingsOf(const SimulatorBackendOptions& options);
 inline Capabilities capabilitiesOf(const SimulatorBackendOptions&) {
@@ -122,7 +122,7 @@ private:
     void flush();
 
     bool replaying() const { return m_goal && m_goal->kind == StopCondition::Kind::ScenarioEnd; }
-    sim::Simulator& simulator() { return m_run->simulator(); }
+    simulator::Simulator& simulator() { return m_run->simulator(); }
 
     SimulatorBackendOptions m_options;  ///< describes the current branch
     SimulatorClock m_clock;

@@ -23,22 +23,22 @@ double SimulatorClock::slowMotionSpeed() const {
         return std::clamp(static_cast<double>(latency.us) / wallUs, MinSpeed, 1.0);
     };
     switch (m_activity.kind) {
-        case sim::SimulatorActivity::Kind::None:
+        case simulator::SimulatorActivity::Kind::None:
             return 1;
-        case sim::SimulatorActivity::Kind::ClientRequests:
-            return within(sim::ClientLatency, ClientMessageDurationUs);
-        case sim::SimulatorActivity::Kind::Persisting:
+        case simulator::SimulatorActivity::Kind::ClientRequests:
+            return within(simulator::ClientLatency, ClientMessageDurationUs);
+        case simulator::SimulatorActivity::Kind::Persisting:
             return within(m_fsync, FsyncDurationUs);
-        case sim::SimulatorActivity::Kind::Replicating:
+        case simulator::SimulatorActivity::Kind::Replicating:
             return within(m_latency, slow_motion::WriteMessageDurationUs);
-        case sim::SimulatorActivity::Kind::Electing:
+        case simulator::SimulatorActivity::Kind::Electing:
             return within(m_latency,
                           slow_motion::ElectionMessageDurationUs / (m_isFirstElection ? FirstElectionSpeedup : 1));
     }
     return 1;
 }
 
-void SimulatorClock::updateSpeed(const sim::SimulatorActivity& activity, VirtualTime now) {
+void SimulatorClock::updateSpeed(const simulator::SimulatorActivity& activity, VirtualTime now) {
     if (activity.changeCount != m_activity.changeCount || activity.kind != m_activity.kind) m_changedAt = now;
     m_activity = activity;
     if (m_hasHadLeader && !activity.isActive()) m_isFirstElection = false;
@@ -62,7 +62,7 @@ void SimulatorClock::observe(std::span<const trace::Record> records) {
     }
     if (m_speed.paused || !m_speed.autoSlowMotion || m_cooldownUs > 0) return;
     // The clock pauses only at the commit of a client write, not at the commit that opens a session.
-    const bool isWriting = m_activity.kind == sim::SimulatorActivity::Kind::Replicating;
+    const bool isWriting = m_activity.kind == simulator::SimulatorActivity::Kind::Replicating;
     const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
     const qint64 holdUs = std::ranges::any_of(records, slow_motion::isValueAdopted) ? slow_motion::ValueAdoptedPauseUs
                           : isWriting && std::ranges::any_of(records, isEarly)      ? slow_motion::CommitPauseUs

@@ -37,7 +37,7 @@ public:
     /// flicker.
     static constexpr qint64 IdleDelayUs = 150'000;
 
-    explicit SimulatorClock(const sim::SimulatorConfig& simulator = {})
+    explicit SimulatorClock(const simulator::SimulatorConfig& simulator = {})
         : m_latency(simulator.latency),
           m_fsync(simulator.fsyncTime),
           m_voters(traitsOf(simulator.protocol).hasLeader ? simulator.voterCount : 0) {}
@@ -45,7 +45,7 @@ public:
     void setSpeed(const SpeedSettings& speed);
     const SpeedSettings& speed() const { return m_speed; }
     /// Updates the speed for the activity at `now`. Call this before budgetEndTime().
-    void updateSpeed(const sim::SimulatorActivity& activity, VirtualTime now);
+    void updateSpeed(const simulator::SimulatorActivity& activity, VirtualTime now);
     /// Virtual time per unit of real time, or 0 while paused.
     double speedFactor() const { return m_factor; }
 
@@ -85,7 +85,7 @@ private:
     int m_voters;           ///< number of voters, or 0 for a protocol without a leader
     SpeedSettings m_speed;
     double m_factor = 1;
-    sim::SimulatorActivity m_activity;
+    simulator::SimulatorActivity m_activity;
     VirtualTime m_changedAt;        ///< virtual time of the last change to m_activity
     double m_budgetUs = 0;          ///< real time that has been granted but not spent
     qint64 m_holdUs = 0;            ///< real time remaining in the current automatic pause

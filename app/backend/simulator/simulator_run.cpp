@@ -47,7 +47,7 @@ ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
     return last;
 }
 
-SimulatorRun::SimulatorRun(const sim::SimulatorConfig& config)
+SimulatorRun::SimulatorRun(const simulator::SimulatorConfig& config)
     : m_simulator(config), m_suite(m_simulator->ensembleSettings()), m_log(config) {}
 
 SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const std::optional<Cursor>& end)
@@ -183,8 +183,8 @@ void SimulatorRun::performTask() {
 
 bool SimulatorRun::willDeliverMessageBy(VirtualTime latest) const {
     std::optional<scenario::ScenarioRunner> runner = m_runner;
-    std::optional<sim::Simulator> standalone = m_simulator;
-    const sim::Simulator& ahead = runner ? runner->simulator() : *standalone;
+    std::optional<simulator::Simulator> standalone = m_simulator;
+    const simulator::Simulator& ahead = runner ? runner->simulator() : *standalone;
     const std::uint64_t before = ahead.activity().deliveredCount;
     while ((runner ? runner->nextStepTime() : ahead.nextEventAt()).value_or(VirtualTime::never()) <= latest) {
         if (!(runner ? runner->step() : standalone->step())) return false;

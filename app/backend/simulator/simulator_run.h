@@ -18,7 +18,7 @@ public:
         CommandLog::Mark log;
     };
 
-    explicit SimulatorRun(const sim::SimulatorConfig& config);
+    explicit SimulatorRun(const simulator::SimulatorConfig& config);
     /// The scenario must have no branches. With `end`, it ends there, as described in BranchControl::rewindTo().
     /// Calling QThread::requestInterruption() on the current thread cancels the scenario.
     explicit SimulatorRun(const scenario::Scenario& scenario, const std::optional<Cursor>& end = {});
@@ -27,8 +27,10 @@ public:
     SimulatorRun(const scenario::Scenario& scenario, const Cursor& end, const Checkpoint& start, CommandLog log);
     SimulatorRun(SimulatorRun&&) = default;
 
-    sim::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
-    const sim::Simulator& simulator() const { return m_runner ? std::as_const(*m_runner).simulator() : *m_simulator; }
+    simulator::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
+    const simulator::Simulator& simulator() const {
+        return m_runner ? std::as_const(*m_runner).simulator() : *m_simulator;
+    }
     /// Returns true if the scenario has steps left and no step has failed.
     bool isPlayingScenario() const { return m_runner.has_value(); }
 
@@ -70,8 +72,8 @@ public:
     /// Executes one event, or calls scenario::ScenarioRunner::step() while a scenario is playing. Returns false if
     /// nothing is pending.
     bool step();
-    /// Returns true if a replica will receive a non-routine message (see sim::Activity) by `latest`. Runs ahead on a
-    /// copy of the simulation, which is more expensive while a scenario is playing.
+    /// Returns true if a replica will receive a non-routine message (see simulator::Activity) by `latest`. Runs ahead
+    /// on a copy of the simulation, which is more expensive while a scenario is playing.
     bool willDeliverMessageBy(VirtualTime latest) const;
     /// Executes and logs a command that does not come from the scenario.
     Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive);
@@ -110,8 +112,8 @@ private:
     /// Plays the scenario. Empty if there is no scenario or it has ended, in which case m_simulator and m_suite are
     /// set.
     std::optional<scenario::ScenarioRunner> m_runner;
-    std::optional<sim::Simulator> m_simulator;
-    std::optional<check::CheckerSuite> m_suite;
+    std::optional<simulator::Simulator> m_simulator;
+    std::optional<invariants::CheckerSuite> m_suite;
     CommandLog m_log;
     std::uint64_t m_lastSeq = 0;
     VirtualTime m_scenarioEndTime;    ///< the time to advance to when the scenario ends

@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-using Contender = recipe::LockContender;
+using Contender = recipes::LockContender;
 
 /// The limit on the stored owners of a single znode, and on its rivals.
 constexpr std::size_t MaxSessionsPerZnode = 64;
@@ -78,7 +78,7 @@ const std::vector<LockHold>& LockTracker::holdsIncluding(const std::string& path
 }
 
 std::optional<Contender> LockTracker::contenderOf(const std::string& path, Zxid czxid) const {
-    const auto contender = recipe::parseContender(tree::baseName(path));
+    const auto contender = recipes::parseContender(tree::baseName(path));
     return contender && contender->hasLongerNumber == m_misleadingNames.contains(czxid) ? contender : std::nullopt;
 }
 
@@ -98,7 +98,7 @@ void LockTracker::onCreateReturned(const trace::ClientReturn& response) {
 /// kazoo's read lock waits for any writer in the queue, even for one that came later.
 void LockTracker::onWatchSet(const trace::WatchSet& watch) {
     const std::string& znode = m_tables.text(watch.path);
-    const auto watched = recipe::parseContender(tree::baseName(znode));
+    const auto watched = recipes::parseContender(tree::baseName(znode));
     if (!watched || watched->library != Contender::Library::Kazoo) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), watched->library});
     if (queue == m_queues.end()) return;
@@ -108,7 +108,7 @@ void LockTracker::onWatchSet(const trace::WatchSet& watch) {
         entry->second.session == watch.session)
         return;
     const auto isOwn = [&](const auto& each) { return each.second.session == watch.session; };
-    const bool isReader = recipe::parseContender(tree::baseName(firstKey.second))->kind == Contender::Kind::Reader;
+    const bool isReader = recipes::parseContender(tree::baseName(firstKey.second))->kind == Contender::Kind::Reader;
     if (!isReader || std::any_of(entry, queue->second.entries.end(), isOwn)) return;
     retractHold(first);
     queue->second.awaitedZnode = znode;
@@ -135,7 +135,7 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
 
 /// A znode is sequential if the server has extended the requested path. The lock libraries themselves go by the name.
 void LockTracker::noteCreationMode(const tree::CreateTxn& create, const tree::Txn& txn) {
-    const auto contender = recipe::parseContender(tree::baseName(create.path));
+    const auto contender = recipes::parseContender(tree::baseName(create.path));
     const auto request = m_creates.find({txn.session, txn.cxid});
     if (!contender || contender->kind != Contender::Kind::Unknown || request == m_creates.end()) return;
     const bool isSequential = m_tables.text(request->second) != create.path;
@@ -207,7 +207,7 @@ void LockTracker::onDeleted(const std::string& znode, bool isLost) {
 }
 
 void LockTracker::dequeue(const std::string& znode, bool isLost) {
-    const auto contender = recipe::parseContender(tree::baseName(znode));
+    const auto contender = recipes::parseContender(tree::baseName(znode));
     if (!contender) return;
     const auto found = m_queues.find({std::string(tree::parentPath(znode)), contender->library});
     if (found == m_queues.end()) return;

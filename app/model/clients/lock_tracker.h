@@ -54,11 +54,11 @@ public:
     }
     /// Parses the name of the znode that transaction `czxid` created, if the znode is sequential. The client's request
     /// shows whether it is. If the request was not recorded, the name decides.
-    std::optional<recipe::LockContender> contenderOf(const std::string& path, Zxid czxid) const;
+    std::optional<recipes::LockContender> contenderOf(const std::string& path, Zxid czxid) const;
 
 private:
     /// Identifies a lock queue by its parent path and the naming scheme of its znodes.
-    using QueueKey = std::pair<std::string, recipe::LockContender::Library>;
+    using QueueKey = std::pair<std::string, recipes::LockContender::Library>;
     struct Queue {
         /// Keyed by sequence number and path. Never empty.
         std::map<std::pair<std::int64_t, std::string>, LockHold> entries;
@@ -82,7 +82,7 @@ private:
     void onCreated(const tree::CreateTxn& create, const tree::Txn& txn);
     /// Returns false unless the znode is the lease of a semaphore.
     bool addLease(const std::string& znode, LockHold lockHold);
-    void enqueue(const std::string& znode, const recipe::LockContender& contender, LockHold lockHold);
+    void enqueue(const std::string& znode, const recipes::LockContender& contender, LockHold lockHold);
     void onDeleted(const std::string& znode, bool isLost);
     void dequeue(const std::string& znode, bool isLost);
     void forgetOwner(const std::string& znode, SessionId session);

@@ -408,7 +408,7 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
     const bool ok = tracked.request.error == tree::ErrorCode::Ok;
     if (verb == ClientVerb::Get && ok && !tracked.external) {
         const std::string& path = tracked.path;
-        const check::DurableVersions::Versions& versions = m_disks.versions(record.node, path);
+        const invariants::DurableVersions::Versions& versions = m_disks.versions(record.node, path);
         tracked.request.getResult = versions.empty()
                                         ? reconstructRead(path, m_index->lastApplied(record.node), m_committed, tables)
                                         : reconstructRead(versions, tables);

@@ -142,8 +142,8 @@ private:
     std::map<RequestKey, TrackedRequest> m_inFlight;  ///< Requests that a server has received but not responded to.
     RequestHistory m_history;
     std::uint64_t m_externalRequestCount = 0;
-    check::DurableVersions m_disks;  ///< The disk contents of an AP store. Empty for other protocols.
-    trace::TxnRef m_committed;       ///< The latest committed transaction.
+    invariants::DurableVersions m_disks;  ///< The disk contents of an AP store. Empty for other protocols.
+    trace::TxnRef m_committed;            ///< The latest committed transaction.
 };
 
 }  // namespace qs::app

@@ -35,8 +35,8 @@ bool hasCuratorLeases(const tree::Tree& tree, const std::string& leases) {
 bool hasLockQueue(const tree::Tree& tree, const std::string& path) {
     bool out = false;
     tree.forEachChild(path, [&out](std::string_view name, const tree::Znode&) {
-        const auto contender = recipe::parseContender(name);
-        out = contender && contender->kind != recipe::LockContender::Kind::Unknown;
+        const auto contender = recipes::parseContender(name);
+        out = contender && contender->kind != recipes::LockContender::Kind::Unknown;
         return false;
     });
     return out;

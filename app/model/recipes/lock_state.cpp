@@ -30,8 +30,8 @@ struct ContenderZnode {
     std::int64_t number = 0;
     std::string name;
     const tree::Znode* znode = nullptr;
-    recipe::LockContender::Kind kind{};
-    recipe::LockContender::Library family{};
+    recipes::LockContender::Kind kind{};
+    recipes::LockContender::Library family{};
 };
 
 std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::string& path, const LockTracker& locks) {
@@ -132,9 +132,9 @@ void applyWatches(LockState& state, std::size_t position, const ContenderZnode& 
     if (entry.watchedEntryIndex && !state.queue[*entry.watchedEntryIndex].isReader)
         entry.isHolder = entry.isHolder && !entry.isReader;
     const bool ofParent = watchesChildrenOf(state.path, entry.session, index);
-    const bool isUnknownKind = contender.kind == recipe::LockContender::Kind::Unknown;
+    const bool isUnknownKind = contender.kind == recipes::LockContender::Kind::Unknown;
     // kazoo's read lock waits for any writer, even for a later one. A client with more watches is observing the queue.
-    const bool isKazooReader = entry.isReader && contender.family == recipe::LockContender::Library::Kazoo;
+    const bool isKazooReader = entry.isReader && contender.family == recipes::LockContender::Library::Kazoo;
     if (later.size() == 1 && !ofParent && (isKazooReader || isUnknownKind)) {
         entry.watchedEntryIndex = *later.begin();
         entry.isHolder = false;
@@ -175,23 +175,23 @@ LockState queueAt(const std::string& path, const tree::Tree& tree, const TraceIn
         bool isEmpty = true;
         std::set<SessionId> writers = {};
     };
-    std::map<recipe::LockContender::Library, Predecessors> families;
+    std::map<recipes::LockContender::Library, Predecessors> families;
     for (const ContenderZnode& each : contenders) {
         if (out.queue.size() == LockState::MaxQueueEntries) break;
         LockEntry entry = entryOf(each.name, *each.znode, tree, index, clients);
-        entry.isReader = each.kind == recipe::LockContender::Kind::Reader;
+        entry.isReader = each.kind == recipes::LockContender::Kind::Reader;
         // A client that holds the write lock can also take the read lock.
         auto& [isEmpty, writers] = families[each.family];
         const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
         entry.isHolder = entry.isReader ? isFree : isEmpty;
         isEmpty = false;
         if (!entry.isReader) writers.insert(entry.session);
-        out.isLockQueue = out.isLockQueue || each.kind != recipe::LockContender::Kind::Unknown;
+        out.isLockQueue = out.isLockQueue || each.kind != recipes::LockContender::Kind::Unknown;
         positions.emplace(each.name, out.queue.size());
         out.queue.push_back(std::move(entry));
     }
-    out.hasMixedLibraries = families.contains(recipe::LockContender::Library::Kazoo) &&
-                            families.contains(recipe::LockContender::Library::Curator);
+    out.hasMixedLibraries = families.contains(recipes::LockContender::Library::Kazoo) &&
+                            families.contains(recipes::LockContender::Library::Curator);
     for (std::size_t i = 0; i < out.queue.size(); ++i)
         applyWatches(out, i, contenders[i], positions, index);
     markDeadlocks(out.queue);

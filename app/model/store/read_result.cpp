@@ -53,7 +53,7 @@ ReadResult reconstructRead(const std::string& path, trace::TxnRef lastApplied, t
     return out;
 }
 
-ReadResult reconstructRead(const check::DurableVersions::Versions& versions, const trace::Tables& tables) {
+ReadResult reconstructRead(const invariants::DurableVersions::Versions& versions, const trace::Tables& tables) {
     ReadResult out;
     for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
         if (version->isDeletion) continue;

@@ -27,6 +27,6 @@ struct ReadResult {
 ReadResult reconstructRead(const std::string& path, trace::TxnRef lastApplied, trace::TxnRef committed,
                            const trace::Tables& tables);
 /// Returns the result of a read from an AP store. `versions` are the versions of the value on the node's disk.
-ReadResult reconstructRead(const check::DurableVersions::Versions& versions, const trace::Tables& tables);
+ReadResult reconstructRead(const invariants::DurableVersions::Versions& versions, const trace::Tables& tables);
 
 }  // namespace qs::app

@@ -31,7 +31,7 @@ QString folderIn(const QLineEdit& field) {
     return folder.startsWith(u"~/") ? QDir::homePath() + folder.mid(1) : folder;
 }
 
-QSpinBox* createSpinBox(const QString& name, const sim::Bounds<int>& range, int value) {
+QSpinBox* createSpinBox(const QString& name, const simulator::Bounds<int>& range, int value) {
     auto* box = named(new QSpinBox, name);
     box->setRange(range.min, range.max);
     box->setValue(value);
@@ -54,8 +54,8 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
       m_name(named(new QLineEdit(unusedClusterName()), u"clusterName"_s)),
       m_protocol(named(new QComboBox, u"clusterProtocol"_s)),
       m_apacheHome(named(new QLineEdit(QString::fromStdString(control::defaultApacheHome())), u"clusterApacheHome"_s)),
-      m_voters(createSpinBox(u"clusterVoters"_s, sim::bounds::VoterCountRange, ClusterPlan{}.voters)),
-      m_observers(createSpinBox(u"clusterObservers"_s, sim::bounds::ObserverCountRange, 0)),
+      m_voters(createSpinBox(u"clusterVoters"_s, simulator::bounds::VoterCountRange, ClusterPlan{}.voters)),
+      m_observers(createSpinBox(u"clusterObservers"_s, simulator::bounds::ObserverCountRange, 0)),
       m_port(createSpinBox(u"clusterPort"_s, {1, MaxPort},
                            std::max(preferredPort, Cluster::suggestPort(m_voters->value(), preferredPort, m_closing)))),
       m_settings(named(new QPlainTextEdit, u"clusterSettings"_s)),

@@ -37,7 +37,7 @@ public:
     /// Returns the number of commands that the user has issued.
     int moveCount() const { return m_moveCount; }
     /// Returns a model of the run's current state, which is the starting point of the solver's search.
-    const explorer::PaxosCoach& solverModel() const { return m_coach; }
+    const model_check::PaxosCoach& solverModel() const { return m_coach; }
 
 private:
     void apply(const trace::Record& r) override;
@@ -46,7 +46,7 @@ private:
 
     const TraceIndex& m_index;
     const Challenge::Kind m_kind;
-    explorer::PaxosCoach m_coach;
+    model_check::PaxosCoach m_coach;
     std::uint64_t m_processedRecords = 0;
     NodeSet m_down;  ///< Nodes that were running and are now crashed or frozen.
     bool m_hadTooManyDown = false;

@@ -230,7 +230,8 @@ void ChallengePanel::startSolver() {
     const bool isNeeded =
         isWon || isRequested || m_evaluator.verdict() == Verdict::Undetermined || m_demoTimer.isActive();
     if (!isNeeded || m_solution || m_pollTimer.isActive()) return;
-    m_solver.solve(isWon ? explorer::PaxosCoach(m_context.run.index.settings().paxosRules) : m_evaluator.solverModel());
+    m_solver.solve(isWon ? model_check::PaxosCoach(m_context.run.index.settings().paxosRules)
+                         : m_evaluator.solverModel());
     m_solverTime.start();
     m_pollTimer.start(SolverPollMs);
 }
@@ -276,7 +277,7 @@ void ChallengePanel::requestHint() {
 /// 1. A PREPARE that raises an acceptor's promised ballot.
 /// 2. A reply that lets a proposer start its next ballot.
 /// 3. An ACCEPT that will be rejected because its ballot is outdated.
-std::optional<explorer::PaxosMove> ChallengePanel::stallingMove() const {
+std::optional<model_check::PaxosMove> ChallengePanel::stallingMove() const {
     const ClusterState& cluster = m_context.run.index.liveState();
     constexpr int Unsuitable = 3;
     const auto rankOf = [&cluster](const InFlightMessage& flight) {
@@ -288,13 +289,13 @@ std::optional<explorer::PaxosMove> ChallengePanel::stallingMove() const {
         if (kind == MessageKind::Promise || kind == MessageKind::Reject) return 1;
         return kind == MessageKind::Accept && sent->ballot < bound ? 2 : Unsuitable;
     };
-    explorer::PaxosMove move;
+    model_check::PaxosMove move;
     int best = Unsuitable;
     for (const auto& [sent, flight] : cluster.inFlightMessages()) {
         const int rank = rankOf(flight);
         if (rank >= best) continue;
         best = rank;
-        move = {explorer::PaxosMove::Kind::Deliver,
+        move = {model_check::PaxosMove::Kind::Deliver,
                 flight.message.to,
                 {},
                 flight.from,

@@ -58,7 +58,7 @@ private:
     void pollSolver();
     void selectMove();
     /// Returns a move that causes no acceptor to accept a value, or nullopt if there is none.
-    std::optional<explorer::PaxosMove> stallingMove() const;
+    std::optional<model_check::PaxosMove> stallingMove() const;
     /// Dismisses the hint if the user selects a different message.
     void onSelectionChanged();
     /// Notifies the other views of the move that the current hint suggests.

@@ -10,7 +10,7 @@ ChallengeSolver::~ChallengeSolver() {
     cancel();
 }
 
-void ChallengeSolver::solve(const explorer::PaxosCoach& coach) {
+void ChallengeSolver::solve(const model_check::PaxosCoach& coach) {
     cancel();
     {
         const std::lock_guard lock(m_mutex);
@@ -35,7 +35,7 @@ std::optional<ChallengeSolver::Solution> ChallengeSolver::result() const {
 void ChallengeSolver::runLoop(const std::stop_token& shutdown) {
     std::unique_lock lock(m_mutex);
     while (m_wakeUp.wait(lock, shutdown, [this] { return m_coach.has_value(); })) {
-        const explorer::PaxosCoach coach = *std::exchange(m_coach, {});
+        const model_check::PaxosCoach coach = *std::exchange(m_coach, {});
         const std::stop_token stop = m_stop.get_token();
         lock.unlock();
         Solution solution = coach.solve(stop);

@@ -14,7 +14,7 @@ namespace qs::app {
 
 class ChallengeSolver {
 public:
-    using Solution = std::vector<explorer::PaxosMove>;
+    using Solution = std::vector<model_check::PaxosMove>;
 
     ChallengeSolver();
     /// Cancels the search and waits for the thread, which takes a few milliseconds.
@@ -23,7 +23,7 @@ public:
     ChallengeSolver& operator=(const ChallengeSolver&) = delete;
 
     /// Starts a search from the current state of `coach`, canceling any earlier search.
-    void solve(const explorer::PaxosCoach& coach);
+    void solve(const model_check::PaxosCoach& coach);
     void cancel();
     /// Returns the result of the last search (see PaxosCoach::solve()), or nullopt if the search is still running or
     /// was canceled.
@@ -32,9 +32,9 @@ public:
 private:
     void runLoop(const std::stop_token& shutdown);
 
-    mutable std::mutex m_mutex;                   ///< Guards the next three members.
-    std::optional<explorer::PaxosCoach> m_coach;  ///< The starting state of the next search.
-    std::stop_source m_stop;                      ///< Cancels the current search.
+    mutable std::mutex m_mutex;                      ///< Guards the next three members.
+    std::optional<model_check::PaxosCoach> m_coach;  ///< The starting state of the next search.
+    std::stop_source m_stop;                         ///< Cancels the current search.
     std::optional<Solution> m_result;
     std::condition_variable_any m_wakeUp;
     std::jthread m_thread;

@@ -55,36 +55,37 @@ QString ChallengeText::previousFailureExplanation(const Challenge::DefeatReason&
     return tr("Last time, only %1 could still be chosen.").arg(value);
 }
 
-QString ChallengeText::describeDelivery(const explorer::PaxosMove& move, NodeSet acceptors,
+QString ChallengeText::describeDelivery(const model_check::PaxosMove& move, NodeSet acceptors,
                                         const trace::Tables& tables) {
     const QString message = fromLatin1(toString(move.messageKind)) + u' ' + toQString(move.ballot);
     const bool isReply = move.messageKind == MessageKind::Promise || move.messageKind == MessageKind::Reject;
     return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, nodesPhrase(acceptors, tables));
 }
 
-QString ChallengeText::describeMove(const explorer::PaxosMove& move, const trace::Tables& tables) {
+QString ChallengeText::describeMove(const model_check::PaxosMove& move, const trace::Tables& tables) {
     const QString node = nodePhrase(move.node, tables);
     switch (move.kind) {
-        case explorer::PaxosMove::Kind::Propose:
+        case model_check::PaxosMove::Kind::Propose:
             return tr("Have %2 propose %1").arg(toQString(move.value), node);
-        case explorer::PaxosMove::Kind::Retransmit:
+        case model_check::PaxosMove::Kind::Retransmit:
             return tr("Fire the retransmission timer on %1").arg(node);
-        case explorer::PaxosMove::Kind::Crash:
+        case model_check::PaxosMove::Kind::Crash:
             return tr("Crash and restart %1").arg(node);
-        case explorer::PaxosMove::Kind::Start:
+        case model_check::PaxosMove::Kind::Start:
             return tr("Restart %1").arg(node);
-        case explorer::PaxosMove::Kind::Deliver:
+        case model_check::PaxosMove::Kind::Deliver:
             break;
     }
     return describeMoves({move}, tables).join(QString());
 }
 
-QStringList ChallengeText::describeMoves(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables) {
+QStringList ChallengeText::describeMoves(const std::vector<model_check::PaxosMove>& moves,
+                                         const trace::Tables& tables) {
     QStringList out;
     NodeSet acceptors;
     for (std::size_t i = 0; i < moves.size(); ++i) {
-        const explorer::PaxosMove& each = moves[i];
-        if (each.kind != explorer::PaxosMove::Kind::Deliver) {
+        const model_check::PaxosMove& each = moves[i];
+        if (each.kind != model_check::PaxosMove::Kind::Deliver) {
             out << describeMove(each, tables);
             continue;
         }

@@ -22,12 +22,12 @@ public:
     /// Explains why the previous attempt failed.
     static QString previousFailureExplanation(const Challenge::DefeatReason& failure, const trace::Tables& tables);
     /// Formats the move as an instruction to the player, without a final period.
-    static QString describeMove(const explorer::PaxosMove& move, const trace::Tables& tables);
+    static QString describeMove(const model_check::PaxosMove& move, const trace::Tables& tables);
     /// Formats the moves one per line. Consecutive deliveries of the same message type and ballot share a line.
-    static QStringList describeMoves(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables);
+    static QStringList describeMoves(const std::vector<model_check::PaxosMove>& moves, const trace::Tables& tables);
 
 private:
-    static QString describeDelivery(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables);
+    static QString describeDelivery(const model_check::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables);
 };
 
 }  // namespace qs::app

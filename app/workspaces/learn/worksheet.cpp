@@ -36,7 +36,7 @@ QString ruledLines(int lines) {
 
 /// Returns an image of the topology at each question, in the light theme.
 Result<QList<QImage>> drawQuestions(const scenario::Scenario& lesson) {
-    Run run(sim::Simulator(lesson.config).ensembleSettings());
+    Run run(simulator::Simulator(lesson.config).ensembleSettings());
     ReadOnlySink sink;
     TopologyCanvas canvas(run.index, run.viewState, sink);
     canvas.setRequestTracker(run.clients.requests);

@@ -9,7 +9,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-namespace bounds = sim::bounds;
+namespace bounds = simulator::bounds;
 
 ApStoreForm::ApStoreForm(QWidget* parent)
     : FormPage(parent),
@@ -51,7 +51,7 @@ ApStoreForm::ApStoreForm(QWidget* parent)
 }
 
 void ApStoreForm::setOptions(const EnsembleOptions& value) {
-    const sim::SimulatorConfig& simulator = value.simulatorConfig;
+    const simulator::SimulatorConfig& simulator = value.simulatorConfig;
     m_servers->setValue(simulator.voterCount);
     m_reads->setValue(simulator.eventualSettings.rules.readQuorum);
     m_writes->setValue(simulator.eventualSettings.rules.writeQuorum);
@@ -64,7 +64,7 @@ void ApStoreForm::setOptions(const EnsembleOptions& value) {
 
 EnsembleFormResult ApStoreForm::readOptions() const {
     EnsembleFormResult out;
-    sim::SimulatorConfig& simulator = out.options.simulatorConfig;
+    simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.protocol = Protocol::Eventual;
     simulator.voterCount = m_servers->value();
     simulator.eventualSettings.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};

@@ -16,7 +16,7 @@ std::optional<Error> exportServerConfigs(const QString& folder, const EnsembleOp
     if (QDir(folder).exists() && !QDir(folder).isEmpty(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot))
         return Error{folder.toStdString(), "the folder is not empty"};
     if (auto error = io::checkTrustedPath(nativePath(QDir(folder).absolutePath()))) return error;
-    const sim::SimulatorConfig& config = options.simulatorConfig;
+    const simulator::SimulatorConfig& config = options.simulatorConfig;
     ServerFilesConfig plan{config.membership()};
     plan.protocol = config.protocol;
     plan.limits.tick = std::max(config.tickTime, VirtualTime::ofMs(1));

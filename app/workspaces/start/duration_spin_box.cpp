@@ -18,7 +18,7 @@ VirtualTime nextDurationStep(VirtualTime from, bool up) {
     }
 }
 
-DurationSpinBox::DurationSpinBox(const sim::Bounds<VirtualTime>& range, QWidget* parent)
+DurationSpinBox::DurationSpinBox(const simulator::Bounds<VirtualTime>& range, QWidget* parent)
     : QAbstractSpinBox(parent), m_range(range) {
     connect(lineEdit(), &QLineEdit::textChanged, this, &DurationSpinBox::valueChanged);
 }

@@ -13,12 +13,12 @@ namespace qs::app {
 class DurationSpinBox : public QAbstractSpinBox {
     Q_OBJECT
 public:
-    explicit DurationSpinBox(const sim::Bounds<VirtualTime>& range, QWidget* parent = nullptr);
+    explicit DurationSpinBox(const simulator::Bounds<VirtualTime>& range, QWidget* parent = nullptr);
 
     /// Returns the duration, or nullopt if the text is invalid or out of bounds.
     std::optional<VirtualTime> value() const;
     void setValue(VirtualTime value);
-    const sim::Bounds<VirtualTime>& bounds() const { return m_range; }
+    const simulator::Bounds<VirtualTime>& bounds() const { return m_range; }
 
     void stepBy(int steps) override;
     QSize sizeHint() const override;
@@ -31,7 +31,7 @@ protected:
     StepEnabled stepEnabled() const override;
 
 private:
-    const sim::Bounds<VirtualTime> m_range;
+    const simulator::Bounds<VirtualTime> m_range;
 };
 
 /// Returns the value that follows `from` in the series 0, 1, 2, 5, 10, 20, ... microseconds, or the preceding value if

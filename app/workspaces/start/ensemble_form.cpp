@@ -14,7 +14,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-namespace bounds = sim::bounds;
+namespace bounds = simulator::bounds;
 
 namespace {
 
@@ -140,7 +140,7 @@ void EnsembleForm::setOptions(const EnsembleOptions& value) {
         return setCurrentWidget(m_store);
     }
     if (currentWidget() == m_paxos || currentWidget() == m_store) setCurrentIndex(0);
-    const sim::SimulatorConfig& simulator = value.simulatorConfig;
+    const simulator::SimulatorConfig& simulator = value.simulatorConfig;
     m_multiPaxos->setChecked(traitsOf(simulator.protocol).hasSlots);
     m_voters->setValue(simulator.voterCount);
     m_observers->setValue(simulator.observerCount);
@@ -172,7 +172,7 @@ EnsembleFormResult EnsembleForm::readOptions() const {
         return out;
     }
     EnsembleFormResult out;
-    sim::SimulatorConfig& simulator = out.options.simulatorConfig;
+    simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.voterCount = m_voters->value();
     simulator.observerCount = m_observers->value();
     m_simulator.readOptionsInto(out);

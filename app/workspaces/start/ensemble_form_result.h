@@ -21,7 +21,7 @@ public:
         if (error.isEmpty()) error = message;
     }
     template <class T>
-    void readNumber(const QLineEdit& field, const sim::Bounds<T>& range, T& to) {
+    void readNumber(const QLineEdit& field, const simulator::Bounds<T>& range, T& to) {
         bool good = false;
         const quint64 number = field.text().trimmed().toULongLong(&good);
         if (good && number >= range.min && number <= range.max) {

@@ -13,7 +13,7 @@ QString scenarioEnsembleLine(const EnsembleOptions& options) {
 }
 
 std::optional<QString> shellCommand(const EnsembleOptions& options) {
-    sim::SimulatorConfig expressible;
+    simulator::SimulatorConfig expressible;
     const bool hasSlots = traitsOf(options.simulatorConfig.protocol).hasSlots;
     if (hasSlots) expressible.protocol = Protocol::MultiPaxos;
     expressible.voterCount = options.simulatorConfig.voterCount;

@@ -12,7 +12,7 @@ class QSettings;
 namespace qs::app {
 
 struct EnsembleOptions {
-    sim::SimulatorConfig simulatorConfig;
+    simulator::SimulatorConfig simulatorConfig;
     quint16 clientPort = 2181;  ///< The client port of node 1, or 0 to disable external clients.
     bool startsPaused = false;  ///< Start the run paused.
 };

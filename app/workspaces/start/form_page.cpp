@@ -34,7 +34,7 @@ void FormPage::addRow(Column column, const FieldSpec& spec, QWidget* field) {
     m_columns[column]->addRow(spec.label, field);
 }
 
-QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const sim::Bounds<int>& range) {
+QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const simulator::Bounds<int>& range) {
     auto* box = new QSpinBox(this);
     box->setRange(range.min, range.max);
     applySpec(*box, spec);
@@ -42,7 +42,7 @@ QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const sim::Bounds<int>& ra
     return box;
 }
 
-QSpinBox* FormPage::addNumberField(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
+QSpinBox* FormPage::addNumberField(Column column, const FieldSpec& spec, const simulator::Bounds<int>& range,
                                    const QString& suffix) {
     QSpinBox* box = makeNumber(spec, range);
     box->setSuffix(suffix);
@@ -51,7 +51,7 @@ QSpinBox* FormPage::addNumberField(Column column, const FieldSpec& spec, const s
 }
 
 DurationSpinBox* FormPage::addDurationField(Column column, const FieldSpec& spec,
-                                            const sim::Bounds<VirtualTime>& range) {
+                                            const simulator::Bounds<VirtualTime>& range) {
     auto* box = new DurationSpinBox(range, this);
     connect(box, &DurationSpinBox::valueChanged, this, &FormPage::changed);
     addRow(column, spec, box);
@@ -96,7 +96,8 @@ QComboBox* FormPage::addComboBox(Column column, const FieldSpec& spec,
 }
 
 FormPage::OptionalNumberField FormPage::addOptionalNumberField(Column column, const FieldSpec& isOn,
-                                                               const FieldSpec& number, const sim::Bounds<int>& range) {
+                                                               const FieldSpec& number,
+                                                               const simulator::Bounds<int>& range) {
     QCheckBox* box = makeCheck(isOn);
     QSpinBox* field = makeNumber(number, range);
     field->setEnabled(false);

@@ -35,9 +35,10 @@ public:
     explicit FormPage(QWidget* parent = nullptr);
 
     // Each of these functions appends a row to the given column.
-    QSpinBox* addNumberField(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
+    QSpinBox* addNumberField(Column column, const FieldSpec& spec, const simulator::Bounds<int>& range,
                              const QString& suffix = {});
-    DurationSpinBox* addDurationField(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range);
+    DurationSpinBox* addDurationField(Column column, const FieldSpec& spec,
+                                      const simulator::Bounds<VirtualTime>& range);
     /// `hint` is the placeholder text. `button`, if not null, is placed next to the field.
     QLineEdit* addLineEdit(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
     QCheckBox* addCheckBox(Column column, const FieldSpec& spec);
@@ -46,13 +47,13 @@ public:
                            std::initializer_list<std::pair<QString, int>> choices);
     /// Adds a check box, described by `isPresenting`, that enables a number field, described by `number`.
     OptionalNumberField addOptionalNumberField(Column column, const FieldSpec& isOn, const FieldSpec& number,
-                                               const sim::Bounds<int>& range);
+                                               const simulator::Bounds<int>& range);
 
 signals:
     void changed();
 
 private:
-    QSpinBox* makeNumber(const FieldSpec& spec, const sim::Bounds<int>& range);
+    QSpinBox* makeNumber(const FieldSpec& spec, const simulator::Bounds<int>& range);
     QCheckBox* makeCheck(const FieldSpec& spec);
     void addRow(Column column, const FieldSpec& spec, QWidget* field);
 

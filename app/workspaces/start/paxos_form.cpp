@@ -9,7 +9,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-namespace bounds = sim::bounds;
+namespace bounds = simulator::bounds;
 
 PaxosForm::PaxosForm(QWidget* parent)
     : FormPage(parent),
@@ -54,7 +54,7 @@ PaxosForm::PaxosForm(QWidget* parent)
 }
 
 void PaxosForm::setOptions(const EnsembleOptions& value) {
-    const sim::SimulatorConfig& simulator = value.simulatorConfig;
+    const simulator::SimulatorConfig& simulator = value.simulatorConfig;
     const PaxosRules& rules = simulator.paxosSettings.rules;
     m_combinedRoles->setChecked(rules.proposers == rules.acceptors);
     m_proposers->setValue(rules.proposers.size());
@@ -68,7 +68,7 @@ void PaxosForm::setOptions(const EnsembleOptions& value) {
 
 EnsembleFormResult PaxosForm::readOptions() const {
     EnsembleFormResult out;
-    sim::SimulatorConfig& simulator = out.options.simulatorConfig;
+    simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.protocol = Protocol::Paxos;
     simulator.variant = static_cast<ProtocolVariant>(m_rules->currentData().toInt());
     simulator.paxosSettings.rules =

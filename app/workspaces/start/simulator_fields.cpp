@@ -37,12 +37,12 @@ SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
         Right,
         {tr("&Link delay"), prefix + u"Latency"_s,
          tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
-        sim::bounds::DurationRange);
+        simulator::bounds::DurationRange);
     m_fsync = page.addDurationField(
         Right,
         {tr("&fsync"), prefix + u"Fsync"_s,
          tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
-        sim::bounds::DurationRange);
+        simulator::bounds::DurationRange);
 }
 
 void SimulatorFields::setOptions(const EnsembleOptions& value) {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 void ConfigPublisher::publish(const std::string& value, Actions& out) {
     if (value.empty() || value == m_value) return;
@@ -49,4 +49,4 @@ void ConfigPublisher::onResponse(const client::Response& response, Actions& out)
     if (!m_isPublished) writeValue(out);
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -8,7 +8,7 @@
 
 #include "engine/client/recipes/member.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 class ConfigPublisher final : public Member {
 public:
@@ -37,4 +37,4 @@ private:
     bool m_outcomeUnknown = false;     ///< the response to the write of m_value was lost
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -7,7 +7,7 @@
 
 #include "engine/base/ids.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 struct FencedFile {
     bool fencingEnabled = true;  ///< reject writes with a token below `highestToken`
@@ -21,4 +21,4 @@ struct FencedFile {
     }
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -7,7 +7,7 @@
 #include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 using client::Verb;
 
@@ -147,4 +147,4 @@ void Lock::release(Actions& out) {
     leaveQueue(out);
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -12,7 +12,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/client/recipes/member.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 class Lock final : public Member {
 public:
@@ -78,4 +78,4 @@ private:
     Zxid m_token;
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -3,7 +3,7 @@
 #include <array>
 #include <charconv>
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 namespace {
 
@@ -49,4 +49,4 @@ std::optional<LockContender> parseContender(std::string_view name) {
     return number ? std::optional(LockContender{*number, LockContender::Kind::Unknown}) : std::nullopt;
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string_view>
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 struct LockContender {
     enum class Kind : std::uint8_t {
@@ -28,4 +28,4 @@ struct LockContender {
 /// Parses a znode name. Returns nullopt if it does not end in a sequence number.
 std::optional<LockContender> parseContender(std::string_view name);
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -4,7 +4,7 @@
 
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 using client::Verb;
 using tree::ErrorCode;
@@ -93,4 +93,4 @@ void Member::createZnode(std::string path, Actions& out) {
     submit(PendingOp::CreatePath, {.verb = Verb::Create, .path = std::move(path)}, out);
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

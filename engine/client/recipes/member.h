@@ -12,7 +12,7 @@
 #include "engine/base/ids.h"
 #include "engine/client/session/client.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
@@ -107,4 +107,4 @@ private:
     std::string m_creatingPath;     ///< path of the znode being created while the pending operation is CreatePath
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -6,7 +6,7 @@
 #include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 void NameAllocator::setTargetCount(std::size_t count, Actions& out) {
     m_targetCount = count;
@@ -51,4 +51,4 @@ bool NameAllocator::isOwn(const std::string& name) const {
            name.find_first_not_of("0123456789", begin.size() + 1) == std::string::npos;
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -8,7 +8,7 @@
 
 #include "engine/client/recipes/member.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 class NameAllocator final : public Member {
 public:
@@ -30,4 +30,4 @@ private:
     bool m_requestPending = false;     ///< a name was requested, but the result is not known yet
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

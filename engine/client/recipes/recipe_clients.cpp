@@ -7,7 +7,7 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 using command::Recipe;
 
@@ -181,7 +181,7 @@ Text RecipeClients::rejectionReason(const command::ClientAction& act, const std:
     if (process->hasClosed) return makeText<Phrase::ClientHasClosed>(client);
     const bool isFrozen = process->state == trace::ClientProcessState::Frozen;
     if (!isFrozen || act.kind == Freeze || act.kind == Release)
-        if (Text reason = recipe::rejectionReason(process->state, client); !reason.empty()) return reason;
+        if (Text reason = recipes::rejectionReason(process->state, client); !reason.empty()) return reason;
     if (!isFrozen && act.kind == Thaw) return makeText<Phrase::ClientIsNotFrozen>(client);
     const Lock* lock = lockOf(client);
     if (act.kind == Release && (!lock || lock->token() == Zxid{})) return makeText<Phrase::ClientHoldsNothing>(client);
@@ -235,7 +235,7 @@ void RecipeClients::applyActions(const std::string& client, const Actions& actio
                     out.emplace_back(SubmitClientRequest{client, e.request});
                 },
                 [&](const WriteSharedResource& e) { writeFile(client, e.token, out); },
-                [&](const recipe::ScheduleWork& e) {
+                [&](const recipes::ScheduleWork& e) {
                     out.emplace_back(ScheduleWork{client, e.token});
                 },
                 [&](const TokenChanged& e) {
@@ -296,4 +296,4 @@ void RecipeClients::writeFile(const std::string& client, Zxid token, Effects& ou
     applyActions(client, actions, out);
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -20,7 +20,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 /// Returns why a client in this state cannot accept commands, or an empty text if it is running.
 Text rejectionReason(trace::ClientProcessState state, const std::string& client);
@@ -149,4 +149,4 @@ private:
     std::map<command::Recipe, Group> m_groups;
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -1,6 +1,6 @@
 #include "engine/client/recipes/service_provider.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 void ServiceProvider::begin(Actions& out) {
     m_stage = Stage::Registering;
@@ -33,4 +33,4 @@ void ServiceProvider::onWatchEvent(const client::WatchEvent& event, Actions& out
     if (event.path == entry()) verifyEntry(out);
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

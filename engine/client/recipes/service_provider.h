@@ -6,7 +6,7 @@
 
 #include "engine/client/recipes/member.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 class ServiceProvider final : public Member {
 public:
@@ -29,4 +29,4 @@ private:
     Stage m_stage = Stage::Registering;
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -6,7 +6,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 namespace {
 
@@ -34,4 +34,4 @@ void ZnodeWatcher::onWatchEvent(const client::WatchEvent& event, Actions& out) {
     if (event.path == path()) read(out);
 }
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

@@ -9,7 +9,7 @@
 
 #include "engine/client/recipes/member.h"
 
-namespace qs::recipe {
+namespace qs::recipes {
 
 class ZnodeWatcher final : public Member {
 public:
@@ -29,4 +29,4 @@ private:
     std::optional<std::string> m_known;  ///< the last value read, if any
 };
 
-}  // namespace qs::recipe
+}  // namespace qs::recipes

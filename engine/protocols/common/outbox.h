@@ -8,7 +8,7 @@
 
 #include "engine/protocols/common/step.h"
 
-namespace qs::machine {
+namespace qs::protocols {
 
 template <class Message>
 class Outbox {
@@ -54,4 +54,4 @@ private:
     std::uint64_t m_persisted = 0;
 };
 
-}  // namespace qs::machine
+}  // namespace qs::protocols

@@ -4,7 +4,7 @@
 #include "engine/base/little_endian.h"
 #include "engine/trace/stream/encoding.h"
 
-namespace qs::machine {
+namespace qs::protocols {
 
 namespace {
 
@@ -77,4 +77,4 @@ Result<std::size_t> readRecordLog(std::string_view file, std::size_t offset, std
     return end;
 }
 
-}  // namespace qs::machine
+}  // namespace qs::protocols

@@ -15,7 +15,7 @@
 
 #include "engine/base/result.h"
 
-namespace qs::machine {
+namespace qs::protocols {
 
 /// The size of the length and the checksums that precede the records of a write.
 inline constexpr std::size_t BatchHeaderBytes = 12;
@@ -34,4 +34,4 @@ std::string_view decodeRecordBatch(std::string_view bytes);
 Result<std::size_t> readRecordLog(std::string_view file, std::size_t offset, std::string_view fileName,
                                   const std::function<bool(std::string_view)>& apply);
 
-}  // namespace qs::machine
+}  // namespace qs::protocols

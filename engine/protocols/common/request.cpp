@@ -2,7 +2,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::machine {
+namespace qs::protocols {
 
 namespace {
 
@@ -74,4 +74,4 @@ Result<ForwardedOp> decodeForwardedOp(std::string_view bytes) {
     return Error{{}, "a server must not forward requests of type " + std::to_string(type)};
 }
 
-}  // namespace qs::machine
+}  // namespace qs::protocols

@@ -7,7 +7,7 @@
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/codec/jute.h"
 
-namespace qs::machine {
+namespace qs::protocols {
 
 /// The client operation `sync`, which changes no znode.
 struct SyncRequest {};
@@ -33,4 +33,4 @@ void writeForwardedOp(codec::JuteWriter& w, const ForwardedOp& op);
 /// write becomes a tree::RejectedRequest.
 Result<ForwardedOp> decodeForwardedOp(std::string_view bytes);
 
-}  // namespace qs::machine
+}  // namespace qs::protocols

@@ -11,7 +11,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/trace/record/emitted_event.h"
 
-namespace qs::machine {
+namespace qs::protocols {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
@@ -103,4 +103,4 @@ struct ClientClose {
     ConnectionId connection;
 };
 
-}  // namespace qs::machine
+}  // namespace qs::protocols

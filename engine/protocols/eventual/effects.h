@@ -12,22 +12,22 @@ namespace qs::eventual {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
-using machine::ClientClosed;
-using machine::ClientOpened;
-using machine::ClientReceived;
-using machine::Persisted;
-using machine::TimerFired;
-using Received = machine::Received<Message>;
+using protocols::ClientClosed;
+using protocols::ClientOpened;
+using protocols::ClientReceived;
+using protocols::Persisted;
+using protocols::TimerFired;
+using Received = protocols::Received<Message>;
 using Input = std::variant<Received, TimerFired, Persisted, ClientOpened, ClientReceived, ClientClosed>;
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-using machine::CancelTimer;
-using machine::ClientClose;
-using machine::ClientSend;
-using machine::Emit;
-using machine::SetTimer;
-using Send = machine::Send<Message>;
+using protocols::CancelTimer;
+using protocols::ClientClose;
+using protocols::ClientSend;
+using protocols::Emit;
+using protocols::SetTimer;
+using Send = protocols::Send<Message>;
 
 struct SaveVersions {
     VersionSet versionSet;
@@ -37,7 +37,7 @@ struct PurgeTombstones {
     bool isFullyReplicated = true;  ///< true if every server has the purged tombstones and all earlier versions
 };
 using DurableOp = std::variant<SaveVersions, PurgeTombstones>;
-using Persist = machine::Persist<DurableOp>;
+using Persist = protocols::Persist<DurableOp>;
 
 using Effect = std::variant<Send, Persist, SetTimer, CancelTimer, Emit, ClientSend, ClientClose>;
 using Effects = std::vector<Effect>;

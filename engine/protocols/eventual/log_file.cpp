@@ -101,7 +101,7 @@ bool applyRecord(std::string_view content, Durable& state) {
 std::string encodeRecord(const DurableOp& op) {
     if (const auto* saved = std::get_if<SaveVersions>(&op)) {
         const VersionSet& known = saved->versionSet;
-        if (known.versionVector.empty()) return machine::encodeRecord('V' + codec::encodeTxn(*known.newest()));
+        if (known.versionVector.empty()) return protocols::encodeRecord('V' + codec::encodeTxn(*known.newest()));
         std::string content = "B";
         appendLittleEndian(content, static_cast<std::uint16_t>(known.versionVector.size()));
         for (const auto& [server, counter] : known.versionVector) {
@@ -109,14 +109,14 @@ std::string encodeRecord(const DurableOp& op) {
             appendLittleEndian(content, counter);
         }
         for (const tree::TxnPtr& version : known.versions)
-            content += machine::encodeRecord(codec::encodeTxn(*version));
-        return machine::encodeRecord(content);
+            content += protocols::encodeRecord(codec::encodeTxn(*version));
+        return protocols::encodeRecord(content);
     }
     const auto& forget = std::get<PurgeTombstones>(op);
     std::string content = "F";
     appendStamp(content, forget.cutoff);
     appendLittleEndian(content, static_cast<std::uint8_t>(forget.isFullyReplicated ? 1 : 0));
-    return machine::encodeRecord(content);
+    return protocols::encodeRecord(content);
 }
 
 std::string encodeState(const Durable& state) {
@@ -124,16 +124,16 @@ std::string encodeState(const Durable& state) {
     appendStamp(stamps, state.stableUpTo);
     appendStamp(stamps, state.newestTimestamp);
     appendLittleEndian(stamps, state.maxCounter);
-    std::string records = machine::encodeRecord(stamps);
+    std::string records = protocols::encodeRecord(stamps);
     state.versions.forEach([&](const VersionSet& known) { records += encodeRecord(SaveVersions{known}); });
-    return std::string(LogMagic) + machine::encodeRecordBatch(records);
+    return std::string(LogMagic) + protocols::encodeRecordBatch(records);
 }
 
 Result<DecodedLog> decodeLog(std::string_view bytes) {
     if (!bytes.starts_with(LogMagic)) return Error{StoreFileName, "not an AP store log file"};
     DecodedLog out;
     const auto apply = [&out](std::string_view content) { return applyRecord(content, out.state); };
-    const auto validBytes = machine::readRecordLog(bytes, LogMagic.size(), StoreFileName, apply);
+    const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), StoreFileName, apply);
     if (!validBytes) return validBytes.error();
     out.validBytes = *validBytes;
     return out;

@@ -35,10 +35,10 @@ struct Config {
     bool isVoter() const { return membership.voters.contains(self); }
 };
 
-using Received = machine::Received<Message>;
+using Received = protocols::Received<Message>;
 /// ConnectionDown reports that a peer is probably down, until the next ConnectionUp. Both only speed up recovery.
-using Input =
-    std::variant<Received, machine::TimerFired, machine::Persisted, machine::ConnectionUp, machine::ConnectionDown>;
+using Input = std::variant<Received, protocols::TimerFired, protocols::Persisted, protocols::ConnectionUp,
+                           protocols::ConnectionDown>;
 
 // --- Durable state -------------------------------------------------------------------------------------------------
 
@@ -84,8 +84,8 @@ std::optional<trace::EmittedEvent> describeDurable(const DurableOp& op);
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-using Send = machine::Send<Message>;
-using Persist = machine::Persist<DurableOp>;
+using Send = protocols::Send<Message>;
+using Persist = protocols::Persist<DurableOp>;
 
 /// Reports an executed slot while the peer is serving. One step can execute several slots, so the replica must respond
 /// to clients from `tree`, which is the state right after this one.
@@ -103,7 +103,7 @@ struct LeadershipChanged {
     bool isLeader = false;
 };
 
-using Effect = std::variant<Send, Persist, machine::SetTimer, machine::CancelTimer, machine::Emit, Executed,
+using Effect = std::variant<Send, Persist, protocols::SetTimer, protocols::CancelTimer, protocols::Emit, Executed,
                             ServingChanged, LeadershipChanged>;
 using Effects = std::vector<Effect>;
 
@@ -118,7 +118,7 @@ struct Step {
         out.push_back(Send{to, 0, afterPersistId, std::move(message)});
     }
     void emitEvent(trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {}) const {
-        out.push_back(machine::Emit{{event, std::move(txn), std::move(text)}});
+        out.push_back(protocols::Emit{{event, std::move(txn), std::move(text)}});
     }
 };
 

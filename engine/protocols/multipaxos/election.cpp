@@ -31,7 +31,7 @@ void Election::update(const Config& config, Slot firstOpen, const NodeSet& disco
         config.membership.voters.without(voters).without(disconnected).empty() && rank(config, firstOpen, voters) == 0;
     if (std::exchange(m_isBackingOff, true) && !isUndisputed) return;
     const VirtualTime backoff{isUndisputed ? 0 : config.heartbeatInterval().us / 4};
-    step.out.push_back(machine::SetTimer{TimerKind::Backoff, backoff});
+    step.out.push_back(protocols::SetTimer{TimerKind::Backoff, backoff});
 }
 
 /// A voter waits one backoff for each better candidate, because that one may be unable to reach a quorum.
@@ -43,7 +43,7 @@ bool Election::onBackoff(const Config& config, Slot firstOpen, VirtualTime now) 
 }
 
 void Election::reset(const Step& step) {
-    if (m_isBackingOff) step.out.push_back(machine::CancelTimer{TimerKind::Backoff});
+    if (m_isBackingOff) step.out.push_back(protocols::CancelTimer{TimerKind::Backoff});
     *this = {};
 }
 

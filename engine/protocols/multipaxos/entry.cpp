@@ -40,7 +40,7 @@ RequestPtr decodeClientRequest(std::string encoded) {
     if (r.readBool()) {
         out.op = ResumeSession{r.readInt32()};
     } else {
-        auto op = machine::decodeForwardedOp(std::string_view(encoded).substr(r.offset()));
+        auto op = protocols::decodeForwardedOp(std::string_view(encoded).substr(r.offset()));
         if (!op) return nullptr;
         out.op = std::move(op).value();
     }
@@ -52,7 +52,7 @@ RequestPtr decodeClientRequest(std::string encoded) {
 }  // namespace
 
 std::string_view ClientRequest::path() const {
-    const auto* write = std::get_if<tree::WriteRequest>(std::get_if<machine::ForwardedOp>(&op));
+    const auto* write = std::get_if<tree::WriteRequest>(std::get_if<protocols::ForwardedOp>(&op));
     const auto pathOf = [](const auto& request) -> std::string_view {
         if constexpr (requires { request.path; }) return request.path;
         return {};
@@ -61,7 +61,7 @@ std::string_view ClientRequest::path() const {
 }
 
 std::string ClientRequest::label() const {
-    const auto* forwarded = std::get_if<machine::ForwardedOp>(&op);
+    const auto* forwarded = std::get_if<protocols::ForwardedOp>(&op);
     const auto* write = std::get_if<tree::WriteRequest>(forwarded);
     return write ? labelOf(*write) : forwarded ? "sync" : "resumeSession";
 }
@@ -74,7 +74,7 @@ RequestPtr makeRequest(ClientRequest request) {
     w.writeIdentities(request.identities);
     w.writeBool(std::holds_alternative<ResumeSession>(request.op));
     std::visit(overload{[&](const ResumeSession& op) { w.writeInt32(op.timeoutMs); },
-                        [&](const machine::ForwardedOp& op) { machine::writeForwardedOp(w, op); }},
+                        [&](const protocols::ForwardedOp& op) { protocols::writeForwardedOp(w, op); }},
                request.op);
     request.encoded = w.take();
     return std::make_shared<const ClientRequest>(std::move(request));

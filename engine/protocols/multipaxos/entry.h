@@ -37,7 +37,7 @@ struct ClientRequest {
     RequestId id;
     SessionId session;
     std::int32_t cxid = 0;
-    std::variant<machine::ForwardedOp, ResumeSession> op;
+    std::variant<protocols::ForwardedOp, ResumeSession> op;
     tree::Identities identities;
     std::string encoded = {};  ///< All other members, encoded once by makeRequest().
 
@@ -95,7 +95,7 @@ struct Vote {
 ///             ustring result (usually empty)
 ///   body    = nothing (no-op, leads) | ustring request | i64 session (expiry) | ustring path (cleanup)
 ///   request = i32 server, i32 boot, i64 number, i64 session, i32 cxid, vector identities, bool resumes,
-///             (i32 timeout if it resumes, otherwise the output of machine::writeForwardedOp())
+///             (i32 timeout if it resumes, otherwise the output of protocols::writeForwardedOp())
 void writeEntry(codec::JuteWriter& w, const Entry& entry);
 /// Reads the output of writeEntry(). If the entry is invalid, sets an error in `r` and returns null.
 EntryPtr readEntry(codec::JuteReader& r);

@@ -78,7 +78,7 @@ std::string encodeRecord(const DurableOp& op) {
                    },
                },
                op);
-    return machine::encodeRecord(w.bytes());
+    return protocols::encodeRecord(w.bytes());
 }
 
 std::string encodeRecord(const ChosenVotes& chosen) {
@@ -86,7 +86,7 @@ std::string encodeRecord(const ChosenVotes& chosen) {
     w.writeInt32(ChosenRecord);
     w.writeInt64(static_cast<std::int64_t>(chosen.first));
     w.writeInt64(static_cast<std::int64_t>(chosen.last));
-    return machine::encodeRecord(w.bytes());
+    return protocols::encodeRecord(w.bytes());
 }
 
 std::string encodeLog(const DurableState& state, std::string_view owner) {
@@ -95,10 +95,10 @@ std::string encodeLog(const DurableState& state, std::string_view owner) {
     header.writeString(owner);
     header.writeZxid(state.snapshot.tree.lastZxid());
     header.writeInt64(static_cast<std::int64_t>(state.snapshot.ensembleId));
-    std::string records = machine::encodeRecord(header.bytes());
+    std::string records = protocols::encodeRecord(header.bytes());
     for (const DurableOp& op : state.operations())
         records += encodeRecord(op);
-    return std::string(LogMagic) + machine::encodeRecordBatch(records);
+    return std::string(LogMagic) + protocols::encodeRecordBatch(records);
 }
 
 Result<DecodedLog> decodeLog(std::string_view bytes, const ReplicatedState& snapshot, std::string_view owner) {
@@ -106,7 +106,7 @@ Result<DecodedLog> decodeLog(std::string_view bytes, const ReplicatedState& snap
     DecodedLog out{{snapshot}};
     std::optional<LogHeader> header;
     const auto apply = [&](std::string_view content) { return applyRecord(content, out.state, header); };
-    const auto validBytes = machine::readRecordLog(bytes, LogMagic.size(), LogFileName, apply);
+    const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), LogFileName, apply);
     if (!validBytes) return validBytes.error();
     out.validBytes = *validBytes;
     if (header.value().owner != owner)
@@ -125,17 +125,17 @@ Result<DecodedLog> decodeLog(std::string_view bytes, const ReplicatedState& snap
 void writeSnapshot(const ReplicatedState& state, const std::function<bool(std::string_view)>& sink) {
     codec::JuteWriter header;
     writeStateWithoutTree(header, state);
-    if (sink(std::string(SnapshotMagic) + machine::encodeRecordBatch(header.bytes())))
+    if (sink(std::string(SnapshotMagic) + protocols::encodeRecordBatch(header.bytes())))
         codec::writeSnapshot(state.tree, sink);
 }
 
 Result<ReplicatedState> decodeSnapshot(std::string_view bytes) {
     if (!bytes.starts_with(SnapshotMagic)) return Error{SnapshotFileName, "not a Multi-Paxos snapshot of version 1"};
-    const std::string_view header = machine::decodeRecordBatch(bytes.substr(SnapshotMagic.size()));
+    const std::string_view header = protocols::decodeRecordBatch(bytes.substr(SnapshotMagic.size()));
     codec::JuteReader r(header);
     ReplicatedState out = readStateWithoutTree(r);
     if (!r.ok()) return Error{fmt::format("{}, byte {}", SnapshotFileName, SnapshotMagic.size()), "corrupt header"};
-    const std::size_t treeOffset = SnapshotMagic.size() + machine::BatchHeaderBytes + header.size();
+    const std::size_t treeOffset = SnapshotMagic.size() + protocols::BatchHeaderBytes + header.size();
     auto tree = codec::decodeSnapshot(bytes.substr(treeOffset), out.lastTxn->zxid);
     if (!tree)
         return Error{fmt::format("{}, in the tree at byte {}", SnapshotFileName, treeOffset), tree.error().message()};

@@ -78,7 +78,7 @@ struct Heartbeat {
 };
 struct HeartbeatReply {
     Ballot ballot;
-    std::vector<machine::SessionTouch> touchedSessions;
+    std::vector<protocols::SessionTouch> touchedSessions;
     VirtualTime sentAt = {};
     VirtualTime echo = {};  ///< The `sentAt` of the latest Heartbeat.
 };

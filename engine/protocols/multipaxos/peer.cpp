@@ -52,10 +52,10 @@ void Peer::step(const Input& input, const Step& step) {
     if (isLeading() && !hasContact(step.now)) setBallot({}, step);
     std::visit(overload{
                    [&](const Received& m) { std::visit([&](const auto& each) { on(m.from, each, step); }, m.message); },
-                   [&](const machine::TimerFired& fired) { onTimer(fired.timer, step); },
-                   [&](const machine::Persisted& persisted) { m_durablePersistId = persisted.id; },
-                   [&](const machine::ConnectionUp& e) { onConnectionChanged(e.peer, true, step); },
-                   [&](const machine::ConnectionDown& e) { onConnectionChanged(e.peer, false, step); },
+                   [&](const protocols::TimerFired& fired) { onTimer(fired.timer, step); },
+                   [&](const protocols::Persisted& persisted) { m_durablePersistId = persisted.id; },
+                   [&](const protocols::ConnectionUp& e) { onConnectionChanged(e.peer, true, step); },
+                   [&](const protocols::ConnectionDown& e) { onConnectionChanged(e.peer, false, step); },
                },
                input);
     afterStep(step);
@@ -109,14 +109,14 @@ void Peer::setBallot(Ballot ballot, const Step& step) {
         m_election.reset(step);
         restartElectionTimer(step);
     } else {
-        step.out.push_back(machine::CancelTimer{TimerKind::Election});
+        step.out.push_back(protocols::CancelTimer{TimerKind::Election});
         sendPreVotes(step);
     }
 }
 
 void Peer::restartElectionTimer(const Step& step) {
     m_electionTimerSetAt = step.now;
-    step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.electionTimeout()});
+    step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.electionTimeout()});
 }
 
 void Peer::sendPreVote(NodeId to, const Step& step) const {
@@ -169,7 +169,7 @@ void Peer::onTimer(TimerKind timer, const Step& step) {
     const Ballot next = Ballot::of(std::max(m_highestRound, m_highestBallot.round()) + 1, m_config.self);
     if (next <= m_highestBallot) return;  // A faulty peer has used up the rounds.
     setBallot(next, step);
-    step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.initTimeout});
+    step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.initTimeout});
     step.emitEvent(trace::BallotStarted{m_ballot});
     m_acceptor.promise(m_ballot, step);
     m_proposer.emplace(m_config, m_ballot).prepare(m_learner.firstOpenSlot(), m_acceptor, step);
@@ -195,7 +195,7 @@ void Peer::on(NodeId from, const Promise& m, const Step& step) {
     if (phase() != Phase::Prepare || !m_proposer || m.ballot != m_ballot) return;
     if (m_proposer->hasQuorum()) return awaitCatchUp(from, m.firstOpen, step);
     m_proposer->onPromise(from, m);
-    if (m_proposer->hasQuorum()) step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.syncTimeout});
+    if (m_proposer->hasQuorum()) step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.syncTimeout});
 }
 
 void Peer::on(NodeId from, const PromiseKeepAlive& m, const Step& step) {
@@ -208,7 +208,7 @@ void Peer::on(NodeId from, const PromiseKeepAlive& m, const Step& step) {
 /// PREPARE, or has restarted and no longer knows the slots that it reported as chosen.
 void Peer::awaitCatchUp(NodeId from, Slot firstOpen, const Step& step) const {
     if (from == m_proposer->catchUpSource() && firstOpen >= m_proposer->firstReportedSlot())
-        step.out.push_back(machine::SetTimer{TimerKind::Election, m_config.syncTimeout});
+        step.out.push_back(protocols::SetTimer{TimerKind::Election, m_config.syncTimeout});
 }
 
 void Peer::advanceAsProposer(const Step& step) {
@@ -219,7 +219,7 @@ void Peer::advanceAsProposer(const Step& step) {
         if (m_durablePersistId < m_acceptor.lastPersistId()) return;
         if (proposer.promisers().empty()) on(m_config.self, m_acceptor.report(m_ballot, firstOpen), step);
         if (!proposer.hasQuorum() || firstOpen < proposer.firstReportedSlot()) return;
-        step.out.push_back(machine::CancelTimer{TimerKind::Election});
+        step.out.push_back(protocols::CancelTimer{TimerKind::Election});
         m_lastContact = step.now;
         m_responsive = proposer.promisers();
         m_responsive.erase(m_config.self);
@@ -300,7 +300,7 @@ void Peer::onFollowerMessage(NodeId from, const Step& step) {
 }
 
 void Peer::onHeartbeatTimer(const Step& step) {
-    step.out.push_back(machine::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
+    step.out.push_back(protocols::SetTimer{TimerKind::Heartbeat, m_config.heartbeatInterval()});
     if (!m_ballot) return sendPreVotes(step);
     // The reply keeps the sessions of this peer's clients alive, so it must not wait for a heartbeat that is queued.
     if (m_hasLeader && step.now - m_lastReply.sentAt > m_config.heartbeatInterval() + m_config.reorderingMargin())

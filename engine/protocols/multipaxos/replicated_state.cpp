@@ -30,7 +30,7 @@ struct Executor {
         const bool ignoresOrder = entry.result || QS_MUTANT(MultiPaxosSkipsRequests);
         if (!request->id.follows(last) && !(ignoresOrder && request->id > last)) return false;
         state.lastRequests.insert_or_assign(server, request->id);
-        const auto* op = std::get_if<machine::ForwardedOp>(&request->op);
+        const auto* op = std::get_if<protocols::ForwardedOp>(&request->op);
         const auto* write = std::get_if<tree::WriteRequest>(op);
         const NodeId* owner = state.sessionOwners.find(request->session);
         if (!op && owner) state.sessionOwners.insertOrAssign(request->session, server);

@@ -96,7 +96,7 @@ codec::JuteWriter payloadOf(const Message& message) {
             w.writeInt64(m.sentAt.us);
             w.writeInt64(m.echo.us);
             w.writeInt32(static_cast<std::int32_t>(m.touchedSessions.size()));
-            for (const machine::SessionTouch& touch : m.touchedSessions) {
+            for (const protocols::SessionTouch& touch : m.touchedSessions) {
                 w.writeInt64(touch.session.value);
                 w.writeInt32(touch.timeoutMs);
             }
@@ -208,11 +208,11 @@ std::string encodeFrame(const Hello& hello) {
     w.writeInt32(hello.sender.value);
     w.writeString(hello.members);
     w.writeInt64(static_cast<std::int64_t>(hello.ensembleId));
-    return machine::encodeRecordBatch(w.bytes());
+    return protocols::encodeRecordBatch(w.bytes());
 }
 
 std::string encodeFrame(const Message& message) {
-    return machine::encodeRecordBatch(payloadOf(message).bytes());
+    return protocols::encodeRecordBatch(payloadOf(message).bytes());
 }
 
 std::string SnapshotEncoder::nextFrame() {
@@ -222,7 +222,7 @@ std::string SnapshotEncoder::nextFrame() {
     } else {
         writeStateWithoutTree(w, *m_snapshot.state);
     }
-    return machine::encodeRecordBatch(w.bytes());
+    return protocols::encodeRecordBatch(w.bytes());
 }
 
 void WireDecoder::feed(std::string_view bytes) {
@@ -233,7 +233,7 @@ void WireDecoder::feed(std::string_view bytes) {
 
 Result<std::optional<WireDecoder::Item>> WireDecoder::next() {
     std::optional<Item> item;
-    while (!item && m_buffer.size() - m_consumed >= machine::BatchHeaderBytes) {
+    while (!item && m_buffer.size() - m_consumed >= protocols::BatchHeaderBytes) {
         const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
         const std::uint64_t offset = m_offset + m_consumed;
         if (offset == 0) {
@@ -243,16 +243,16 @@ Result<std::optional<WireDecoder::Item>> WireDecoder::next() {
             m_consumed = WireMagic.size();
             continue;
         }
-        const std::uint64_t length = machine::decodeBatchHeader(left);
+        const std::uint64_t length = protocols::decodeBatchHeader(left);
         if (length > (m_sender ? MaxPayloadBytes : MaxHelloBytes)) return codec::errorAtByte(offset, "frame too large");
-        if (left.size() - machine::BatchHeaderBytes < length) break;
-        const std::string_view payload = machine::decodeRecordBatch(left);
+        if (left.size() - protocols::BatchHeaderBytes < length) break;
+        const std::string_view payload = protocols::decodeRecordBatch(left);
         if (payload.empty()) return codec::errorAtByte(offset, "checksum mismatch");
         codec::JuteReader r(payload);
         item = decodePayload(r);
         if (r.remaining() > 0) r.setError("trailing bytes");
         if (!r.ok()) return Error{fmt::format("frame at byte {}", offset), r.error("payload").message()};
-        m_consumed += machine::BatchHeaderBytes + payload.size();
+        m_consumed += protocols::BatchHeaderBytes + payload.size();
     }
     return item;
 }

@@ -55,8 +55,8 @@ public:
 private:
     Config m_config;
     std::uint64_t m_lastPersist = 0;
-    machine::Outbox<Message> m_waiting;  ///< loopback messages waiting for a disk write
-    std::deque<Message> m_loopback;      ///< loopback messages ready for delivery
+    protocols::Outbox<Message> m_waiting;  ///< loopback messages waiting for a disk write
+    std::deque<Message> m_loopback;        ///< loopback messages ready for delivery
 };
 
 }  // namespace qs::paxos

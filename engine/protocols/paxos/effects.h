@@ -14,10 +14,10 @@ namespace qs::paxos {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
-using machine::Persisted;
-using machine::TimerFired;
+using protocols::Persisted;
+using protocols::TimerFired;
 /// Messages are connectionless. They may be lost, duplicated or reordered.
-using Received = machine::Received<Message>;
+using Received = protocols::Received<Message>;
 /// A client submits a value to this node's proposer.
 struct Propose {
     Value value;
@@ -26,10 +26,10 @@ using Input = std::variant<Received, TimerFired, Persisted, Propose>;
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-using machine::CancelTimer;
-using machine::Emit;
-using machine::SetTimer;
-using Send = machine::Send<Message>;
+using protocols::CancelTimer;
+using protocols::Emit;
+using protocols::SetTimer;
+using Send = protocols::Send<Message>;
 
 struct SaveRound {
     std::uint32_t round = 0;
@@ -46,7 +46,7 @@ struct SaveChosen {
     Proposal proposal;
 };
 using DurableOp = std::variant<SaveRound, SavePromise, SaveAccepted, SaveChosen>;
-using Persist = machine::Persist<DurableOp>;
+using Persist = protocols::Persist<DurableOp>;
 
 using Effect = std::variant<Send, Persist, SetTimer, CancelTimer, Emit>;
 using Effects = std::vector<Effect>;

@@ -14,12 +14,12 @@ namespace qs::zab {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
-using machine::ConnectionDown;
-using machine::ConnectionUp;
-using machine::Persisted;
-using machine::TimerFired;
+using protocols::ConnectionDown;
+using protocols::ConnectionUp;
+using protocols::Persisted;
+using protocols::TimerFired;
 /// Election notifications are connectionless.
-using Received = machine::Received<PeerMessage>;
+using Received = protocols::Received<PeerMessage>;
 /// Reports that a peer's election port refuses connections or does not respond, so an election need not wait for that
 /// peer's vote. Only real servers generate this input. In the simulator, an election waits for finalizeWait unless all
 /// voters agree.
@@ -41,12 +41,12 @@ using Input =
 
 // --- Effects for the driver ----------------------------------------------------------------------------------------
 
-using machine::CancelTimer;
-using machine::CloseConnection;
-using machine::Dial;
-using machine::Emit;
-using machine::SetTimer;
-using Send = machine::Send<PeerMessage>;
+using protocols::CancelTimer;
+using protocols::CloseConnection;
+using protocols::Dial;
+using protocols::Emit;
+using protocols::SetTimer;
+using Send = protocols::Send<PeerMessage>;
 
 struct AppendTxn {
     tree::TxnPtr txn;
@@ -71,7 +71,7 @@ struct SaveEnsembleId {
 };
 using DurableOp =
     std::variant<AppendTxn, TruncateLog, SaveSnapshot, SaveAcceptedEpoch, SaveCurrentEpoch, SaveEnsembleId>;
-using Persist = machine::Persist<DurableOp>;
+using Persist = protocols::Persist<DurableOp>;
 
 // --- Upcalls to the replica ----------------------------------------------------------------------------------------
 

@@ -106,10 +106,10 @@ struct Inform {
     NodeId designatedLeader{};  ///< set only for a reconfiguration (INFORMANDACTIVATE)
 };
 
-using machine::ForwardedOp;
-using machine::Request;
-using machine::SessionTouch;
-using machine::SyncRequest;
+using protocols::ForwardedOp;
+using protocols::Request;
+using protocols::SessionTouch;
+using protocols::SyncRequest;
 struct Ping {
     Zxid zxid;
     std::vector<SessionTouch> touchedSessions;  ///< sessions active since the last PING; from learners only

@@ -24,7 +24,7 @@ std::optional<WatchKind> watchSetBy(const codec::Request& request) {
 
 }  // namespace
 
-ClientRelay::ClientRelay(const ProxyContext& context, const ClientSettings& settings, const host::StreamPtr& client,
+ClientRelay::ClientRelay(const ProxyContext& context, const ClientSettings& settings, const server::StreamPtr& client,
                          std::uint32_t number)
     : Relay(context, Remote, client, false),
       m_settings(settings),
@@ -136,11 +136,11 @@ void ClientRelay::onConnectRequest(const codec::ConnectRequest& request) {
 void ClientRelay::onRequest(const codec::DecodedRequest& frame) {
     const codec::Request& request = frame.request;
     const bool isWrite = codec::isWriteOpcode(frame.opcode);
-    if (!node::shouldTrace(m_settings.traceLevel, request,
-                           isWrite || std::holds_alternative<codec::SyncRequest>(request)))
+    if (!replica::shouldTrace(m_settings.traceLevel, request,
+                              isWrite || std::holds_alternative<codec::SyncRequest>(request)))
         return;
     m_context.recorder.setCause({});
-    record(trace::ClientCall{m_id, m_session, frame.xid, frame.opcode, {}}, node::tracedPathOf(request));
+    record(trace::ClientCall{m_id, m_session, frame.xid, frame.opcode, {}}, replica::tracedPathOf(request));
     Call& call = m_calls.emplace_back(Call{frame.xid, frame.opcode, m_context.recorder.lastRecord(),
                                            std::string(codec::pathOf(request)), watchSetBy(request)});
     if (const auto* removal = std::get_if<codec::RemoveWatchesRequest>(&request);

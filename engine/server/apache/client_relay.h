@@ -19,7 +19,7 @@ struct ClientSettings {
 class ClientRelay final : public Relay {
 public:
     /// `settings` must outlive the relay. `number` counts the proxy's client connections.
-    ClientRelay(const ProxyContext& context, const ClientSettings& settings, const host::StreamPtr& client,
+    ClientRelay(const ProxyContext& context, const ClientSettings& settings, const server::StreamPtr& client,
                 std::uint32_t number);
 
     /// Returns the session that the client has or asks to resume, or a null ID.
@@ -28,7 +28,7 @@ public:
     void applyFault();
     /// Whether the relay can be deleted. A cut link holds back the end of a connection too.
     bool isFinished() const { return isClosed() && !m_isCut; }
-    /// See node::DropResponse.
+    /// See replica::DropResponse.
     void dropNextResponse() { m_dropsResponse = true; }
     /// Closes the connection. `reason` appears in the trace.
     void drop(Text reason);

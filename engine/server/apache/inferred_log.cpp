@@ -15,7 +15,7 @@ tree::TxnPtr historyAt(Zxid zxid) {
 
 }  // namespace
 
-InferredLog::InferredLog(host::TraceRecorder& recorder, tree::TxnPtr last)
+InferredLog::InferredLog(server::TraceRecorder& recorder, tree::TxnPtr last)
     : m_recorder(recorder), m_applied(std::move(last)) {
     m_recorder.onEventEmitted({trace::TreeReset{{}, appliedZxid()}, m_applied});
 }

@@ -8,7 +8,7 @@
 
 namespace qs::apache {
 
-using Cause = host::TraceRecorder::Cause;
+using Cause = server::TraceRecorder::Cause;
 
 class InferredLog {
 public:
@@ -20,7 +20,7 @@ public:
     };
 
     /// `last` is the last transaction on disk, or null. The server applies its whole log when it starts.
-    InferredLog(host::TraceRecorder& recorder, tree::TxnPtr last);
+    InferredLog(server::TraceRecorder& recorder, tree::TxnPtr last);
 
     /// Returns the last transaction, or null if the log is empty.
     const tree::TxnPtr& lastTxn() const { return m_unapplied.empty() ? m_applied : m_unapplied.back().txn; }
@@ -51,7 +51,7 @@ public:
 private:
     void resetTree(Zxid zxid);
 
-    host::TraceRecorder& m_recorder;
+    server::TraceRecorder& m_recorder;
     tree::TxnPtr m_applied;
     std::deque<Entry> m_unapplied;
     std::deque<Entry> m_recent;

@@ -23,7 +23,7 @@ bool canTrigger(const tree::Txn& txn, const codec::WatcherEvent& event) {
 
 }  // namespace
 
-InferredReplica::InferredReplica(host::TraceRecorder& recorder, NodeId self, const config::ZooConfig& config,
+InferredReplica::InferredReplica(server::TraceRecorder& recorder, NodeId self, const config::ZooConfig& config,
                                  const zab::DurableState& found, LogFileReader readLogFiles)
     : m_recorder(recorder),
       m_self(self),

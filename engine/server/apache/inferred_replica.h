@@ -27,7 +27,7 @@ public:
     using LogFileReader = std::function<std::vector<tree::TxnPtr>(Zxid after)>;
 
     /// `recorder` must already have the server's disk contents, which are `found`.
-    InferredReplica(host::TraceRecorder& recorder, NodeId self, const config::ZooConfig& config,
+    InferredReplica(server::TraceRecorder& recorder, NodeId self, const config::ZooConfig& config,
                     const zab::DurableState& found, LogFileReader readLogFiles);
 
     control::Status status() const;
@@ -88,7 +88,7 @@ private:
     void proposeEnsemble(const zab::EnsemblePtr& ensemble);
     void activateEnsemble(const zab::EnsemblePtr& ensemble);
 
-    host::TraceRecorder& m_recorder;
+    server::TraceRecorder& m_recorder;
     const NodeId m_self;
     const bool m_canReconfigure;
     const LogFileReader m_readLogFiles;

@@ -34,14 +34,14 @@ int failStartup(const Error& error) {
 /// Runs until the supervisor closes the control channel. If the proxy exits first, the supervisor kills the server.
 int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::RecoveryResult> found) {
     std::signal(SIGPIPE, SIG_IGN);
-    host::raiseOpenFileLimit();
+    server::raiseOpenFileLimit();
     asio::io_context loop(1);
-    const auto link = host::ControlLink::open(loop, [&loop] { loop.stop(); });
-    const auto commands = link ? host::ControlLink::initialCommands() : link.error();
+    const auto link = server::ControlLink::open(loop, [&loop] { loop.stop(); });
+    const auto commands = link ? server::ControlLink::initialCommands() : link.error();
     if (!commands) return failStartup(commands.error());
     const auto takeState = [&found] {
         storage::RecoveryResult out = std::move(found).value();
-        host::shortenLogForTracing(out.state);
+        server::shortenLogForTracing(out.state);
         return out;
     };
     apache::Proxy proxy(loop, **link, config, self, takeState());
@@ -77,7 +77,7 @@ int launch(const std::string& home, const std::string& file) {
     const auto readText = [](const std::string& path) { return io::readFile(path, io::MaxConfigBytes); };
     const auto text = readText(file);
     const auto parsed = text ? config::parseZooConfig(*text, file, readText) : text.error();
-    const auto self = parsed ? host::readServerId(*parsed) : parsed.error();
+    const auto self = parsed ? server::readServerId(*parsed) : parsed.error();
     const auto config = self ? apache::withCheckedAddresses(*parsed, *self) : self.error();
     if (!config) return failStartup(config.error());
     auto found = apache::readDisk(*config);
@@ -113,7 +113,7 @@ int main(int argc, char** argv) {
     try {
         return run(argc, argv);
     } catch (const std::exception& error) {
-        host::logLine(host::LogLevel::Error, std::string("proxy: ") + error.what());
+        server::logLine(server::LogLevel::Error, std::string("proxy: ") + error.what());
         return Failed;
     }
 }

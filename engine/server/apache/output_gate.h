@@ -15,30 +15,30 @@ public:
     explicit OutputGate(std::function<void()> onHeld) : m_onHeld(std::move(onHeld)) {}
 
     /// `isToPeer` is true if the stream leads to another server.
-    void write(const host::StreamPtr& stream, std::string_view bytes, bool isToPeer) {
+    void write(const server::StreamPtr& stream, std::string_view bytes, bool isToPeer) {
         if (!stream->hasBufferedData()) (isToPeer ? m_toPeers : m_toOthers).push_back(stream);
         stream->write(bytes);
         m_onHeld();
     }
     /// Closes the stream gracefully, after its held bytes.
-    void close(host::StreamPtr stream) {
+    void close(server::StreamPtr stream) {
         m_closing.push_back(std::move(stream));
         m_onHeld();
     }
 
-    void releaseToPeers() { host::flushAll(m_toPeers); }
+    void releaseToPeers() { server::flushAll(m_toPeers); }
     void releaseAll() {
         releaseToPeers();
-        host::flushAll(m_toOthers);
-        for (const host::StreamPtr& stream : std::exchange(m_closing, {}))
+        server::flushAll(m_toOthers);
+        for (const server::StreamPtr& stream : std::exchange(m_closing, {}))
             stream->closeGracefully();
     }
 
 private:
     std::function<void()> m_onHeld;
-    std::vector<host::StreamPtr> m_toPeers;
-    std::vector<host::StreamPtr> m_toOthers;
-    std::vector<host::StreamPtr> m_closing;
+    std::vector<server::StreamPtr> m_toPeers;
+    std::vector<server::StreamPtr> m_toOthers;
+    std::vector<server::StreamPtr> m_closing;
 };
 
 }  // namespace qs::apache

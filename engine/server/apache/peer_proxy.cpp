@@ -13,15 +13,15 @@ PeerProxy::PeerProxy(const ProxyContext& context)
       m_own(context.config.ensemble.servers.at(context.self)),
       m_serverAddress(privateAddress(context.self, context.self)),
       m_electionPort(context.loop, PublicAddress, m_own.electionAddress.port,
-                     [this](host::StreamPtr accepted) {
+                     [this](server::StreamPtr accepted) {
                          acceptElection({m_faults, std::move(accepted)});
                      }),
       m_quorumPort(context.loop, PublicAddress, m_own.quorumAddress.port,
-                   [this](host::StreamPtr accepted) {
+                   [this](server::StreamPtr accepted) {
                        acceptQuorum({m_faults, std::move(accepted)});
                    }),
       m_startupPort(context.loop, startupAddress(context.self), m_own.electionAddress.port,
-                    [](const host::StreamPtr&) {}) {}
+                    [](const server::StreamPtr&) {}) {}
 
 void PeerProxy::poll() {
     pollElectionPort();
@@ -30,7 +30,7 @@ void PeerProxy::poll() {
         if (id == m_context.self || !id.canBeTraced()) continue;
         for (const std::uint16_t port : {line.electionAddress.port, line.quorumAddress.port}) {
             const auto onAccept = [this, peer = id, port,
-                                   isElection = port == line.electionAddress.port](host::StreamPtr accepted) {
+                                   isElection = port == line.electionAddress.port](server::StreamPtr accepted) {
                 const PeerRelay::Setup setup{m_faults, std::move(accepted), peer, port};
                 isElection ? acceptElection(setup) : acceptQuorum(setup);
             };
@@ -40,7 +40,7 @@ void PeerProxy::poll() {
     }
     // These are the times after which the server gives up connecting.
     for (const auto& relay : m_election)
-        if (m_electionPort.isOpen()) relay->closeIfBlockedFor(host::DialTimeout);
+        if (m_electionPort.isOpen()) relay->closeIfBlockedFor(server::DialTimeout);
     for (const auto& relay : m_quorum)
         relay->closeIfBlockedFor(milliseconds(m_context.config.tickTime.ms() * m_context.config.initLimit));
     std::erase_if(m_election, [](const auto& relay) { return relay->isClosed(); });

@@ -38,7 +38,7 @@ private:
     const ProxyContext m_context;
     const config::ServerLine m_own;
     const std::string m_serverAddress;
-    host::LinkFaults m_faults;
+    server::LinkFaults m_faults;
     ProxyPort m_electionPort;
     ProxyPort m_quorumPort;
     ProxyPort m_startupPort;  ///< See startupAddress().

@@ -12,8 +12,8 @@ namespace qs::apache {
 class PeerRelay : public Relay {
 public:
     struct Setup {
-        const host::LinkFaults& faults;
-        host::StreamPtr accepted;
+        const server::LinkFaults& faults;
+        server::StreamPtr accepted;
         NodeId dialedPeer = {};        ///< Set if this proxy's server opened the connection.
         std::uint16_t dialedPort = 0;  ///< The port of `dialedPeer`.
         /// Called when the connection starts to carry messages.
@@ -42,7 +42,7 @@ private:
     void onConnected() final;
     void onBytes(Side from, std::string_view bytes) final;
 
-    const host::LinkFaults& m_faults;
+    const server::LinkFaults& m_faults;
     const std::uint16_t m_dialedPort;
     NodeId m_peer;
     std::optional<std::chrono::steady_clock::time_point> m_waitingSince;  ///< Set until an outgoing connection dials.

@@ -11,7 +11,7 @@ namespace qs::apache {
 
 namespace {
 
-InferredReplica startReplica(host::TraceRecorder& recorder, const config::ZooConfig& config, NodeId self,
+InferredReplica startReplica(server::TraceRecorder& recorder, const config::ZooConfig& config, NodeId self,
                              const storage::RecoveryResult& found) {
     recorder.onRecovered(found);
     return {recorder, self, config, found.state, [&config](Zxid after) { return readLoggedTxns(config, after); }};
@@ -19,7 +19,7 @@ InferredReplica startReplica(host::TraceRecorder& recorder, const config::ZooCon
 
 }  // namespace
 
-Proxy::Proxy(asio::io_context& loop, host::ControlLink& supervisor, const config::ZooConfig& config, NodeId self,
+Proxy::Proxy(asio::io_context& loop, server::ControlLink& supervisor, const config::ZooConfig& config, NodeId self,
              const storage::RecoveryResult& found)
     : m_supervisor(supervisor),
       m_recorder(self, {.membership = config.ensemble.membership(), .coverage = trace::ProxyCoverage}),
@@ -48,7 +48,7 @@ void Proxy::poll() {
     });
 }
 
-void Proxy::acceptClient(const host::StreamPtr& client) {
+void Proxy::acceptClient(const server::StreamPtr& client) {
     m_clients.push_back(std::make_shared<ClientRelay>(m_context, m_clientSettings, client, ++m_lastClient));
     m_clients.back()->dial(privateAddress(m_context.self, m_context.self), m_context.config.clientAddress->port);
 }
@@ -96,7 +96,7 @@ void Proxy::execute(const control::ControlCommand& command) {
 void Proxy::flushSoon() {
     if (std::exchange(m_isFlushPending, true)) return;
     const auto flushNow = [this] { flush(); };
-    if (!host::ReadPoller::of(m_context.loop.get_executor()).runAfterPollRound(flushNow))
+    if (!server::ReadPoller::of(m_context.loop.get_executor()).runAfterPollRound(flushNow))
         asio::post(m_context.loop, flushNow);
 }
 

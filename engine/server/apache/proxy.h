@@ -1,5 +1,5 @@
-// The proxy of one Apache ZooKeeper server. It has the same interface to the supervisor as host::Server: it reports the
-// server's status and trace, and executes control commands.
+// The proxy of one Apache ZooKeeper server. It has the same interface to the supervisor as server::Server: it reports
+// the server's status and trace, and executes control commands.
 #pragma once
 
 #include "engine/server/apache/client_relay.h"
@@ -11,7 +11,7 @@ namespace qs::apache {
 class Proxy {
 public:
     /// `found` is what the server had on disk before it started.
-    Proxy(asio::io_context& loop, host::ControlLink& supervisor, const config::ZooConfig& config, NodeId self,
+    Proxy(asio::io_context& loop, server::ControlLink& supervisor, const config::ZooConfig& config, NodeId self,
           const storage::RecoveryResult& found);
 
     /// Opens the ports. The event loop throws std::runtime_error if a port is unavailable.
@@ -20,15 +20,15 @@ public:
 
 private:
     void poll();
-    void acceptClient(const host::StreamPtr& client);
+    void acceptClient(const server::StreamPtr& client);
     template <class Action>
     void forEachConnectionOf(SessionId session, Action action);
     void flushSoon();
     void flush();
     void sendTrace();
 
-    host::ControlLink& m_supervisor;
-    host::TraceRecorder m_recorder;
+    server::ControlLink& m_supervisor;
+    server::TraceRecorder m_recorder;
     InferredReplica m_replica;
     OutputGate m_gate;
     const ProxyContext m_context;

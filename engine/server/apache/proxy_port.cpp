@@ -17,14 +17,14 @@ bool hasListener(asio::io_context& loop, const std::string& address, std::uint16
 }
 
 ProxyPort::ProxyPort(asio::io_context& loop, const std::string& address, std::uint16_t port,
-                     host::Listener::OnAccept onAccept)
+                     server::Listener::OnAccept onAccept)
     : m_loop(loop), m_endpoint(asio::ip::make_address(address), port), m_onAccept(std::move(onAccept)) {}
 
 void ProxyPort::setOpen(bool on) {
     constexpr std::chrono::seconds Timeout{3};
     if (!on) m_listener.reset();
     const std::string problem =
-        on && !m_listener ? host::Listener::open(m_loop, m_endpoint, m_onAccept, m_listener) : "";
+        on && !m_listener ? server::Listener::open(m_loop, m_endpoint, m_onAccept, m_listener) : "";
     if (problem.empty()) return m_failingSince.reset();
     const auto now = std::chrono::steady_clock::now();
     if (!m_failingSince) m_failingSince = now;

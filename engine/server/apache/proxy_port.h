@@ -15,7 +15,7 @@ class ProxyPort {
 public:
     /// The port is closed at first. `address` is an IP address.
     ProxyPort(asio::io_context& loop, const std::string& address, std::uint16_t port,
-              host::Listener::OnAccept onAccept);
+              server::Listener::OnAccept onAccept);
 
     bool isOpen() const { return m_listener != nullptr; }
     /// Opens or closes the port. The proxy of the previous process may still hold it, so the caller must repeat a call
@@ -25,8 +25,8 @@ public:
 private:
     asio::io_context& m_loop;
     const asio::ip::tcp::endpoint m_endpoint;
-    const host::Listener::OnAccept m_onAccept;
-    std::unique_ptr<host::Listener> m_listener;
+    const server::Listener::OnAccept m_onAccept;
+    std::unique_ptr<server::Listener> m_listener;
     std::optional<std::chrono::steady_clock::time_point> m_failingSince;
 };
 

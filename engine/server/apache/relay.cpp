@@ -4,13 +4,13 @@
 
 namespace qs::apache {
 
-Relay::Relay(const ProxyContext& context, Side acceptedSide, host::StreamPtr accepted, bool leadsToPeer)
+Relay::Relay(const ProxyContext& context, Side acceptedSide, server::StreamPtr accepted, bool leadsToPeer)
     : m_context(context), m_leadsToPeer(leadsToPeer) {
     m_streams.at(acceptedSide) = std::move(accepted);
 }
 
 void Relay::dial(const std::string& host, std::uint16_t port, std::chrono::milliseconds retryFor) {
-    const auto onDone = [this](host::StreamPtr dialed) {
+    const auto onDone = [this](server::StreamPtr dialed) {
         const Side side = m_streams[Server] ? Remote : Server;
         m_context.recorder.updateClock();
         if (!dialed) return close(side);
@@ -19,7 +19,7 @@ void Relay::dial(const std::string& host, std::uint16_t port, std::chrono::milli
         start(Remote);
         onConnected();
     };
-    m_dialer = std::make_unique<host::Dialer>(m_context.loop, host, port, host::DialTimeout, onDone, retryFor);
+    m_dialer = std::make_unique<server::Dialer>(m_context.loop, host, port, server::DialTimeout, onDone, retryFor);
 }
 
 void Relay::start(Side side) {
@@ -58,12 +58,12 @@ void Relay::close(Side by) {
     if (std::exchange(m_isClosed, true)) return;
     m_dialer.reset();
     onClosed(by);
-    for (const host::StreamPtr& each : m_streams)
+    for (const server::StreamPtr& each : m_streams)
         if (each) m_context.gate.close(each);
 }
 
 void Relay::reportUndecodable(Text message) {
-    host::logLine(host::LogLevel::Warn, "proxy: " + message.english);
+    server::logLine(server::LogLevel::Warn, "proxy: " + message.english);
     m_context.recorder.onEventEmitted({trace::Notice{}, nullptr, std::move(message)});
 }
 

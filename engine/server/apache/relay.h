@@ -15,7 +15,7 @@ struct ProxyContext {
     asio::io_context& loop;
     const config::ZooConfig& config;
     NodeId self;
-    host::TraceRecorder& recorder;
+    server::TraceRecorder& recorder;
     InferredReplica& replica;
     OutputGate& gate;
 };
@@ -25,7 +25,7 @@ public:
     enum Side : std::uint8_t { Server, Remote };
 
     /// `accepted` is the stream of side `acceptedSide`. It is not read until dial() has succeeded.
-    Relay(const ProxyContext& context, Side acceptedSide, host::StreamPtr accepted, bool leadsToPeer);
+    Relay(const ProxyContext& context, Side acceptedSide, server::StreamPtr accepted, bool leadsToPeer);
     virtual ~Relay() = default;
     Relay(const Relay&) = delete;
     Relay& operator=(const Relay&) = delete;
@@ -43,7 +43,7 @@ protected:
 
     bool isConnected() const { return m_streams[Server] && m_streams[Remote]; }
     /// Requires: isConnected(), or `side` is the accepted side.
-    host::Stream& stream(Side side) const { return *m_streams.at(side); }
+    server::Stream& stream(Side side) const { return *m_streams.at(side); }
     /// Sends bytes to the side opposite `from`.
     void forward(Side from, std::string_view bytes);
     /// Stops or resumes reading from the remote side.
@@ -59,8 +59,8 @@ private:
     void updateReading(Side side);
 
     const bool m_leadsToPeer;
-    std::array<host::StreamPtr, 2> m_streams;
-    std::unique_ptr<host::Dialer> m_dialer;
+    std::array<server::StreamPtr, 2> m_streams;
+    std::unique_ptr<server::Dialer> m_dialer;
     bool m_isRemoteHeld = false;
     bool m_isClosed = false;
 };

@@ -116,14 +116,14 @@ Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInsta
 
 Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config) {
     constexpr std::chrono::seconds LockTimeout{2};
-    auto opened = host::openDataDirectory(config, LockTimeout);
+    auto opened = server::openDataDirectory(config, LockTimeout);
     if (!opened) return opened.error();
-    host::DataDirectory files = std::move(opened).value();
-    auto recovered = host::recoverStateFromDisk(config, files, {});
+    server::DataDirectory files = std::move(opened).value();
+    auto recovered = server::recoverStateFromDisk(config, files, {});
     if (recovered) return recovered;
     // Our recovery is stricter. For example, Apache ZooKeeper logs transactions twice after an interrupted sync.
-    host::logLine(host::LogLevel::Warn,
-                  "proxy: tracing only the readable part of the history: " + recovered.error().message());
+    server::logLine(server::LogLevel::Warn,
+                    "proxy: tracing only the readable part of the history: " + recovered.error().message());
     storage::RecoveryResult out = storage::recover(storage::FileContentMap{}).value();
     out.state.history = readableHistory(files);
     out.state.acceptedEpoch = out.state.currentEpoch = out.state.history.lastZxid().epoch();
@@ -131,7 +131,7 @@ Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config) {
 }
 
 std::vector<tree::TxnPtr> readLoggedTxns(const config::ZooConfig& config, Zxid after) {
-    const fs::path directory = host::versionDirectory(config.dataLogDir.empty() ? config.dataDir : config.dataLogDir);
+    const fs::path directory = server::versionDirectory(config.dataLogDir.empty() ? config.dataDir : config.dataLogDir);
     std::set<Zxid> starts;
     std::error_code ignored;
     for (const fs::directory_entry& each : fs::directory_iterator(directory, ignored))

@@ -44,7 +44,7 @@ struct DropClient {
     SessionId session;
     bool operator==(const DropClient&) const = default;
 };
-/// See node::DropResponse.
+/// See replica::DropResponse.
 struct DropResponse {
     SessionId session;
     bool operator==(const DropResponse&) const = default;
@@ -84,7 +84,7 @@ struct SetTrigger {
 struct Resume {
     bool operator==(const Resume&) const = default;
 };
-/// See node::Reconfigure. `members` must not contain whitespace.
+/// See replica::Reconfigure. `members` must not contain whitespace.
 struct Reconfigure {
     std::uint64_t fromVersion = 0;
     std::string members;

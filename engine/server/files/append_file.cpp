@@ -12,7 +12,7 @@
 #include <limits>
 #include <new>
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -150,4 +150,4 @@ void AppendFile::releasePreallocation() {
     if (::ftruncate(m_file.get(), static_cast<off_t>(m_size)) == 0) m_allocatedEnd = m_size;
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

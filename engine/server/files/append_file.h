@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace qs::host {
+namespace qs::server {
 
 /// Owns an open file descriptor and closes it.
 class FileDescriptor {
@@ -77,4 +77,4 @@ private:
     std::uint64_t m_allocatedEnd = 0;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -24,7 +24,7 @@
 #include "engine/server/files/whole_file.h"
 #include "engine/server/storage/names.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace fs = std::filesystem;
 
@@ -404,4 +404,4 @@ std::string DataDirectory::execute(const storage::FileOp& op) {
     return path.string() + ": " + std::strerror(errno);
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -13,7 +13,7 @@
 #include "engine/server/storage/file_op.h"
 #include "engine/server/storage/recover.h"
 
-namespace qs::host {
+namespace qs::server {
 
 /// Returns the subdirectory of dataDir or dataLogDir that holds the files.
 std::filesystem::path versionDirectory(const std::string& directory);
@@ -62,4 +62,4 @@ private:
     std::unique_ptr<Impl> m_open;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

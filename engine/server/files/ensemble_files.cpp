@@ -10,7 +10,7 @@
 #include "engine/server/files/whole_file.h"
 #include "engine/zookeeper/config/properties.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -141,4 +141,4 @@ std::string saveConfigVersions(const config::ZooConfig& config, const zab::Ensem
     return saveVersions(config, {0, newest->version(), (now ? *now : config).ensemble.text()});
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

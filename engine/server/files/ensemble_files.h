@@ -15,7 +15,7 @@
 #include "engine/protocols/zab/core.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::host {
+namespace qs::server {
 
 /// Writes the following files, where FILE is the name of zoo.cfg:
 ///   FILE.dynamic.VERSION   the active configuration
@@ -44,4 +44,4 @@ std::string saveConfigVersions(const config::ZooConfig& config, const zab::Durab
 /// success.
 std::string saveConfigVersions(const config::ZooConfig& config, const zab::EnsembleChanged& ensemble);
 
-}  // namespace qs::host
+}  // namespace qs::server

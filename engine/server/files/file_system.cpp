@@ -7,7 +7,7 @@
 
 #include "engine/server/files/append_file.h"
 
-namespace qs::host {
+namespace qs::server {
 
 FileSystem& posixFileSystem() {
     static struct : FileSystem {
@@ -20,4 +20,4 @@ FileSystem& posixFileSystem() {
     return posix;
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

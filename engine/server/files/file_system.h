@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <system_error>
 
-namespace qs::host {
+namespace qs::server {
 
 class FileSystem {
 public:
@@ -18,4 +18,4 @@ public:
 /// Returns the operating system's implementation, which has no state.
 FileSystem& posixFileSystem();
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -9,7 +9,7 @@
 #include "engine/server/files/whole_file.h"
 #include "engine/server/storage/names.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace fs = std::filesystem;
 
@@ -67,4 +67,4 @@ bool inventoryHasGrown(const std::string& now, const std::string& before) {
     });
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

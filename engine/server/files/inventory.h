@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace qs::host {
+namespace qs::server {
 
 /// Returns one line per log and snapshot with its size in bytes, and one line with currentEpoch. A log awaiting
 /// installation is listed under its final name.
@@ -16,4 +16,4 @@ std::string formatFileInventory(const std::vector<std::filesystem::path>& direct
 /// empty.
 bool inventoryHasGrown(const std::string& now, const std::string& before);
 
-}  // namespace qs::host
+}  // namespace qs::server

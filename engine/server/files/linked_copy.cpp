@@ -4,7 +4,7 @@
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/whole_file.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace fs = std::filesystem;
 
@@ -41,4 +41,4 @@ fs::path unusedSiblingPath(const fs::path& directory, const std::string& suffix)
     return out;
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace qs::host {
+namespace qs::server {
 
 /// Returns a server's version-2 directories: the one in dataLogDir, if it is separate, followed by the one in dataDir.
 std::vector<std::filesystem::path> versionDirectories(const std::string& dataDir, const std::string& dataLogDir);
@@ -18,4 +18,4 @@ std::string hardLinkDirectory(const std::filesystem::path& directory, const std:
 /// Returns `directory` with `suffix` appended, plus ".2", ".3" and so on if that path exists.
 std::filesystem::path unusedSiblingPath(const std::filesystem::path& directory, const std::string& suffix);
 
-}  // namespace qs::host
+}  // namespace qs::server

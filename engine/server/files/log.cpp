@@ -10,7 +10,7 @@
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
 
-namespace qs::host {
+namespace qs::server {
 
 void logLine(LogLevel level, std::string_view text) {
     constexpr std::array<const char*, 3> Names{"INFO ", "WARN ", "ERROR"};
@@ -27,4 +27,4 @@ void logLine(LogLevel level, std::string_view text) {
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

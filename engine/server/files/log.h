@@ -3,10 +3,10 @@
 
 #include <string_view>
 
-namespace qs::host {
+namespace qs::server {
 
 enum class LogLevel { Info, Warn, Error };
 /// Writes one line. Thread-safe; lines are never interleaved.
 void logLine(LogLevel level, std::string_view text);
 
-}  // namespace qs::host
+}  // namespace qs::server

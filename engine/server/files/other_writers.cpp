@@ -9,7 +9,7 @@
 
 #include "engine/server/files/append_file.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace fs = std::filesystem;
 
@@ -46,4 +46,4 @@ std::string writerPidSuffix(const fs::path& file) {
     return {};
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

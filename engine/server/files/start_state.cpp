@@ -9,7 +9,7 @@
 #include "engine/server/files/ensemble_files.h"
 #include "engine/server/files/log.h"
 
-namespace qs::host {
+namespace qs::server {
 
 Result<NodeId> readServerId(const config::ZooConfig& config) {
     if (!config.isEnsemble()) return NodeId{1};
@@ -24,9 +24,9 @@ Result<NodeId> readServerId(const config::ZooConfig& config) {
     return read->id;
 }
 
-node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs,
-                                      std::uint64_t random, trace::TraceLevel traceLevel) {
-    node::ReplicaConfig out;
+replica::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs,
+                                         std::uint64_t random, trace::TraceLevel traceLevel) {
+    replica::ReplicaConfig out;
     out.peer.self = self;
     out.peer.tickTime = config.tickTime;
     out.peer.initLimit = std::max(config.initLimit, 1);
@@ -121,4 +121,4 @@ std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory
     return config.isEnsemble() ? saveConfigVersions(config, found.state) : std::string();
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -8,7 +8,7 @@
 #include "engine/server/replica/replica.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::host {
+namespace qs::server {
 
 /// Returns the ID in dataDir/myid, or 1 for a standalone server. Fails if the configuration does not list that ID.
 Result<NodeId> readServerId(const config::ZooConfig& config);
@@ -16,8 +16,8 @@ Result<NodeId> readServerId(const config::ZooConfig& config);
 /// Returns the replica's settings, using the configuration from saveEnsembleFallback() if there is one. `nowMs` is the
 /// wall clock time in milliseconds since 1970, and `random` is a random number. A server changes no setting afterward,
 /// so that tst_production_settings can compare them all with the fuzzer's.
-node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs,
-                                      std::uint64_t random, trace::TraceLevel traceLevel);
+replica::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs,
+                                         std::uint64_t random, trace::TraceLevel traceLevel);
 
 /// Opens the data directories. See DataDirectory::open() for `timeout` and `fileSystem`. Errors include the path.
 Result<DataDirectory> openDataDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
@@ -34,4 +34,4 @@ Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& co
 std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
                                   storage::RecoveryResult& found);
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -6,7 +6,7 @@
 
 #include "engine/base/io/output_file.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace fs = std::filesystem;
 
@@ -35,4 +35,4 @@ std::string formatFileError(const fs::path& path, const std::error_code& error) 
     return error ? path.string() + ": " + error.message() : std::string();
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-namespace qs::host {
+namespace qs::server {
 
 /// Returns the contents of a file, or an empty string if it cannot be read.
 std::string readFileOrEmpty(const std::filesystem::path& path);
@@ -16,4 +16,4 @@ std::string replaceFile(const std::filesystem::path& path, const std::string& te
 /// Returns the path and the message of `error`, or an empty string if there is no error.
 std::string formatFileError(const std::filesystem::path& path, const std::error_code& error);
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -11,7 +11,7 @@
 #include "engine/server/net/time_slicer.h"
 #include "engine/zookeeper/codec/jute.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -49,7 +49,7 @@ FairQueue::WorkUnits workOf(std::chrono::nanoseconds cost) {
 }  // namespace
 
 ClientConnectionManager::ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
-                                                 OnInput onInput, const node::Replica& replica)
+                                                 OnInput onInput, const replica::Replica& replica)
     : m_loop(loop),
       m_config(config),
       m_onInput(std::move(onInput)),
@@ -96,7 +96,7 @@ void ClientConnectionManager::onAccepted(const StreamPtr& stream) {
         id = control::makeClientConnectionId(stream->peerPort(), ++m_last);
     while (m_links.contains(id));
     m_links.emplace(id, Link{stream, std::chrono::steady_clock::now()});
-    m_onInput(node::ClientOpened{id, true, stream->peerAddress(), stream->peerPort()});
+    m_onInput(replica::ClientOpened{id, true, stream->peerAddress(), stream->peerPort()});
     stream->setDrainedCallback([this, id] { onDrained(id); });
     stream->start([this, id](std::string_view bytes) { onClientData(id, bytes); },
                   [this, id](const std::string&) { onEnd(id); });
@@ -108,7 +108,7 @@ void ClientConnectionManager::onEnd(ConnectionId connection) {
     markEnded(link);
     if (link.needsSlice || !link.waiting.empty()) return resumeLater(connection);
     removeConnection(connection);
-    m_onInput(node::ClientClosed{connection});
+    m_onInput(replica::ClientClosed{connection});
 }
 
 void ClientConnectionManager::markEnded(Link& link) {
@@ -135,7 +135,7 @@ void ClientConnectionManager::dropConnection(SessionId session) {
     if (it == m_links.end()) return;
     it->second.stream->close();
     removeConnection(connection);
-    m_onInput(node::ClientClosed{connection});
+    m_onInput(replica::ClientClosed{connection});
 }
 
 void ClientConnectionManager::setFault(const control::SetClientFault& command) {
@@ -199,13 +199,13 @@ void ClientConnectionManager::onClientData(ConnectionId connection, std::string_
         link.waiting += bytes;
         if (link.waiting.size() > MaxBufferedInput) link.stream->setReadPaused(true);
         resumeLater(connection);
-        return m_onInput(node::ClientReceived{connection, {}});
+        return m_onInput(replica::ClientReceived{connection, {}});
     }
-    passToReplica(connection, node::ClientReceived{connection, std::string(bytes)});
+    passToReplica(connection, replica::ClientReceived{connection, std::string(bytes)});
 }
 
 /// Passes client input to the replica, and throttles the client if the server is overloaded.
-void ClientConnectionManager::passToReplica(ConnectionId connection, const node::Input& input) {
+void ClientConnectionManager::passToReplica(ConnectionId connection, const replica::Input& input) {
     const Time begin = std::chrono::steady_clock::now();
     m_onInput(input);
     const auto taken = std::chrono::steady_clock::now() - begin;
@@ -273,13 +273,13 @@ void ClientConnectionManager::serveReadyConnections() {
 /// Processes the requests of a ready connection, or removes it if it is closed and has none left.
 void ClientConnectionManager::serveConnection(ConnectionId connection, Link& link) {
     if (std::exchange(link.needsSlice, false)) {
-        passToReplica(connection, node::ClientSlice{connection});
+        passToReplica(connection, replica::ClientSlice{connection});
     } else if (!link.waiting.empty()) {
         link.stream->setReadPaused(false);
         onClientData(connection, std::exchange(link.waiting, {}));
     } else {
         removeConnection(connection);
-        m_onInput(node::ClientClosed{connection});
+        m_onInput(replica::ClientClosed{connection});
     }
 }
 
@@ -293,7 +293,7 @@ void ClientConnectionManager::removeConnection(ConnectionId connection) {
     m_throttled.erase(connection);
 }
 
-void ClientConnectionManager::send(node::ClientSend&& what) {
+void ClientConnectionManager::send(replica::ClientSend&& what) {
     const auto it = m_links.find(what.connection);
     if (it == m_links.end() || it->second.ended) return;
     Link& link = it->second;
@@ -409,11 +409,11 @@ void ClientConnectionManager::closeIdleConnections() {
         link.unsent = link.stream->unsentBytes();
         setBacklog(link, link.ended ? 0 : link.unsent);
         const VirtualTime idleTimeout =
-            link.handshakeDone ? m_replica.idleTimeout(id) + m_config.tickTime : node::SessionlessTimeout;
+            link.handshakeDone ? m_replica.idleTimeout(id) + m_config.tickTime : replica::SessionlessTimeout;
         if (now - link.lastActivity > std::chrono::microseconds(idleTimeout.us)) silent.push_back(id);
     }
     for (const ConnectionId id : readPaused)
-        m_onInput(node::ClientReceived{id, {}});
+        m_onInput(replica::ClientReceived{id, {}});
     for (const ConnectionId id : silent) {
         const auto it = m_links.find(id);
         if (it == m_links.end()) continue;
@@ -425,7 +425,7 @@ void ClientConnectionManager::closeIdleConnections() {
             it->second.stream->close();
         }
         removeConnection(id);
-        m_onInput(node::ClientClosed{id});
+        m_onInput(replica::ClientClosed{id});
     }
     enforceClosingBytesLimit();
     m_loggedRefusal = false;
@@ -435,4 +435,4 @@ void ClientConnectionManager::closeIdleConnections() {
     });
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

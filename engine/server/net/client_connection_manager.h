@@ -16,19 +16,19 @@
 #include "engine/server/replica/replica.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class ClientConnectionManager {
 public:
-    using OnInput = std::function<void(node::Input)>;
+    using OnInput = std::function<void(replica::Input)>;
 
     ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config, OnInput onInput,
-                            const node::Replica& replica);
+                            const replica::Replica& replica);
     /// Moves the listener to `at`. Returns an error message, or an empty string on success. On failure, it reopens the
     /// previous address if possible.
     std::string listen(const config::HostPort& at);
     /// Buffers the bytes until flush().
-    void send(node::ClientSend&& what);
+    void send(replica::ClientSend&& what);
     /// Closes the connection once the client has received all pending data, or after a timeout.
     void close(ConnectionId connection);
     void flush();
@@ -63,7 +63,7 @@ private:
         bool throttled = false;
         bool needsSlice = false;  ///< the replica has requests waiting for a ClientSlice
         /// True if the client's requests are blocked until the replica finishes deferred work. See
-        /// node::Replica::awaitsDeferredWork().
+        /// replica::Replica::awaitsDeferredWork().
         bool awaitsDeferredWork = false;
         /// The client has closed the connection, but its remaining requests are still processed.
         bool ended = false;
@@ -109,7 +109,7 @@ private:
     void enforceClosingBytesLimit();
     void enforceClosingCountLimit();
     void onClientData(ConnectionId connection, std::string_view bytes);
-    void passToReplica(ConnectionId connection, const node::Input& input);
+    void passToReplica(ConnectionId connection, const replica::Input& input);
     bool isOverloaded() const;
     std::chrono::nanoseconds expectedCost(ConnectionId connection, const Link& link) const;
     void resumeLater(ConnectionId connection);
@@ -121,7 +121,7 @@ private:
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;
     OnInput m_onInput;
-    const node::Replica& m_replica;
+    const replica::Replica& m_replica;
     std::unique_ptr<Listener> m_listener;
     asio::steady_timer m_idleTimer;
     Time m_lastIdleCheck;
@@ -142,4 +142,4 @@ private:
     bool m_loggedRefusal = false;  ///< a refused connection has been logged in this interval
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -8,7 +8,7 @@
 #include "engine/server/files/log.h"
 #include "engine/zookeeper/codec/jute.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -280,4 +280,4 @@ void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream
     p.in.erase(0, at);
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -15,7 +15,7 @@
 #include "engine/server/wire/peer_packets.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class ElectionConnectionManager {
 public:
@@ -93,4 +93,4 @@ private:
     std::string m_ownAddress;                 ///< the election address sent in this server's handshake
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -7,7 +7,7 @@
 
 #include "engine/server/control/control_command.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class LinkFaults {
 public:
@@ -40,4 +40,4 @@ private:
     std::map<NodeId, std::chrono::microseconds> m_delays;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

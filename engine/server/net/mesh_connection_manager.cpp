@@ -6,7 +6,7 @@
 #include "engine/base/printable.h"
 #include "engine/server/files/log.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -111,7 +111,7 @@ void MeshConnectionManager::onHello(std::uint32_t connection, const multipaxos::
     peer->second.connection = connection;
     peer->second.redialDelay = MinRedialDelay;
     applyFaults(link);
-    m_callbacks.onInput(machine::ConnectionUp{hello.sender, connection});
+    m_callbacks.onInput(protocols::ConnectionUp{hello.sender, connection});
 }
 
 void MeshConnectionManager::refuse(std::uint32_t connection, const std::string& reason) {
@@ -133,7 +133,7 @@ void MeshConnectionManager::close(std::uint32_t connection) {
     Peer& peer = m_peers.at(link.peer);
     if (peer.connection != connection) return;
     peer.connection = 0;
-    m_callbacks.onInput(machine::ConnectionDown{link.peer, connection});
+    m_callbacks.onInput(protocols::ConnectionDown{link.peer, connection});
 }
 
 void MeshConnectionManager::resetConnection(NodeId id) {
@@ -258,4 +258,4 @@ void MeshConnectionManager::flush() {
         refuse(slow->first, "it has fallen too far behind");
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

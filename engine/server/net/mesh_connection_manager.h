@@ -12,7 +12,7 @@
 #include "engine/server/net/stream.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class MeshConnectionManager {
 public:
@@ -89,4 +89,4 @@ private:
     std::set<std::string> m_loggedRefusals;  ///< A refused peer keeps dialing, but each reason is logged only once.
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -5,7 +5,7 @@
 
 #include "engine/zookeeper/config/server_list.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class PeerAddressBook {
 public:
@@ -33,4 +33,4 @@ private:
     std::map<NodeId, config::ServerLine> m_servers;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

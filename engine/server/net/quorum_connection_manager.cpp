@@ -6,7 +6,7 @@
 #include "engine/base/format.h"
 #include "engine/server/files/log.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -320,4 +320,4 @@ void QuorumConnectionManager::flush() {
     onEnd(slow->first);
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -23,7 +23,7 @@
 #include "engine/zookeeper/codec/quorum_packet.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class QuorumConnectionManager {
 public:
@@ -112,4 +112,4 @@ private:
     asio::steady_timer m_admitTimer;  ///< runs while a learner is waiting to be admitted
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -7,7 +7,7 @@
 #include <system_error>
 #include <utility>
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -88,4 +88,4 @@ void ReadPoller::serve() {
     m_due.clear();
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -9,7 +9,7 @@
 #include <memory>
 #include <vector>
 
-namespace qs::host {
+namespace qs::server {
 
 class ReadPoller : public asio::execution_context::service {
 public:
@@ -45,4 +45,4 @@ private:
     bool m_serving = false;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -10,7 +10,7 @@
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class ReplicaTimers {
 public:
@@ -49,4 +49,4 @@ private:
     std::array<Timer, TimerCount> m_timers;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

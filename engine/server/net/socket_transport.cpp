@@ -4,7 +4,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::host {
+namespace qs::server {
 
 using asio::ip::tcp;
 
@@ -35,4 +35,4 @@ std::chrono::microseconds SocketTransport::now() const {
     return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now().time_since_epoch());
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -3,7 +3,7 @@
 
 #include "engine/server/net/stream.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class SocketTransport : public Transport {
 public:
@@ -19,4 +19,4 @@ private:
     std::unique_ptr<Listener> m_listener;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -17,7 +17,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::host {
+namespace qs::server {
 
 using asio::ip::tcp;
 
@@ -495,4 +495,4 @@ Dialer::~Dialer() {
     if (m_state->socket.is_open()) m_state->socket.close(ignored);
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

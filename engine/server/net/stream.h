@@ -15,7 +15,7 @@
 #include "engine/server/net/read_poller.h"
 #include "engine/server/net/transport.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class Stream final : public Connection, public ReadPoller::Reader, public std::enable_shared_from_this<Stream> {
 public:
@@ -172,4 +172,4 @@ private:
     std::shared_ptr<State> m_state;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace qs::host {
+namespace qs::server {
 
 TimeSlicer::TimeSlicer(asio::io_context& loop, Clock::duration maxHold, Callbacks callbacks)
     : m_timer(loop), m_maxHold(maxHold), m_callbacks(std::move(callbacks)) {}
@@ -61,4 +61,4 @@ void TimeSlicer::runTasks() {
     std::rotate(m_callbacks.tasks.begin(), m_callbacks.tasks.begin() + 1, m_callbacks.tasks.end());
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

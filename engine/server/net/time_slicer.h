@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace qs::host {
+namespace qs::server {
 
 /// Time allowed for one kind of work per event loop iteration.
 inline constexpr std::chrono::milliseconds TimeBudget{2};
@@ -34,7 +34,7 @@ public:
     /// Returns true if peer packets and disk completions may be processed now.
     bool canProcessInput() const { return hasTimeLeft() && !m_isHeld; }
     /// While `on` is true, peer packets and disk completions wait for deferred work
-    /// (node::Replica::isPreparingCommit()), but for no longer than `maxHold`.
+    /// (replica::Replica::isPreparingCommit()), but for no longer than `maxHold`.
     void holdInput(bool on);
     /// While `on` is true, each time slice lasts as long as the preceding event loop iteration. Busy clients can then
     /// slow the background work by at most a factor of two.
@@ -62,4 +62,4 @@ private:
     bool m_isScheduled = false;  ///< m_timer is running; always true if !hasTimeLeft()
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -11,7 +11,7 @@
 #include "engine/base/result.h"
 #include "engine/zookeeper/config/server_list.h"
 
-namespace qs::host {
+namespace qs::server {
 
 /// One end of a connection. It delivers data as it arrives and buffers writes until flush().
 class Connection {
@@ -66,4 +66,4 @@ public:
     virtual std::chrono::microseconds now() const = 0;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

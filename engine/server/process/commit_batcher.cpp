@@ -1,8 +1,8 @@
 #include "engine/server/process/commit_batcher.h"
 
-namespace qs::host {
+namespace qs::server {
 
-void CommitBatcher::onSubmitted(const zab::Persist& persist, const node::Replica& replica) {
+void CommitBatcher::onSubmitted(const zab::Persist& persist, const replica::Replica& replica) {
     const auto* append = std::get_if<zab::AppendTxn>(&persist.op);
     if (!append) return;
     const tree::Txn& txn = *append->txn;
@@ -25,4 +25,4 @@ std::uint64_t CommitBatcher::nextBatchEnd(std::uint64_t durable) {
     return m_reported;
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -7,15 +7,15 @@
 
 #include "engine/server/replica/replica.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class CommitBatcher {
 public:
-    /// `sliceBudget` is the replica's work budget per time slice; see node::ReplicaConfig.
+    /// `sliceBudget` is the replica's work budget per time slice; see replica::ReplicaConfig.
     explicit CommitBatcher(std::size_t sliceBudget) : m_sliceBudget(sliceBudget) {}
 
     /// Records an operation that the replica has just submitted.
-    void onSubmitted(const zab::Persist& persist, const node::Replica& replica);
+    void onSubmitted(const zab::Persist& persist, const replica::Replica& replica);
     /// Returns the ID of the last disk write in the next batch. `durable` must be greater than the previous result.
     std::uint64_t nextBatchEnd(std::uint64_t durable);
 
@@ -29,4 +29,4 @@ private:
     std::size_t m_batchCost = 0;  ///< cost of the current batch, in the unit of m_sliceBudget
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

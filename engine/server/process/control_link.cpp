@@ -15,7 +15,7 @@
 #include "engine/base/parse_integer.h"
 #include "engine/server/files/log.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -145,4 +145,4 @@ void ControlLink::writeWhenReady() {
     });
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

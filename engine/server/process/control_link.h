@@ -17,7 +17,7 @@
 #include "engine/server/control/control_command.h"
 #include "engine/trace/record/level.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class ControlLink {
 public:
@@ -69,4 +69,4 @@ private:
     std::optional<control::Status> m_pendingStatus;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

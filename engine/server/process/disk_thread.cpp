@@ -9,7 +9,7 @@
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/snapshot.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -291,4 +291,4 @@ bool DiskThread<Store>::write(std::vector<Work>& work) {
 template class DiskThread<storage::Store>;
 template class DiskThread<storage::VoteStore>;
 
-}  // namespace qs::host
+}  // namespace qs::server

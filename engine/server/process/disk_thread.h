@@ -18,7 +18,7 @@
 #include "engine/server/storage/vote_store.h"
 #include "engine/trace/record/disk_faults.h"
 
-namespace qs::host {
+namespace qs::server {
 
 /// The part of a DiskThread that does not depend on the protocol. It executes and times file operations, and injects
 /// faults.
@@ -36,8 +36,8 @@ public:
     void setFault(trace::DiskChanged what);
     /// Log sync and snapshot durations, in milliseconds, since startup or the last resetTimings().
     struct DiskTimings {
-        node::MetricSummary logSyncTimes;
-        node::MetricSummary snapshotTimes;
+        replica::MetricSummary logSyncTimes;
+        replica::MetricSummary snapshotTimes;
     };
     DiskTimings timings() const;
     void resetTimings();
@@ -114,4 +114,4 @@ private:
     std::thread m_thread;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

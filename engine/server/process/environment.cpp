@@ -10,7 +10,7 @@
 
 #include "engine/server/files/data_directory.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace fs = std::filesystem;
 
@@ -64,8 +64,8 @@ std::vector<std::pair<std::string, std::string>> enviEntries() {
 
 }  // namespace
 
-node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, const config::ServerLine* own) {
-    node::ProcessEnvironment out;
+replica::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, const config::ServerLine* own) {
+    replica::ProcessEnvironment out;
     const auto absolute = [](const fs::path& path) {
         std::error_code error;
         const fs::path whole = fs::absolute(path, error);
@@ -97,4 +97,4 @@ void raiseOpenFileLimit() {
     ::setrlimit(RLIMIT_NOFILE, &limit);  // on failure, the soft limit stays unchanged
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

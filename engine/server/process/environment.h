@@ -4,11 +4,11 @@
 #include "engine/server/replica/process_environment.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
-namespace qs::host {
+namespace qs::server {
 
 /// Reads the current values. `own` is this server's entry in the ensemble configuration, or null in standalone mode.
-node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, const config::ServerLine* own);
+replica::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, const config::ServerLine* own);
 /// Raises the open file limit to the hard limit, as Java does, to allow more clients. The usual soft limit is 1024.
 void raiseOpenFileLimit();
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -7,7 +7,7 @@
 #include <chrono>
 #include <cstddef>
 
-namespace qs::host {
+namespace qs::server {
 
 class GroupCommitPolicy {
 public:
@@ -40,4 +40,4 @@ private:
     Duration m_duration{};
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -5,7 +5,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::host {
+namespace qs::server {
 
 struct HttpServer::Connection {
     asio::ip::tcp::socket socket;
@@ -74,4 +74,4 @@ std::string HttpServer::respondTo(std::string_view request) const {
         response.contentType, response.body.size(), response.body);
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -11,7 +11,7 @@
 
 #include "engine/zookeeper/config/server_list.h"
 
-namespace qs::host {
+namespace qs::server {
 
 struct HttpResponse {
     std::string contentType;
@@ -43,4 +43,4 @@ private:
     const std::shared_ptr<int> m_connectionToken = std::make_shared<int>();
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -46,22 +46,22 @@ void useBatchScheduling() {
 }
 
 /// Runs the server. Returns its exit code, or nullopt if it must restart with the full transaction log.
-std::optional<int> serve(const config::ZooConfig& config, NodeId self, host::Server::HistoryScope history) {
+std::optional<int> serve(const config::ZooConfig& config, NodeId self, server::Server::HistoryScope history) {
     asio::io_context loop(1);
     asio::signal_set signals(loop, SIGTERM, SIGINT);
     signals.async_wait([&loop](const asio::error_code& error, int) {
         if (!error) loop.stop();
     });
-    const auto control = host::ControlLink::open(loop, [&loop] {
-        host::logLine(host::LogLevel::Warn, "the parent process has exited; shutting down");
+    const auto control = server::ControlLink::open(loop, [&loop] {
+        server::logLine(server::LogLevel::Warn, "the parent process has exited; shutting down");
         loop.stop();
     });
     if (!control) return failStartup(control.error());
-    host::Server::SupervisorHooks supervisor;
-    if (host::ControlLink* link = control->get()) {
-        const auto level = host::ControlLink::requestedTraceLevel();
+    server::Server::SupervisorHooks supervisor;
+    if (server::ControlLink* link = control->get()) {
+        const auto level = server::ControlLink::requestedTraceLevel();
         if (!level) return failStartup(level.error());
-        auto commands = host::ControlLink::initialCommands();
+        auto commands = server::ControlLink::initialCommands();
         if (!commands) return failStartup(commands.error());
         supervisor.startupCommands = std::move(commands).value();
         supervisor.traceLevel = *level;
@@ -69,7 +69,7 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, host::Ser
         supervisor.onTrace = [link](const std::string& sections) { link->sendTrace(sections); };
         supervisor.pause = [link](const std::function<bool()>& isPaused) { link->pause(isPaused); };
     }
-    auto server = host::Server::start(loop, config, self, history, std::move(supervisor));
+    auto server = server::Server::start(loop, config, self, history, std::move(supervisor));
     if (!server) return failStartup(server.error());
     if (*control)
         (*control)->setCommandHandler(
@@ -77,33 +77,33 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, host::Ser
     try {
         loop.run();
     } catch (const CheckFailed& broken) {
-        host::logLine(host::LogLevel::Error, broken.what());
+        server::logLine(server::LogLevel::Error, broken.what());
         return Failed;
     }
     if ((*server)->requestsRestart()) return std::nullopt;
     const std::string& failure = (*server)->failureReason();
     if (failure.empty()) return 0;
-    host::logLine(host::LogLevel::Error, failure);
+    server::logLine(server::LogLevel::Error, failure);
     return Failed;
 }
 
 /// Reads the configuration file and runs the server, restarting it on request. Returns the exit code.
 int serve(const std::string& file) {
-    auto history = host::Server::HistoryScope::Recent;
+    auto history = server::Server::HistoryScope::Recent;
     while (true) {
         const auto text = readText(file);  // reread each time, because a reconfiguration changes the file
         if (!text) return failStartup(text.error());
         const auto config = config::parseZooConfig(*text, file, readText);
         if (!config) return failStartup(config.error());
         for (const config::ConfigWarning& warning : config->warnings)
-            host::logLine(host::LogLevel::Warn, warning.message());
-        const auto self = host::readServerId(*config);
+            server::logLine(server::LogLevel::Warn, warning.message());
+        const auto self = server::readServerId(*config);
         if (!self) return failStartup(self.error());
         if (const std::optional<int> code = serve(*config, *self, history)) return *code;
-        host::logLine(host::LogLevel::Warn,
-                      "the leader requested a truncation to a zxid older than the in-memory history; restarting with "
-                      "the full transaction log");
-        history = host::Server::HistoryScope::Whole;
+        server::logLine(server::LogLevel::Warn,
+                        "the leader requested a truncation to a zxid older than the in-memory history; restarting with "
+                        "the full transaction log");
+        history = server::Server::HistoryScope::Whole;
     }
 }
 
@@ -119,7 +119,7 @@ int run(int argc, char** argv) {
         return io::finishStandardOutput(line.root().name(), *exitCode);
     std::signal(SIGPIPE, SIG_IGN);
     useBatchScheduling();
-    host::raiseOpenFileLimit();
+    server::raiseOpenFileLimit();
     return serve(file);
 }
 
@@ -130,7 +130,7 @@ int main(int argc, char** argv) {
     try {
         return run(argc, argv);
     } catch (const std::exception& error) {
-        host::logLine(host::LogLevel::Error, error.what());
+        server::logLine(server::LogLevel::Error, error.what());
         return Failed;
     }
 }

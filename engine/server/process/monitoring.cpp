@@ -10,7 +10,7 @@
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -31,8 +31,8 @@ Json fieldsOf(const std::string& text, std::string_view prefix, std::string_view
 }
 
 Json environmentFields(const MonitoredServer& s, const char* word, std::string_view separator) {
-    return fieldsOf(node::AdminCommands::formatEnvironmentResponse(word, s.environment, s.replica.config,
-                                                                   s.replica.replication.status()),
+    return fieldsOf(replica::AdminCommands::formatEnvironmentResponse(word, s.environment, s.replica.config,
+                                                                      s.replica.replication.status()),
                     {}, separator);
 }
 
@@ -65,7 +65,7 @@ Json configuration(const MonitoredServer& s) {
 Json connectionList(const MonitoredServer& s, bool isBrief) {
     Json list = Json::array();
     for (const auto& [id, c] : s.replica.connections.allConnections()) {
-        const node::ConnectionStatistics& stats = c.statistics;
+        const replica::ConnectionStatistics& stats = c.statistics;
         list.push_back({{"remote_socket_address", addressText({c.address, c.port})},
                         {"interest_ops", 1},
                         {"outstanding_requests", c.queue.size()},
@@ -88,7 +88,7 @@ Json connectionList(const MonitoredServer& s, bool isBrief) {
 }
 
 Json serverStats(const MonitoredServer& s) {
-    const auto sizes = [](const node::SizeStatistics& of) {
+    const auto sizes = [](const replica::SizeStatistics& of) {
         return Json{{"last_buffer_size", of.last}, {"min_buffer_size", of.min}, {"max_buffer_size", of.max}};
     };
     Json all = monitor(s);
@@ -184,7 +184,7 @@ Json votingView(const MonitoredServer& s) {
 
 Json zabState(const MonitoredServer& s) {
     if (s.replica.config.isStandalone) return {{"voting", false}, {"zabstate", ""}};
-    const node::ReplicationStatus status = s.replica.replication.status();
+    const replica::ReplicationStatus status = s.replica.replication.status();
     const Zxid zxid = s.replica.replication.servedZxid();
     return {{"myid", s.replica.config.peer.self.value},
             {"is_leader", status.role == trace::Role::Leading},
@@ -254,7 +254,7 @@ std::optional<HttpResponse> adminResponse(std::string_view path, const Monitored
     const std::string_view name = path.substr(Prefix.size());
     const auto* command =
         std::ranges::find_if(HttpCommands, [&](const AdminCommand& c) { return c.name == name || c.alias == name; });
-    const node::Replication& replication = server.replica.replication;
+    const replica::Replication& replication = server.replica.replication;
     const bool isKnown = command != std::end(HttpCommands);
     Json out = Json::object();
     if (!isKnown) {
@@ -288,4 +288,4 @@ std::optional<HttpResponse> metricsResponse(std::string_view path, const Monitor
     return HttpResponse{"text/plain; version=0.0.4; charset=utf-8", out};
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -7,11 +7,11 @@
 #include "engine/server/replica/process_environment.h"
 #include "engine/server/replica/step_context.h"
 
-namespace qs::host {
+namespace qs::server {
 
 struct MonitoredServer {
-    const node::StepContext& replica;
-    const node::ProcessEnvironment& environment;
+    const replica::StepContext& replica;
+    const replica::ProcessEnvironment& environment;
     const config::ServerList& members;  ///< empty for a standalone server
     NodeId leader;
 };
@@ -21,4 +21,4 @@ std::optional<HttpResponse> adminResponse(std::string_view path, const Monitored
 /// Responds to /metrics.
 std::optional<HttpResponse> metricsResponse(std::string_view path, const MonitoredServer& server);
 
-}  // namespace qs::host
+}  // namespace qs::server

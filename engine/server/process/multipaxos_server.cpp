@@ -4,7 +4,7 @@
 #include "engine/base/overload.h"
 #include "engine/server/files/log.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -49,7 +49,7 @@ Result<std::unique_ptr<Server>> MultiPaxosServer::start(Startup& startup) {
 }
 
 MultiPaxosServer::MultiPaxosServer(Startup& startup, const storage::RecoveredVotes& found)
-    : Server(startup, node::Replica(startup.replica, found.state, VirtualTime{})),
+    : Server(startup, replica::Replica(startup.replica, found.state, VirtualTime{})),
       m_snapshotSlot(found.state.snapshot.firstOpenSlot() - 1),
       m_bytesSinceSnapshot(found.logBytes) {
     if (!m_config.isEnsemble()) return;
@@ -87,28 +87,28 @@ bool MultiPaxosServer::resumePausedConnections() {
 
 void MultiPaxosServer::feedPeerInput(multipaxos::Input&& input) {
     const overload record{
-        [&](const machine::ConnectionUp& e) {
+        [&](const protocols::ConnectionUp& e) {
             m_recorder->onConnectionOpened(e.peer, e.connection, m_mesh->linkNameOf(e.connection));
         },
-        [&](const machine::ConnectionDown& e) { m_recorder->onConnectionClosed(e.peer, e.connection); },
+        [&](const protocols::ConnectionDown& e) { m_recorder->onConnectionClosed(e.peer, e.connection); },
         [&](const multipaxos::Received& e) {
             const trace::Event sent = multipaxos::describe(e.message).event;
             m_recorder->onReceived(e.from, e.connection, std::get<trace::MessageSent>(sent).kind);
         },
-        [](const OneOf<machine::TimerFired, machine::Persisted> auto&) {},
+        [](const OneOf<protocols::TimerFired, protocols::Persisted> auto&) {},
     };
     if (m_recorder) {
         m_recorder->updateClock();
         std::visit(record, input);
     }
-    feed(node::Input{std::move(input)});
+    feed(replica::Input{std::move(input)});
 }
 
 void MultiPaxosServer::onTimerFired(TimerKind timer) {
-    feed(multipaxos::Input{machine::TimerFired{timer}});
+    feed(multipaxos::Input{protocols::TimerFired{timer}});
 }
 
-void MultiPaxosServer::executeProtocolEffect(node::Effect& effect) {
+void MultiPaxosServer::executeProtocolEffect(replica::Effect& effect) {
     if (auto* send = std::get_if<multipaxos::Send>(&effect))
         return m_outbox.send(std::move(*send), [this](const multipaxos::Send& each) { transmit(each); });
     submit(std::get<multipaxos::Persist>(std::move(effect)));
@@ -159,7 +159,7 @@ bool MultiPaxosServer::reportDurable() {
         m_recorder->onPersistsDurable(m_durable);
     }
     m_outbox.onPersisted(m_durable, [this](const multipaxos::Send& send) { transmit(send); });
-    feed(multipaxos::Input{machine::Persisted{m_durable}});
+    feed(multipaxos::Input{protocols::Persisted{m_durable}});
     return false;
 }
 
@@ -177,4 +177,4 @@ void MultiPaxosServer::saveSnapshotWhenDue() {
     if (m_recorder) m_recorder->onSnapshotStarted(executed);
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -5,7 +5,7 @@
 #include "engine/server/net/mesh_connection_manager.h"
 #include "engine/server/process/server.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class MultiPaxosServer final : public Server {
 public:
@@ -22,7 +22,7 @@ private:
     DiskWriter& disk() override { return *m_disk; }
     bool reportDurable() override;
     void onTimerFired(TimerKind timer) override;
-    void executeProtocolEffect(node::Effect& effect) override;
+    void executeProtocolEffect(replica::Effect& effect) override;
     control::Status afterStep() override;
     void flushProtocol() override;
 
@@ -36,11 +36,11 @@ private:
     std::unique_ptr<MeshConnectionManager> m_mesh;           ///< Null in standalone mode.
     std::unique_ptr<DiskThread<storage::VoteStore>> m_disk;  ///< Null until the ports are open.
     std::vector<multipaxos::Persist> m_pendingPersists;      ///< The writes that the disk thread does not have yet.
-    machine::Outbox<multipaxos::Message> m_outbox;
+    protocols::Outbox<multipaxos::Message> m_outbox;
     std::deque<std::size_t> m_unsyncedSizes;  ///< The size in bytes of each write after Outbox::lastDurableId().
     std::size_t m_unsyncedBytes = 0;          ///< The sum of m_unsyncedSizes.
     multipaxos::Slot m_snapshotSlot = 0;      ///< The last slot of the newest snapshot, which may still be in progress.
     std::size_t m_bytesSinceSnapshot = 0;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

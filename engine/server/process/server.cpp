@@ -14,7 +14,7 @@
 #include "engine/server/process/tree_memory.h"
 #include "engine/server/process/zab_server.h"
 
-namespace qs::host {
+namespace qs::server {
 
 namespace {
 
@@ -66,7 +66,7 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     auto directory = openDataDirectory(config, LockTimeout);
     if (!directory) return directory.error();
     DataDirectory files = std::move(directory).value();
-    const node::ReplicaConfig replica =
+    const replica::ReplicaConfig replica =
         makeReplicaConfig(config, self, wallMs(), randomNumber(), supervisor.traceLevel);
     std::unique_ptr<TraceRecorder> recorder;
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
@@ -79,13 +79,13 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
                                                     : MultiPaxosServer::start(startup);
 }
 
-Server::Server(Startup& startup, node::Replica&& replica)
+Server::Server(Startup& startup, replica::Replica&& replica)
     : m_loop(startup.loop),
       m_config(startup.config),
       m_members(startup.replica.peer.self, m_config.ensemble),
       m_replica(std::move(replica)),
       m_clients(
-          m_loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
+          m_loop, m_config, [this](const replica::Input& input) { feed(input); }, m_replica),
       m_timeSlicer(m_loop, maxHold(m_config),
                    {[this] { m_clients.serveReadyConnections(); },
                     [this] { flush(); },
@@ -134,9 +134,9 @@ void Server::executeCommand(const control::ControlCommand& command) {
                        applyLinkFaults(o.peer);
                    },
                    [&](const control::ResetLink& o) { resetConnections(o.peer); },
-                   [&](const control::ExpireSession& o) { feed(node::ExpireSession{o.session}); },
+                   [&](const control::ExpireSession& o) { feed(replica::ExpireSession{o.session}); },
                    [&](const control::DropClient& o) { m_clients.dropConnection(o.session); },
-                   [&](const control::DropResponse& o) { feed(node::DropResponse{o.session}); },
+                   [&](const control::DropResponse& o) { feed(replica::DropResponse{o.session}); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
                    [&](const control::SetDiskFault& o) { disk().setFault(o.diskChange); },
                    [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
@@ -146,7 +146,7 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    },
                    [&](const control::Resume&) { m_isPaused = false; },
                    [&](const control::Reconfigure& o) {
-                       if (!m_isPaused) feed(node::Reconfigure{o.members, o.fromVersion});
+                       if (!m_isPaused) feed(replica::Reconfigure{o.members, o.fromVersion});
                    },
                },
                command);
@@ -167,9 +167,9 @@ DiskWriter::Callbacks Server::diskCallbacks() {
 void Server::begin() {
     for (const control::ControlCommand& command : m_supervisor.startupCommands)
         executeCommand(command);
-    node::Effects effects;
+    replica::Effects effects;
     m_replica.start(effects);
-    for (node::Effect& effect : effects)
+    for (replica::Effect& effect : effects)
         execute(effect);
     updateStatus();
     flushSoon();
@@ -179,7 +179,7 @@ VirtualTime Server::now() const {
     return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - m_begin).count()};
 }
 
-void Server::feed(const node::Input& input) {
+void Server::feed(const replica::Input& input) {
     if (!m_failure.empty()) return;
     const bool isProtocolInput =
         std::holds_alternative<zab::Input>(input) || std::holds_alternative<multipaxos::Input>(input);
@@ -187,11 +187,11 @@ void Server::feed(const node::Input& input) {
     const VirtualTime at = now();
     if (std::exchange(m_originReadMs, at.ms()) != at.ms()) m_originMs = wallMs() - at.ms();
     m_replica.setClockOrigin(m_originMs);
-    node::Effects effects =
+    replica::Effects effects =
         std::exchange(m_effects, {});  // moved out, because executing the effects may call feed() again
     m_replica.step(input, at, effects);
     m_clients.scheduleClientSlices(m_replica.yieldedConnections());
-    for (node::Effect& effect : effects)
+    for (replica::Effect& effect : effects)
         execute(effect);
     effects.clear();
     m_effects = std::move(effects);
@@ -206,23 +206,23 @@ void Server::feed(const node::Input& input) {
     flushSoon();
 }
 
-void Server::execute(node::Effect& effect) {
+void Server::execute(replica::Effect& effect) {
     std::visit(overload{
-                   [&](machine::SetTimer& e) {
+                   [&](protocols::SetTimer& e) {
                        if (m_recorder) m_recorder->onTimerSet(e);
                        m_timers.set(e.timer, now() + e.delay);
                    },
-                   [&](machine::CancelTimer& e) {
+                   [&](protocols::CancelTimer& e) {
                        if (m_recorder) m_recorder->onTimerCanceled(e.timer);
                        m_timers.cancel(e.timer);
                    },
-                   [&](machine::Emit& e) {
+                   [&](protocols::Emit& e) {
                        logEvent(e.event);
                        if (m_recorder) m_recorder->onEventEmitted(e.event);
                    },
-                   [&](node::ClientSend& e) { m_clients.send(std::move(e)); },
-                   [&](node::ClientClose& e) { m_clients.close(e.connection); },
-                   [&](const node::EnvironmentRequest& e) { replyWithEnvironment(e); },
+                   [&](replica::ClientSend& e) { m_clients.send(std::move(e)); },
+                   [&](replica::ClientClose& e) { m_clients.close(e.connection); },
+                   [&](const replica::EnvironmentRequest& e) { replyWithEnvironment(e); },
                    [&](OneOf<zab::Send, zab::Persist, zab::Dial, zab::CloseConnection, zab::EnsembleChanged,
                              zab::RestartReplica, multipaxos::Send, multipaxos::Persist> auto&) {
                        executeProtocolEffect(effect);
@@ -248,16 +248,16 @@ void Server::logEvent(const trace::EmittedEvent& emitted) const {
 HttpServer::Handler Server::httpHandler(std::optional<HttpResponse> (*respond)(std::string_view,
                                                                                const MonitoredServer&)) {
     return [this, respond](std::string_view path) {
-        const node::ProcessEnvironment environment = processEnvironment();
-        return m_replica.inspect([&](const node::StepContext& ctx) {
+        const replica::ProcessEnvironment environment = processEnvironment();
+        return m_replica.inspect([&](const replica::StepContext& ctx) {
             const auto members = config::parseServerList(ctx.replication.status().configText);
             return respond(path, {ctx, environment, members ? *members : m_config.ensemble, m_status.leader});
         });
     };
 }
 
-node::ProcessEnvironment Server::processEnvironment() {
-    node::ProcessEnvironment info =
+replica::ProcessEnvironment Server::processEnvironment() {
+    replica::ProcessEnvironment info =
         collectEnvironment(m_config, m_config.isEnsemble() ? &m_members.ownEntry() : nullptr);
     const DiskWriter::DiskTimings times = disk().timings();
     info.logSyncTimes = times.logSyncTimes;
@@ -268,7 +268,7 @@ node::ProcessEnvironment Server::processEnvironment() {
     return info;
 }
 
-void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
+void Server::replyWithEnvironment(const replica::EnvironmentRequest& request) {
     std::string response = m_replica.formatAdminResponse(request.adminCommand, processEnvironment());
     if (!response.empty()) m_clients.send({request.connection, std::move(response)});
     if (request.adminCommand != "srst") return;
@@ -278,7 +278,7 @@ void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
 
 /// Runs one slice of the replica's deferred work. Returns true if more remains.
 bool Server::runDeferredWork() {
-    if (m_replica.hasDeferredWork() && m_timeSlicer.hasTimeLeft()) feed(node::ClientSlice{});
+    if (m_replica.hasDeferredWork() && m_timeSlicer.hasTimeLeft()) feed(replica::ClientSlice{});
     return m_replica.hasDeferredWork();
 }
 
@@ -356,4 +356,4 @@ void Server::fail(const std::string& reason) {
     m_loop.stop();
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

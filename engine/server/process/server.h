@@ -1,4 +1,4 @@
-// A server process. It runs the same node::Replica as the simulator, but with real sockets, a real disk and the
+// A server process. It runs the same replica::Replica as the simulator, but with real sockets, a real disk and the
 // monotonic clock. One thread runs the event loop, and DiskThread uses two more. This class handles clients, timers,
 // the trace and the supervisor. ZabServer and MultiPaxosServer add the peer connections and the files.
 #pragma once
@@ -19,7 +19,7 @@
 #include "engine/server/process/monitoring.h"
 #include "engine/server/process/trace_recorder.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class Server {
 public:
@@ -63,14 +63,14 @@ protected:
     struct Startup {
         asio::io_context& loop;
         config::ZooConfig config;
-        const node::ReplicaConfig replica;
+        const replica::ReplicaConfig replica;
         DataDirectory files;
         SupervisorHooks supervisor;
         std::unique_ptr<TraceRecorder> recorder;  ///< null if tracing is off
     };
 
     /// Takes the supervisor and the recorder from `startup`.
-    Server(Startup& startup, node::Replica&& replica);
+    Server(Startup& startup, replica::Replica&& replica);
     /// Opens the peer, client and HTTP ports. Returns an error message, or an empty string on success.
     std::string listen();
     /// Prefixes an error message with its address. An empty message stays empty.
@@ -80,7 +80,7 @@ protected:
     /// Starts the replica. disk() must be available.
     void begin();
     /// Steps the replica and executes its effects. The caller records a protocol's input in the trace first.
-    void feed(const node::Input& input);
+    void feed(const replica::Input& input);
     void flushSoon();
     void flushTrace();
     void fail(const std::string& reason);
@@ -89,7 +89,7 @@ protected:
     asio::io_context& m_loop;
     const config::ZooConfig m_config;
     PeerAddressBook m_members;
-    node::Replica m_replica;
+    replica::Replica m_replica;
     ClientConnectionManager m_clients;
     TimeSlicer m_timeSlicer;
     LinkFaults m_faults;
@@ -113,17 +113,17 @@ private:
     virtual bool reportDurable() = 0;
     virtual void onTimerFired(TimerKind timer) = 0;
     /// Executes an effect that concerns the peers or the disk.
-    virtual void executeProtocolEffect(node::Effect& effect) = 0;
+    virtual void executeProtocolEffect(replica::Effect& effect) = 0;
     /// Called after every step. Returns the protocol's status.
     virtual control::Status afterStep() = 0;
     /// Submits the buffered disk writes and sends the buffered peer messages.
     virtual void flushProtocol() = 0;
 
-    void execute(node::Effect& effect);
+    void execute(replica::Effect& effect);
     void logEvent(const trace::EmittedEvent& emitted) const;
-    node::ProcessEnvironment processEnvironment();
+    replica::ProcessEnvironment processEnvironment();
     HttpServer::Handler httpHandler(std::optional<HttpResponse> (*respond)(std::string_view, const MonitoredServer&));
-    void replyWithEnvironment(const node::EnvironmentRequest& request);
+    void replyWithEnvironment(const replica::EnvironmentRequest& request);
     bool runDeferredWork();
     void wakeAt(TimerKind kind, VirtualTime time);
     void updateStatus();
@@ -143,7 +143,7 @@ private:
     bool m_isPaused = false;  ///< a trigger has matched, and the supervisor has not resumed the server yet
     control::Status m_status;
     std::string m_failure;
-    node::Effects m_effects;  ///< empty buffer, reused to avoid allocations
+    replica::Effects m_effects;  ///< empty buffer, reused to avoid allocations
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

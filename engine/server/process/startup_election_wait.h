@@ -8,7 +8,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/protocols/zab/peer.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class StartupElectionWait {
 public:
@@ -24,4 +24,4 @@ private:
     bool m_hasServed = false;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -2,7 +2,7 @@
 
 #include <chrono>
 
-namespace qs::host {
+namespace qs::server {
 
 using trace::Channel;
 using trace::Event;
@@ -216,4 +216,4 @@ void TraceRecorder::startNewStream() {
     m_streamBytes = 0;
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

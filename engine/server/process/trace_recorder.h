@@ -14,7 +14,7 @@
 #include "engine/server/storage/vote_store.h"
 #include "engine/trace/stream/stream_writer.h"
 
-namespace qs::host {
+namespace qs::server {
 
 /// Folds all but the end of a long log into the snapshot in memory. The trace has every transaction after that
 /// snapshot, and a log can be far larger than the tree.
@@ -129,4 +129,4 @@ private:
     bool m_hasMatch = false;
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -15,7 +15,7 @@
 #define MADV_POPULATE_WRITE 23
 #endif
 
-namespace qs::host {
+namespace qs::server {
 
 #ifdef QS_MIMALLOC
 
@@ -77,4 +77,4 @@ void reserveTreeMemory(std::uint64_t) {}
 
 #endif
 
-}  // namespace qs::host
+}  // namespace qs::server

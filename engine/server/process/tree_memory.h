@@ -4,10 +4,10 @@
 
 #include <cstdint>
 
-namespace qs::host {
+namespace qs::server {
 
 /// Prepares memory for a snapshot of `snapshotBytes`. Does nothing for a small snapshot, after the first use, or in a
 /// build without mimalloc. Unused reserved memory costs only address space.
 void reserveTreeMemory(std::uint64_t snapshotBytes);
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -9,7 +9,7 @@
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
 
-namespace qs::host {
+namespace qs::server {
 
 Result<std::unique_ptr<Server>> ZabServer::start(Startup& startup, HistoryScope scope) {
     storage::HistoryLimit limit;
@@ -30,7 +30,7 @@ Result<std::unique_ptr<Server>> ZabServer::start(Startup& startup, HistoryScope 
 }
 
 ZabServer::ZabServer(Startup& startup, const storage::RecoveryResult& found)
-    : Server(startup, node::Replica(startup.replica, found.state, VirtualTime{})),
+    : Server(startup, replica::Replica(startup.replica, found.state, VirtualTime{})),
       m_sender{startup.replica.peer.self,
                startup.replica.peer.ensemble ? startup.replica.peer.ensemble->text : std::string()},
       m_electionPort(m_loop),
@@ -133,7 +133,7 @@ void ZabServer::onTimerFired(TimerKind timer) {
 
 void ZabServer::feedPeerInput(zab::Input&& input) {
     if (m_recorder) record(input);
-    feed(node::Input{std::move(input)});
+    feed(replica::Input{std::move(input)});
 }
 
 void ZabServer::record(const zab::Input& input) {
@@ -150,7 +150,7 @@ void ZabServer::record(const zab::Input& input) {
         input);
 }
 
-void ZabServer::executeProtocolEffect(node::Effect& effect) {
+void ZabServer::executeProtocolEffect(replica::Effect& effect) {
     std::visit(
         overload{
             [&](zab::Send& e) { m_outbox.send(std::move(e), [this](const zab::Send& send) { transmit(send); }); },
@@ -255,4 +255,4 @@ void ZabServer::flushProtocol() {
     if (m_quorum) m_quorum->flush();
 }
 
-}  // namespace qs::host
+}  // namespace qs::server

@@ -9,7 +9,7 @@
 #include "engine/server/process/server.h"
 #include "engine/server/process/startup_election_wait.h"
 
-namespace qs::host {
+namespace qs::server {
 
 class ZabServer final : public Server {
 public:
@@ -26,7 +26,7 @@ private:
     DiskWriter& disk() override { return *m_disk; }
     bool reportDurable() override;
     void onTimerFired(TimerKind timer) override;
-    void executeProtocolEffect(node::Effect& effect) override;
+    void executeProtocolEffect(replica::Effect& effect) override;
     control::Status afterStep() override;
     void flushProtocol() override;
 
@@ -45,11 +45,11 @@ private:
     std::unique_ptr<QuorumConnectionManager> m_quorum;
     std::unique_ptr<DiskThread<storage::Store>> m_disk;  ///< null until the ports are open
     std::vector<zab::Persist> m_pendingPersists;         ///< disk writes not yet submitted to the disk thread
-    machine::Outbox<zab::PeerMessage> m_outbox;
-    CommitBatcher m_commitBatcher{node::WorkBudget::DefaultSlice};
+    protocols::Outbox<zab::PeerMessage> m_outbox;
+    CommitBatcher m_commitBatcher{replica::WorkBudget::DefaultSlice};
     std::size_t m_sinceSnapshot = 0;
     bool m_loggedDivergence = false;   ///< the current divergence from the leader has been logged
     bool m_loggedForeignData = false;  ///< the ensemble ID mismatch has been logged
 };
 
-}  // namespace qs::host
+}  // namespace qs::server

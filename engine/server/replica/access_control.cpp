@@ -5,7 +5,7 @@
 #include "engine/server/replica/client_connections.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx) {
     constexpr std::size_t MaxBytes = std::size_t{64} * 1024;  // maximum total size of a connection's identities
@@ -47,4 +47,4 @@ bool AccessControl::permits(const ClientConnection& c, const tree::AclList& acl,
     return permitted;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

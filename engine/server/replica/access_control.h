@@ -6,7 +6,7 @@
 #include "engine/server/replica/step_context.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class AccessControl {
 public:
@@ -24,4 +24,4 @@ private:
     std::map<ConnectionId, tree::PermissionCache> m_cache;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

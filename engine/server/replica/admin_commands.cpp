@@ -15,7 +15,7 @@
 #include "engine/server/replica/watch_manager.h"
 #include "engine/zookeeper/codec/jute.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 namespace {
 
@@ -454,4 +454,4 @@ void AdminCommands::onServiceUp(VirtualTime now, ServerStatistics& statistics) {
     if (m_downSince) statistics.unavailableTimes.add((now - *std::exchange(m_downSince, std::nullopt)).ms());
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -11,7 +11,7 @@
 #include "engine/server/replica/process_environment.h"
 #include "engine/server/replica/replication.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class AdminCommands {
 public:
@@ -44,4 +44,4 @@ private:
     std::int64_t m_traceMask = 306;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

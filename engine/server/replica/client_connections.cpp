@@ -13,7 +13,7 @@
 #include "engine/server/replica/write_path.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 using tree::ErrorCode;
 using Stage = ClientConnection::Stage;
@@ -168,7 +168,7 @@ void ClientConnections::enqueue(ClientConnection& c, codec::DecodedRequest&& fra
                                 StepContext& ctx) {
     const ConnectionId id = c.id;
     ctx.sessions.touch(c, ctx);
-    auto op = machine::forwardedOp(frame);
+    auto op = protocols::forwardedOp(frame);
     const bool isTraced = shouldTrace(ctx.config.traceLevel, frame.request, op.has_value());
     if (isTraced) {
         ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}}, tracedPathOf(frame.request));
@@ -253,4 +253,4 @@ void ClientConnections::send(ClientConnection& c, std::string bytes, StepContext
     ctx.out.push_back(ClientSend{c.id, std::move(bytes), false});
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

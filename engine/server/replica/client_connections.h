@@ -8,7 +8,7 @@
 
 #include "engine/server/replica/step_context.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// A client request between its arrival and its reply.
 struct PendingRequest {
@@ -67,7 +67,7 @@ struct ClientConnection {
     std::size_t lastLongReadWork = 0;
     std::size_t writesInFlight = 0;  ///< number of writes in `queue` that have been forwarded to the leader
     /// Writes and syncs that wait for earlier reads; see ClientConnections::processQueue()
-    std::list<machine::Request> heldRequests;
+    std::list<protocols::Request> heldRequests;
     bool hasWritten = false;
     bool dropsNextResponse = false;  ///< see DropResponse
     /// Writes from the session's earlier connections may still be in flight; see WritePath.
@@ -129,4 +129,4 @@ private:
     std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of PendingRequest::outstandingBytes over all queues
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -2,7 +2,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 namespace {
 
@@ -55,4 +55,4 @@ bool ForwardWindow::onSyncResponse() {
     return isMarker;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

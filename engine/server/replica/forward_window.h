@@ -10,7 +10,7 @@
 
 #include "engine/protocols/zab/messages.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class ForwardWindow {
 public:
@@ -29,4 +29,4 @@ private:
     SessionId m_lastSession;  ///< The session of the last request, which a marker borrows.
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

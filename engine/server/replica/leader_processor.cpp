@@ -9,7 +9,7 @@
 #include "engine/zookeeper/codec/txn_record.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 namespace {
 
@@ -270,4 +270,4 @@ void LeaderProcessor::continueScan(ZabContext& ctx) {
     }
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -9,7 +9,7 @@
 #include "engine/server/replica/long_write.h"
 #include "engine/server/replica/step_context.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class ZabReplication;
 
@@ -81,4 +81,4 @@ private:
     VirtualTime m_startedAt;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

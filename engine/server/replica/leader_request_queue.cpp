@@ -1,6 +1,6 @@
 #include "engine/server/replica/leader_request_queue.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 namespace {
 
@@ -49,4 +49,4 @@ void LeaderRequestQueue::dropWrites(NodeId from, SessionId session) {
     });
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

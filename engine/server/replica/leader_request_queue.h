@@ -9,7 +9,7 @@
 
 #include "engine/protocols/zab/messages.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class LeaderRequestQueue {
 public:
@@ -35,4 +35,4 @@ private:
     std::list<Entry> m_entries;  ///< in processing order
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace qs::node {
+namespace qs::replica {
 
 using tree::ErrorCode;
 
@@ -139,4 +139,4 @@ bool ListingBuilder::endNames() {
     return !m_next;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -8,7 +8,7 @@
 
 #include "engine/zookeeper/codec/reply_writer.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// The cost of visiting one znode, in work units (see WorkBudget).
 inline constexpr std::size_t ZnodeVisitCost = 64;
@@ -69,4 +69,4 @@ private:
     std::size_t m_workLimit = 0;  ///< limit on m_workDone for the current advance() call
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -5,7 +5,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 bool LongWrite::exceedsChangeLimit(const zab::Request& request, std::size_t changes) {
     const auto costOf = overload{[](const tree::CreateRequest& r) { return tree::createCost(r.path); },
@@ -45,4 +45,4 @@ LongWrite::SliceResult LongWrite::advance(tree::Tree& speculative, const tree::V
     return out;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

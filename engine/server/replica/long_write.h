@@ -9,7 +9,7 @@
 #include "engine/protocols/zab/messages.h"
 #include "engine/zookeeper/tree/request.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class LongWrite {
 public:
@@ -56,4 +56,4 @@ private:
     std::variant<std::monostate, Validating, Applying> m_stage;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -7,7 +7,7 @@
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/write_path.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 namespace {
 
@@ -52,7 +52,7 @@ void MultiPaxosReplication::start(StepContext& ctx) {
 }
 
 void MultiPaxosReplication::step(const multipaxos::Input& input, StepContext& ctx) {
-    if (const auto* fired = std::get_if<machine::TimerFired>(&input)) {
+    if (const auto* fired = std::get_if<protocols::TimerFired>(&input)) {
         if (fired->timer == TimerKind::SessionTick) return ctx.sessions.onTick(ctx);
         if (fired->timer == TimerKind::ContainerTick) return onContainerTick(ctx);
     } else if (const auto* received = std::get_if<multipaxos::Received>(&input)) {
@@ -65,7 +65,7 @@ void MultiPaxosReplication::step(const multipaxos::Input& input, StepContext& ct
     handleEffects(ctx);
 }
 
-void MultiPaxosReplication::submit(machine::Request&& request, StepContext& ctx) {
+void MultiPaxosReplication::submit(protocols::Request&& request, StepContext& ctx) {
     m_peer.submit({{}, request.session, request.cxid, std::move(request.op), std::move(request.identities)},
                   nextStep(ctx));
     handleEffects(ctx);
@@ -90,7 +90,7 @@ void MultiPaxosReplication::closeSessions(const std::vector<SessionId>& expired,
 /// A new leader gives each TTL znode its full TTL, because the previous leader's clock may have been behind.
 void MultiPaxosReplication::onContainerTick(StepContext& ctx) {
     if (!m_leadingSince) return;
-    ctx.out.push_back(machine::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
+    ctx.out.push_back(protocols::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
     std::vector<std::string> paths = tree().findExpired(ctx.wallMs()).paths;
     paths.resize(std::min(paths.size(), ctx.config.maxContainersPerCheck));
     for (std::string& path : paths) {
@@ -110,10 +110,10 @@ void MultiPaxosReplication::handleEffects(StepContext& ctx) {
                 reply->touchedSessions = ctx.sessions.takeTouched();
             ctx.out.push_back(std::move(e));
         },
-        [&](OneOf<multipaxos::Persist, machine::SetTimer, machine::CancelTimer> auto& e) {
+        [&](OneOf<multipaxos::Persist, protocols::SetTimer, protocols::CancelTimer> auto& e) {
             ctx.out.push_back(std::move(e));
         },
-        [&](machine::Emit& e) { passEvent(std::move(e), ctx); },
+        [&](protocols::Emit& e) { passEvent(std::move(e), ctx); },
         [&](multipaxos::Executed& e) { onExecuted(e, ctx); },
         [&](multipaxos::ServingChanged& e) { onServingChanged(e.isServing, ctx); },
         [&](multipaxos::LeadershipChanged& e) { onLeadershipChanged(e.isLeader, ctx); },
@@ -132,7 +132,8 @@ void MultiPaxosReplication::onExecuted(multipaxos::Executed& executed, StepConte
     deliver(executed.execution.txn, std::move(executed.execution.outcome), std::move(executed.tree), isAwaited, ctx);
     if (request && touchResumed(*request, ctx)) {
         if (isAwaited) ctx.sessions.onResumed(request->session, tree().sessions().find(request->session), ctx);
-    } else if (isAwaited && std::holds_alternative<machine::SyncRequest>(std::get<machine::ForwardedOp>(request->op))) {
+    } else if (isAwaited &&
+               std::holds_alternative<protocols::SyncRequest>(std::get<protocols::ForwardedOp>(request->op))) {
         ctx.writePath.onSyncReply(ctx);
     }
     finishDelivery(ctx);
@@ -148,11 +149,11 @@ void MultiPaxosReplication::onServingChanged(bool isServing, StepContext& ctx) {
 void MultiPaxosReplication::onLeadershipChanged(bool isLeader, StepContext& ctx) {
     m_leadingSince = isLeader ? std::optional(ctx.now) : std::nullopt;
     if (!isLeader) {
-        ctx.out.push_back(machine::CancelTimer{TimerKind::ContainerTick});
+        ctx.out.push_back(protocols::CancelTimer{TimerKind::ContainerTick});
         return ctx.sessions.stopTracking(ctx);
     }
     ctx.sessions.startLeading(ctx);
-    ctx.out.push_back(machine::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
+    ctx.out.push_back(protocols::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

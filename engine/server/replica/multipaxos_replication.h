@@ -5,7 +5,7 @@
 #include "engine/protocols/multipaxos/peer.h"
 #include "engine/server/replica/replication.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class MultiPaxosReplication final : public Replication {
 public:
@@ -16,7 +16,7 @@ public:
     const multipaxos::Peer& peer() const { return m_peer; }
 
     void start(StepContext& ctx) override;
-    void submit(machine::Request&& request, StepContext& ctx) override;
+    void submit(protocols::Request&& request, StepContext& ctx) override;
     void resumeSession(ClientConnection& c, StepContext& ctx) override;
     void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) override;
     bool isServing() const override { return m_isServing; }
@@ -47,4 +47,4 @@ private:
     multipaxos::RequestId m_lastOrphaned;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -10,7 +10,7 @@
 
 #include "engine/server/replica/statistics.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 struct ProcessEnvironment {
     std::optional<std::uint16_t> clientPort;
@@ -32,4 +32,4 @@ struct ProcessEnvironment {
     std::optional<std::uint64_t> sessionlessTimeouts;  ///< connections that timed out before requesting a session
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -8,7 +8,7 @@
 #include "engine/server/replica/client_connections.h"
 #include "engine/server/replica/watch_manager.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 using tree::AclPermission;
 using tree::ErrorCode;
@@ -277,4 +277,4 @@ void ReadPath::onDisconnected(const ClientConnection& c) {
     if (m_active && m_active->connection == c.id) m_active.reset();
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

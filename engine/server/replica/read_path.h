@@ -8,7 +8,7 @@
 #include "engine/server/replica/listing.h"
 #include "engine/server/replica/replication.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class ReadPath {
 public:
@@ -59,4 +59,4 @@ private:
     FairQueue m_waiting;  ///< connections whose long read has not started
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -7,7 +7,7 @@
 #include "engine/zookeeper/config/server_list.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 using config::ServerLine;
 using config::ServerList;
@@ -132,4 +132,4 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
                : tree::TxnBody(reject(ErrorCode::BadArguments));
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

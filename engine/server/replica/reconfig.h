@@ -5,10 +5,10 @@
 #include "engine/protocols/zab/peer.h"
 #include "engine/server/replica/replica_config.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// Returns a ReconfigTxn or an ErrorTxn. `peer` must be leading, and `speculative` must include all its proposals.
 tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::Identities& identities,
                               const tree::Tree& speculative, const zab::Peer& peer, const ReplicaConfig& config);
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -3,7 +3,7 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 Replica::Replica(const ReplicaConfig& config, const zab::DurableState& durable, VirtualTime now)
     : Replica(config, ZabReplication(config.peer, durable), now) {}
@@ -97,4 +97,4 @@ VirtualTime Replica::idleTimeout(ConnectionId connection) const {
     return c ? c->idleTimeout() : SessionlessTimeout;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

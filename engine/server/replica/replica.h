@@ -17,7 +17,7 @@
 #include "engine/server/replica/write_path.h"
 #include "engine/server/replica/zab_replication.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class Replica {
 public:
@@ -112,4 +112,4 @@ private:
     AdminCommands m_admin;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

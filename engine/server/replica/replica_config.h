@@ -11,7 +11,7 @@
 #include "engine/trace/record/level.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// A real server closes a client connection that still has no session after this time
 /// (zookeeper.sessionlessCnxnTimeout). The simulator leaves the connection open.
@@ -63,4 +63,4 @@ struct ReplicaConfig {
     std::size_t maxResponseBytes() const { return 16 * maxFrameBytes; }
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -10,7 +10,7 @@
 #include "engine/server/replica/watch_manager.h"
 #include "engine/server/replica/write_path.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 const tree::Tree& Replication::tree() const {
     return m_view && !QS_MUTANT(ReadsAheadOfZxid) ? m_view->tree : latestTree();
@@ -41,7 +41,7 @@ void Replication::finishDelivery(StepContext& ctx) {
     m_view.reset();
 }
 
-void Replication::passEvent(machine::Emit&& emitted, StepContext& ctx) {
+void Replication::passEvent(protocols::Emit&& emitted, StepContext& ctx) {
     // Send all pending watch events before the next transaction, because the reads queued behind the events must not
     // see that transaction.
     if (ctx.watches.hasPendingEvents() && std::holds_alternative<trace::Applied>(emitted.event.event)) {
@@ -54,11 +54,11 @@ void Replication::passEvent(machine::Emit&& emitted, StepContext& ctx) {
 }
 
 void Replication::stopServing(StepContext& ctx) {
-    ctx.out.push_back(machine::CancelTimer{trace::TimerKind::ContainerTick});
-    ctx.out.push_back(machine::CancelTimer{trace::TimerKind::SessionTick});
+    ctx.out.push_back(protocols::CancelTimer{trace::TimerKind::ContainerTick});
+    ctx.out.push_back(protocols::CancelTimer{trace::TimerKind::SessionTick});
     ctx.connections.closeAll(makeText<Phrase::ServerStoppedServing>(), ctx);
     ctx.sessions.stop();
     ctx.writePath.stop();
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

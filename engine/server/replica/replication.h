@@ -6,7 +6,7 @@
 #include "engine/protocols/common/request.h"
 #include "engine/server/replica/step_context.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// The tree at a particular zxid.
 struct TreeView {
@@ -33,7 +33,7 @@ public:
     virtual void start(StepContext& ctx) = 0;
     /// Passes a write or sync to the leader, which may be this server. The results reach WritePath in the order of
     /// submission, unless the server stops serving first. Requires: isServing().
-    virtual void submit(machine::Request&& request, StepContext& ctx) = 0;
+    virtual void submit(protocols::Request&& request, StepContext& ctx) = 0;
     /// Makes this server the owner of the connection's session. The result reaches SessionManager::onResumed().
     /// Requires: isServing().
     virtual void resumeSession(ClientConnection& c, StepContext& ctx) = 0;
@@ -80,7 +80,7 @@ protected:
                  StepContext& ctx);
     void finishDelivery(StepContext& ctx);
     /// Passes one of the protocol's trace events to the driver.
-    void passEvent(machine::Emit&& emitted, StepContext& ctx);
+    void passEvent(protocols::Emit&& emitted, StepContext& ctx);
     /// Closes all client connections and discards their requests.
     static void stopServing(StepContext& ctx);
 
@@ -88,4 +88,4 @@ protected:
     std::optional<TreeView> m_view;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -2,7 +2,7 @@
 
 #include "engine/trace/record/multi_operations.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 bool shouldTrace(trace::TraceLevel level, const codec::Request& request, bool forwarded) {
     if (level == trace::TraceLevel::Protocol) return forwarded || codec::changesClientState(request);
@@ -25,4 +25,4 @@ std::string tracedPathOf(const codec::Request& request) {
     return out;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -6,7 +6,7 @@
 #include "engine/server/replica/replication.h"
 #include "engine/server/replica/write_path.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 using Stage = ClientConnection::Stage;
 
@@ -146,15 +146,15 @@ void SessionManager::touch(const ClientConnection& c, StepContext& ctx) {
     }
 }
 
-std::vector<machine::SessionTouch> SessionManager::takeTouched() {
-    std::vector<machine::SessionTouch> out;
+std::vector<protocols::SessionTouch> SessionManager::takeTouched() {
+    std::vector<protocols::SessionTouch> out;
     for (const auto& [session, timeoutMs] : std::exchange(m_touched, {}))
         out.push_back({session, timeoutMs});
     return out;
 }
 
-void SessionManager::touch(const std::vector<machine::SessionTouch>& touched, VirtualTime now) {
-    for (const machine::SessionTouch& each : touched)
+void SessionManager::touch(const std::vector<protocols::SessionTouch>& touched, VirtualTime now) {
+    for (const protocols::SessionTouch& each : touched)
         m_tracker.touch(each.session, each.timeoutMs, now);
 }
 
@@ -171,7 +171,7 @@ void SessionManager::startTracking(StepContext& ctx) {
 
 void SessionManager::stopTracking(StepContext& ctx) {
     m_tracker.clear();
-    ctx.out.push_back(machine::CancelTimer{trace::TimerKind::SessionTick});
+    ctx.out.push_back(protocols::CancelTimer{trace::TimerKind::SessionTick});
 }
 
 void SessionManager::stop() {
@@ -181,7 +181,7 @@ void SessionManager::stop() {
 }
 
 void SessionManager::scheduleTick(StepContext& ctx) {
-    ctx.out.push_back(machine::SetTimer{trace::TimerKind::SessionTick, m_tracker.scheduleNextTick(ctx.now)});
+    ctx.out.push_back(protocols::SetTimer{trace::TimerKind::SessionTick, m_tracker.scheduleNextTick(ctx.now)});
 }
 
 void SessionManager::onTick(StepContext& ctx) {
@@ -201,4 +201,4 @@ void SessionManager::expire(SessionId session, StepContext& ctx) {
     ctx.replication.closeSessions({session}, ctx);
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

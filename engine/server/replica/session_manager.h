@@ -10,7 +10,7 @@
 #include "engine/server/replica/session_tracker.h"
 #include "engine/server/replica/step_context.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class SessionManager {
 public:
@@ -25,9 +25,9 @@ public:
     /// Restarts the timeout of the connection's session.
     void touch(const ClientConnection& c, StepContext& ctx);
     /// On a server that does not lead, returns the sessions that were touched since the last call.
-    std::vector<machine::SessionTouch> takeTouched();
+    std::vector<protocols::SessionTouch> takeTouched();
     /// On the leader, restarts the timeouts of the sessions that another server has reported.
-    void touch(const std::vector<machine::SessionTouch>& touched, VirtualTime now);
+    void touch(const std::vector<protocols::SessionTouch>& touched, VirtualTime now);
 
     /// Handles a committed createSession or closeSession. `connection` is the session's connection, or a null id.
     void onSessionCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx);
@@ -62,4 +62,4 @@ private:
     std::int64_t m_nextId = 0;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

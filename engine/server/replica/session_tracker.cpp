@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::node {
+namespace qs::replica {
 
 void SessionTracker::add(SessionId session, std::int32_t timeoutMs, NodeId owner, VirtualTime now) {
     m_sessions[session] = {timeoutMs, expiryBucket(now + VirtualTime::ofMs(timeoutMs)), owner, false};
@@ -54,4 +54,4 @@ std::vector<SessionId> SessionTracker::expireSessions(VirtualTime now) {
     return out;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

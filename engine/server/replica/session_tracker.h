@@ -11,7 +11,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/virtual_time.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class SessionTracker {
 public:
@@ -61,4 +61,4 @@ private:
     std::map<SessionId, Entry> m_sessions;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -3,7 +3,7 @@
 #include "engine/base/format.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 std::string MetricSummary::meanText() const {
     if (count == 0) return "0.0";
@@ -53,4 +53,4 @@ void ServerStatistics::countReply(ConnectionStatistics& connection, const char* 
     (isUpdate ? updateLatency : readLatency).add(ms);
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

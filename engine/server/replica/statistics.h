@@ -11,7 +11,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/zookeeper/tree/watch_table.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// Summary statistics for a series of values, such as latencies. All fields are 0 before the first add().
 struct MetricSummary {
@@ -98,4 +98,4 @@ struct ServerStatistics {
                     VirtualTime receivedAt, VirtualTime now, bool isUpdate);
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

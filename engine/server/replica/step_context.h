@@ -10,11 +10,11 @@
 #include "engine/server/replica/statistics.h"
 #include "engine/server/replica/work_budget.h"
 
-namespace qs::node {
+namespace qs::replica {
 
-using machine::ClientClosed;
-using machine::ClientOpened;
-using machine::ClientReceived;
+using protocols::ClientClosed;
+using protocols::ClientOpened;
+using protocols::ClientReceived;
 /// Grants a time slice to a connection that used up its previous one. Before granting it, the driver serves other
 /// connections and waits until it can buffer more replies. If `connection` is unset, the slice is for deferred work
 /// (see Replica::hasDeferredWork()).
@@ -41,8 +41,8 @@ struct Reconfigure {
 using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession,
                            multipaxos::Input, Reconfigure, DropResponse>;
 
-using machine::ClientClose;
-using machine::ClientSend;
+using protocols::ClientClose;
+using protocols::ClientSend;
 /// Reports a four-letter word that needs information about the process. The driver calls Replica::formatAdminResponse()
 /// and sends the result after the bytes already queued for the connection. For srst, the driver also resets its own
 /// counters.
@@ -50,8 +50,8 @@ struct EnvironmentRequest {
     ConnectionId connection;
     std::string adminCommand;
 };
-using Effect = std::variant<zab::Send, zab::Persist, machine::SetTimer, machine::CancelTimer, machine::Dial,
-                            machine::CloseConnection, machine::Emit, zab::RestartReplica, zab::EnsembleChanged,
+using Effect = std::variant<zab::Send, zab::Persist, protocols::SetTimer, protocols::CancelTimer, protocols::Dial,
+                            protocols::CloseConnection, protocols::Emit, zab::RestartReplica, zab::EnsembleChanged,
                             ClientSend, ClientClose, EnvironmentRequest, multipaxos::Send, multipaxos::Persist>;
 using Effects = std::vector<Effect>;
 
@@ -93,8 +93,8 @@ struct StepContext {
     std::int64_t wallMs() const { return config.clockOriginMs + now.ms(); }
     void emitEvent(trace::Event event, std::optional<Text> text = {}) const {
         if (config.traceLevel != trace::TraceLevel::Off)
-            out.push_back(machine::Emit{{event, nullptr, std::move(text)}});
+            out.push_back(protocols::Emit{{event, nullptr, std::move(text)}});
     }
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -8,7 +8,7 @@
 #include "engine/server/replica/client_connections.h"
 #include "engine/server/replica/read_path.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 namespace {
 
@@ -220,4 +220,4 @@ bool WatchManager::reserve(ConnectionId id, std::size_t pathSize) {
     return (m_excessBytes[id] += bytes) <= Allowance && m_eventBytes <= HardLimit;
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -12,7 +12,7 @@
 #include "engine/server/replica/replication.h"
 #include "engine/zookeeper/tree/watch_table.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// Whether sending events stops at the end of the time slice.
 enum class EventSendMode : std::uint8_t { Sliced, AtOnce };
@@ -79,4 +79,4 @@ private:
     std::map<ConnectionId, std::size_t> m_excessBytes;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace qs::node {
+namespace qs::replica {
 
 class WorkBudget {
 public:
@@ -39,4 +39,4 @@ private:
     std::size_t m_used = 0;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -12,7 +12,7 @@
 #include "engine/server/replica/session_manager.h"
 #include "engine/zookeeper/codec/jute.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 using tree::ErrorCode;
 
@@ -68,7 +68,7 @@ std::size_t largeBytesOf(const PendingRequest& request) {
 
 }  // namespace
 
-std::size_t forwardingCost(const machine::ForwardedOp& op, const tree::Identities& identities) {
+std::size_t forwardingCost(const protocols::ForwardedOp& op, const tree::Identities& identities) {
     const auto* write = std::get_if<tree::WriteRequest>(&op);
     std::size_t bytes = write ? tree::estimateExtraCost(*write, identities) : 0;
     for (const tree::Identity& each : identities)
@@ -131,13 +131,13 @@ void WritePath::stop() {
 
 // --- Forwarding ----------------------------------------------------------------------------------------------------
 
-void WritePath::forwardLastRequest(ClientConnection& c, machine::ForwardedOp&& op, std::size_t frameSize,
+void WritePath::forwardLastRequest(ClientConnection& c, protocols::ForwardedOp&& op, std::size_t frameSize,
                                    StepContext& ctx) {
     PendingRequest& last = c.queue.back();
     c.hasWritten = c.hasWritten || last.isWrite();
     last.isLargeWrite = last.isWrite() && ctx.budget.isLargeFrame(frameSize);
     last.isHeld = !c.heldRequests.empty() || ctx.budget.exceedsReadWorkLimit(c.queuedReadWork);
-    machine::Request request{c.session, last.frame.xid, std::move(op), c.identities};
+    protocols::Request request{c.session, last.frame.xid, std::move(op), c.identities};
     if (last.isHeld) return c.heldRequests.push_back(std::move(request));
     countInFlight(c, last);
     forward(c.id, std::move(request), ctx);
@@ -145,7 +145,8 @@ void WritePath::forwardLastRequest(ClientConnection& c, machine::ForwardedOp&& o
 
 void WritePath::forwardHeldRequests(ClientConnection& c, StepContext& ctx) {
     const ConnectionId id = c.id;
-    std::list<machine::Request> released;  // A separate list, because forwarding can reenter and change the connection.
+    std::list<protocols::Request>
+        released;  // A separate list, because forwarding can reenter and change the connection.
     std::size_t work = 0;
     for (auto it = c.queue.begin(); it != c.queue.end() && !ctx.budget.exceedsReadWorkLimit(work); ++it) {
         // Estimate the cost of each read again, because its znodes may have grown since it was queued.
@@ -156,18 +157,18 @@ void WritePath::forwardHeldRequests(ClientConnection& c, StepContext& ctx) {
         released.splice(released.end(), c.heldRequests, c.heldRequests.begin());
         countInFlight(c, *it);
     }
-    for (machine::Request& request : released)
+    for (protocols::Request& request : released)
         if (ctx.connections.find(id)) forward(id, std::move(request), ctx);
 }
 
-void WritePath::forward(ConnectionId id, machine::Request&& request, StepContext& ctx) {
-    if (std::holds_alternative<machine::SyncRequest>(request.op)) m_syncs.push_back({id, request.cxid});
+void WritePath::forward(ConnectionId id, protocols::Request&& request, StepContext& ctx) {
+    if (std::holds_alternative<protocols::SyncRequest>(request.op)) m_syncs.push_back({id, request.cxid});
     ctx.replication.submit(std::move(request), ctx);
 }
 
 void WritePath::sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx) {
     m_syncs.push_back(sync);
-    ctx.replication.submit({session, 0, machine::SyncRequest{}, {}}, ctx);
+    ctx.replication.submit({session, 0, protocols::SyncRequest{}, {}}, ctx);
 }
 
 void WritePath::sendBarrier(ClientConnection& c, StepContext& ctx) {
@@ -259,4 +260,4 @@ void WritePath::completeFirstRequest(ClientConnection& c, StepContext& ctx) {
     first.setReply({first.frame.xid, ctx.replication.servedZxid(), ErrorCode::Ok}, body);
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -19,10 +19,10 @@
 #include "engine/protocols/common/request.h"
 #include "engine/server/replica/step_context.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// Returns the bytes that the operation costs in addition to its frame, including the identities sent with it.
-std::size_t forwardingCost(const machine::ForwardedOp& op, const tree::Identities& identities);
+std::size_t forwardingCost(const protocols::ForwardedOp& op, const tree::Identities& identities);
 
 class WritePath {
 public:
@@ -34,7 +34,7 @@ public:
     void admitNextDelayedWrite(StepContext& ctx);
 
     /// Forwards the connection's last request, or holds it back if expensive reads precede it.
-    void forwardLastRequest(ClientConnection& c, machine::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
+    void forwardLastRequest(ClientConnection& c, protocols::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
     /// Forwards the connection's postponed writes and syncs, as long as only cheap reads precede them. The first
     /// request in the queue must be a postponed one.
     void forwardHeldRequests(ClientConnection& c, StepContext& ctx);
@@ -70,7 +70,7 @@ private:
 
     bool isFull(const WorkBudget& budget) const { return budget.exceedsBacklogLimit(m_largeBytes + m_orphanedBytes); }
     void countInFlight(ClientConnection& c, const PendingRequest& request);
-    void forward(ConnectionId id, machine::Request&& request, StepContext& ctx);
+    void forward(ConnectionId id, protocols::Request&& request, StepContext& ctx);
     void sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx);
     void probe(const ClientConnection& c, PendingRequest& write, StepContext& ctx);
 
@@ -81,4 +81,4 @@ private:
     std::size_t m_orphanedBytes = 0;  ///< Invariant: the sum of OutstandingSync::orphanedBytes
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -11,7 +11,7 @@
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/write_path.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 Zxid ZabReplication::servedZxid() const {
     return std::max(appliedZxid(), m_peer.serving() ? Zxid::of(m_peer.epoch(), 0) : Zxid{});
@@ -225,4 +225,4 @@ void ZabReplication::leaveReadOnly(StepContext& ctx) {
     m_view.reset();
 }
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -10,7 +10,7 @@
 #include "engine/server/replica/leader_processor.h"
 #include "engine/server/replica/replication.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 class ZabReplication final : public Replication {
 public:
@@ -31,7 +31,7 @@ public:
     bool hasUnappliedLongTxn() const { return m_lastLongTxn > m_peer.core().appliedZxid(); }
 
     void start(StepContext& ctx) override;
-    void submit(machine::Request&& request, StepContext& ctx) override;
+    void submit(protocols::Request&& request, StepContext& ctx) override;
     void resumeSession(ClientConnection& c, StepContext& ctx) override;
     void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) override;
     void dropQueuedWrites(SessionId session) override { m_leader.dropQueuedWrites(m_peer.core().config.self, session); }
@@ -75,4 +75,4 @@ private:
     Zxid m_lastLongTxn;  ///< zxid of the last logged transaction that needs several time slices
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

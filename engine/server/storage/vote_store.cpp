@@ -33,7 +33,7 @@ FileSteps VoteStore::write(std::span<const Persist> persists) {
     }
     if (lastVote) records += multipaxos::encodeRecord(lastVote->chosen);
     FileSteps steps;
-    steps.push_back({Append{multipaxos::LogFileName, machine::encodeRecordBatch(records)}});
+    steps.push_back({Append{multipaxos::LogFileName, protocols::encodeRecordBatch(records)}});
     steps.push_back({Fsync{multipaxos::LogFileName}, persists.back().id});
     return steps;
 }

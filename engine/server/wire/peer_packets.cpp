@@ -108,7 +108,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
         [&](const zab::Request& m) {
             w.writeInt64(m.session.value);
             w.writeInt32(m.cxid);
-            machine::writeForwardedOp(w, m.op);
+            protocols::writeForwardedOp(w, m.op);
             return RawPacket{PacketType::ForwardedRequest, Zxid{NoZxid}, dataOf(w), m.identities};
         },
         [&](const zab::Ping& m) {
@@ -355,7 +355,7 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::request(const RawPacket& r
     out.cxid = r.readInt32();
     out.identities = raw.authInfo;
     if (!r.ok()) return fail(r.error("REQUEST").message());
-    auto op = machine::decodeForwardedOp(std::string_view(*raw.data).substr(r.offset()));
+    auto op = protocols::decodeForwardedOp(std::string_view(*raw.data).substr(r.offset()));
     if (!op) return fail("malformed REQUEST: " + op.error().message());
     out.op = std::move(op).value();
     return out;

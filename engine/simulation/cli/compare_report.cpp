@@ -9,7 +9,7 @@
 #include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/linearizable.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 namespace {
 
@@ -213,4 +213,4 @@ std::string historyJsonLines(const compare::ComparedSystem& system) {
     return out;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

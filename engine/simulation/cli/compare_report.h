@@ -5,7 +5,7 @@
 
 #include "engine/simulation/compare/comparison.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 std::string describe(const compare::Comparison& comparison);
 std::string toJson(const compare::Comparison& comparison);
@@ -14,4 +14,4 @@ std::string toJson(const compare::Comparison& comparison);
 /// `type` is invoke, ok, fail (did not take effect) or info (may have taken effect).
 std::string historyJsonLines(const compare::ComparedSystem& system);
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

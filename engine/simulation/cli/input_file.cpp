@@ -4,7 +4,7 @@
 
 #include "engine/base/io/read_file.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 Result<InputFile> InputFile::open(const std::string& file, const std::string& kind, std::size_t maxPipeBytes) {
     std::error_code error;
@@ -20,4 +20,4 @@ Result<InputFile> InputFile::open(const std::string& file, const std::string& ki
     return InputFile({{bytes, bytes->data()}, bytes->size()});
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

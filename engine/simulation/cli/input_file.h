@@ -8,7 +8,7 @@
 #include "engine/base/platform/platform.h"
 #include "engine/base/result.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 class InputFile {
 public:
@@ -24,4 +24,4 @@ private:
     platform::MappedFile m_file;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

@@ -81,7 +81,7 @@ bool writeTrace(const RunOptions& options, scenario::ScenarioRunner& runner) {
         trace::Tables tables;
         tables.setPaxosRoles(runner.simulator().ensembleSettings().paxosRules);
         tables.append(batch.texts, batch.txns);
-        json = campaign::toJsonLines(batch, tables);
+        json = cli::toJsonLines(batch, tables);
     }
     return writeFile(options.trace, *recording, io::FileAccess::OwnerOnly) && writeFile(options.traceJson, json);
 }
@@ -115,7 +115,7 @@ Result<scenario::Scenario> readScenario(const std::string& file, const std::vect
         if (equals == std::string::npos || equals == 0) return Error{"--set", "expected NAME=VALUE, found " + set};
         settings.insert_or_assign(set.substr(0, equals), set.substr(equals + 1));
     }
-    const auto text = campaign::InputFile::open(file, "scenario", scenario::MaxScenarioBytes);
+    const auto text = cli::InputFile::open(file, "scenario", scenario::MaxScenarioBytes);
     if (!text) return text.error();
     return scenario::parse(text->bytes(), file, settings);
 }
@@ -157,17 +157,17 @@ struct TraceFileOptions {
 };
 
 int printTrace(const TraceFileOptions& options) {
-    const auto stream = campaign::InputFile::open(options.file, "trace", MaxPipeBytes);
+    const auto stream = cli::InputFile::open(options.file, "trace", MaxPipeBytes);
     if (!stream) return reportError(stream.error().message());
-    const auto error = campaign::printTrace(stream->bytes(), options.json, std::cout);
+    const auto error = cli::printTrace(stream->bytes(), options.json, std::cout);
     std::cout.flush();
     return error ? reportError(options.file + ": " + error->message()) : 0;
 }
 
 int checkTrace(const TraceFileOptions& options) {
-    const auto stream = campaign::InputFile::open(options.file, "trace", MaxPipeBytes);
+    const auto stream = cli::InputFile::open(options.file, "trace", MaxPipeBytes);
     if (!stream) return reportError(stream.error().message());
-    const auto checked = campaign::checkTrace(stream->bytes());
+    const auto checked = cli::checkTrace(stream->bytes());
     if (!checked) return reportError(options.file + ": " + checked.error().message());
     for (const auto& check : checked->checkerStatuses)
         std::cout << scenario::formatCheckStatus(check) << "\n";
@@ -190,7 +190,7 @@ int checkTrace(const TraceFileOptions& options) {
 // --- fuzz ----------------------------------------------------------------------------------------------------------
 
 struct FuzzArguments {
-    campaign::FuzzOptions options;
+    fuzz::FuzzOptions options;
     std::string seeds = "1..20";
     std::string protocol = "zab";
     std::string out;
@@ -223,13 +223,13 @@ bool createDirectory(const std::string& folder) {
     return !error;
 }
 
-bool writeFailures(const std::string& folder, const campaign::FuzzResult& result) {
+bool writeFailures(const std::string& folder, const fuzz::FuzzResult& result) {
     if (folder.empty() || result.failures.empty()) return true;
     if (!createDirectory(folder)) return false;
     for (const auto& failure : result.failures) {
         // A failed check on the fuzzer itself has no scenario to save.
         if (failure.reproducingScenario.empty()) continue;
-        if (!writeFile(folder + "/" + campaign::scenarioFileName(failure), failure.reproducingScenario)) return false;
+        if (!writeFile(folder + "/" + cli::scenarioFileName(failure), failure.reproducingScenario)) return false;
     }
     return true;
 }
@@ -243,7 +243,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     if (args.options.isProductionOnly && !traitsOf(args.options.protocol).hasLeader)
         return reportError("--production requires --protocol zab or multipaxos");
     const std::clock_t begin = std::clock();
-    campaign::FuzzResult result = campaign::runFuzzCampaign(args.options);
+    fuzz::FuzzResult result = fuzz::runFuzzCampaign(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
     if (!args.out.empty()) result.shrinkFailures(MaxFailuresToShrink);
     std::string replay = std::string(Program) + " fuzz --replicas " + std::to_string(args.options.replicaCount);
@@ -251,8 +251,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     if (args.options.isProductionOnly) replay += " --production";
     if (args.options.useRecipes) replay += " --recipes";
     if (!mutant.empty()) replay += " --mutant " + mutant;
-    std::cout << (args.json ? campaign::toJson(result, replay, cpu, args.out) + "\n"
-                            : campaign::describe(result, replay));
+    std::cout << (args.json ? cli::toJson(result, replay, cpu, args.out) + "\n" : cli::describe(result, replay));
     if (!writeFailures(args.out, result)) return BadInput;
     if (!result.failures.empty()) return Violation;
     return result.lowActivitySeeds.empty() ? 0 : ExpectationFailed;
@@ -261,7 +260,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
 // --- model-check ---------------------------------------------------------------------------------------------------
 
 struct ModelCheckArguments {
-    explorer::ModelCheckOptions options;
+    model_check::ModelCheckOptions options;
     std::string file;
     std::vector<std::string> settings;
     std::string out;
@@ -271,7 +270,7 @@ struct ModelCheckArguments {
 int modelCheck(const ModelCheckArguments& args) {
     const auto parsed = readScenario(args.file, args.settings);
     if (!parsed) return reportError(parsed.error().message());
-    const auto explored = explorer::modelCheck(*parsed, args.options);
+    const auto explored = model_check::modelCheck(*parsed, args.options);
     if (!explored) return reportError(explored.error().message());
     std::string file;
     if (explored->counterexample && !args.out.empty()) {
@@ -279,7 +278,7 @@ int modelCheck(const ModelCheckArguments& args) {
         file = args.out + "/model-check-" + explored->searchStats.violation->checkId + ".scenario";
         if (!writeFile(file, scenario::format(*explored->counterexample))) return BadInput;
     }
-    std::cout << (args.json ? campaign::toJson(*explored, file) + "\n" : campaign::describe(*explored, file));
+    std::cout << (args.json ? cli::toJson(*explored, file) + "\n" : cli::describe(*explored, file));
     return explored->searchStats.violation ? Violation : 0;
 }
 
@@ -292,7 +291,7 @@ struct CompareArguments {
 };
 
 int compareSystems(const CompareArguments& args) {
-    const auto text = campaign::InputFile::open(args.file, "comparison", scenario::MaxScenarioBytes);
+    const auto text = cli::InputFile::open(args.file, "comparison", scenario::MaxScenarioBytes);
     if (!text) return reportError(text.error().message());
     const auto plan = compare::parsePlan(text->bytes(), args.file);
     if (!plan) return reportError(plan.error().message());
@@ -303,11 +302,11 @@ int compareSystems(const CompareArguments& args) {
             system.takeBatch();  // Discard the unused trace to bound memory use.
         if (const auto exceeded = comparison.exceededLimit()) return reportError(args.file + ": " + *exceeded);
     } while (comparison.now() < plan->endTime);
-    std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
+    std::cout << (args.json ? cli::toJson(comparison) + "\n" : cli::describe(comparison));
     int number = 0;
     for (const compare::ComparedSystem& system : comparison.systems()) {
         const std::string file = args.history + "-" + std::to_string(++number);
-        if (!args.history.empty() && !writeFile(file, campaign::historyJsonLines(system))) return BadInput;
+        if (!args.history.empty() && !writeFile(file, cli::historyJsonLines(system))) return BadInput;
     }
     const auto hasViolations = [](const compare::ComparedSystem& system) {
         return std::ranges::any_of(system.checkerStatuses(),
@@ -355,10 +354,10 @@ int list(const std::string& what, const std::string& folder) {
     if (what == "checks") {
         std::vector<trace::CheckerStatus> checks;
         for (const Protocol protocol : AllProtocols) {
-            for (const trace::CheckerStatus& each : check::initialStatuses(protocol))
+            for (const trace::CheckerStatus& each : invariants::initialStatuses(protocol))
                 if (std::ranges::count(checks, each.id, &trace::CheckerStatus::id) == 0) checks.push_back(each);
         }
-        const campaign::FuzzerSelfChecks meta;
+        const fuzz::FuzzerSelfChecks meta;
         checks.insert(checks.end(), meta.statuses().begin(), meta.statuses().end());
         for (const auto& c : checks)
             std::cout << c.id << "  " << c.name << ": " << c.description << "\n";

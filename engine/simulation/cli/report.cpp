@@ -7,27 +7,27 @@
 #include "engine/base/printable.h"
 #include "engine/simulation/scenario/report.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 namespace {
 
-std::string replayCommand(const SeedResult& f, const std::string& replay) {
+std::string replayCommand(const fuzz::SeedResult& f, const std::string& replay) {
     return fmt::format("{0} --seeds {1}..{1}", replay, f.seed);
 }
 
-std::string failuresText(const std::vector<SeedResult>& failures, const std::string& replay) {
+std::string failuresText(const std::vector<fuzz::SeedResult>& failures, const std::string& replay) {
     std::string out;
-    for (const SeedResult& f : failures)
+    for (const fuzz::SeedResult& f : failures)
         out += fmt::format("VIOLATION seed {} {}: {}\n  replay: {}\n", f.seed, f.violatedCheckId, f.violationText,
                            replayCommand(f, replay));
     return out;
 }
 
-double statesPerSecond(const explorer::ModelCheckResult& e) {
+double statesPerSecond(const model_check::ModelCheckResult& e) {
     return e.cpuSeconds > 0 ? static_cast<double>(e.searchStats.stateCount) / e.cpuSeconds : 0;
 }
 
-std::uint64_t syncCount(const FuzzTotals& t, trace::SyncMode mode) {
+std::uint64_t syncCount(const fuzz::FuzzTotals& t, trace::SyncMode mode) {
     const auto it = t.syncCountsByMode.find(mode);
     return it == t.syncCountsByMode.end() ? 0 : it->second;
 }
@@ -37,7 +37,7 @@ std::string formatHundredths(std::int64_t hundredths) {
 }
 
 /// Returns why the goal is unreachable with this protocol and number of voters, or an empty string if it is reachable.
-std::string unreachableReason(const CoverageGoal& goal, int voters, Protocol protocol) {
+std::string unreachableReason(const fuzz::CoverageGoal& goal, int voters, Protocol protocol) {
     if (goal.protocol != protocol) return "requires a different protocol";
     if (goal.requiredVoters != 0 && goal.requiredVoters != voters)
         return fmt::format("requires {} voters", goal.requiredVoters);
@@ -46,10 +46,10 @@ std::string unreachableReason(const CoverageGoal& goal, int voters, Protocol pro
 
 /// Formats the coverage goals: one line for all goals that were reached, then one line for each goal that was not. A
 /// Paxos campaign lists only the Paxos goals.
-std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
+std::string goalsText(const fuzz::GoalCounts& counts, int voters, Protocol protocol) {
     std::string reached;
     std::string missed;
-    for (const CoverageGoal& goal : allCoverageGoals()) {
+    for (const fuzz::CoverageGoal& goal : fuzz::allCoverageGoals()) {
         if (protocol != Protocol::Zab && goal.protocol != protocol) continue;
         const std::uint64_t count = counts[static_cast<std::size_t>(goal.number - 1)];
         const std::string why = unreachableReason(goal, voters, protocol);
@@ -64,7 +64,7 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
     return reached.empty() ? missed : "  goals reached:" + reached + "\n" + missed;
 }
 
-std::string totalsText(const FuzzTotals& t, Protocol protocol) {
+std::string totalsText(const fuzz::FuzzTotals& t, Protocol protocol) {
     const std::string size = fmt::format("trace records: {}; virtual hours: {}", t.traceRecordCount,
                                          formatHundredths(t.simulatedTime.us / 36'000'000));
     if (protocol == Protocol::Paxos)
@@ -100,7 +100,7 @@ std::string totalsText(const FuzzTotals& t, Protocol protocol) {
 }
 
 /// Returns the per-run checks followed by the campaign-level checks.
-std::vector<trace::CheckerStatus> allChecks(const FuzzResult& r) {
+std::vector<trace::CheckerStatus> allChecks(const fuzz::FuzzResult& r) {
     std::vector<trace::CheckerStatus> out = r.totals.checkerStatuses;
     out.insert(out.end(), r.metaChecks.statuses().begin(), r.metaChecks.statuses().end());
     return out;
@@ -108,12 +108,12 @@ std::vector<trace::CheckerStatus> allChecks(const FuzzResult& r) {
 
 }  // namespace
 
-std::string scenarioFileName(const SeedResult& failure) {
+std::string scenarioFileName(const fuzz::SeedResult& failure) {
     return fmt::format("seed-{}.scenario", failure.seed);
 }
 
-std::string describe(const FuzzResult& r, const std::string& replay) {
-    const FuzzTotals& t = r.totals;
+std::string describe(const fuzz::FuzzResult& r, const std::string& replay) {
+    const fuzz::FuzzTotals& t = r.totals;
     std::string out = fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seedCount, r.lowActivitySeeds.size(),
                                   r.failures.size());
     out += totalsText(t, r.protocol);
@@ -131,15 +131,15 @@ std::string describe(const FuzzResult& r, const std::string& replay) {
     return out + failuresText(r.failures, replay);
 }
 
-std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSeconds, const std::string& folder) {
-    const FuzzTotals& t = r.totals;
+std::string toJson(const fuzz::FuzzResult& r, const std::string& replay, double cpuSeconds, const std::string& folder) {
+    const fuzz::FuzzTotals& t = r.totals;
     nlohmann::json checks = nlohmann::json::object();
     for (const auto& c : allChecks(r)) {
         checks[std::string(c.id)] = {
             {"evaluated", c.evaluationCount}, {"premiseTrue", c.exercisedCount}, {"violations", c.violationCount}};
     }
     nlohmann::json reached = nlohmann::json::object();
-    for (const CoverageGoal& goal : allCoverageGoals())
+    for (const fuzz::CoverageGoal& goal : fuzz::allCoverageGoals())
         reached[idOf(goal)] = t.goalCounts[static_cast<std::size_t>(goal.number - 1)];
     nlohmann::json hashes = nlohmann::json::object();
     for (const auto& [seed, hash] : r.traceHashes)
@@ -182,8 +182,8 @@ std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSec
     return toPrintableJson(out);
 }
 
-std::string describe(const explorer::ModelCheckResult& e, const std::string& file) {
-    const explorer::SearchStats& s = e.searchStats;
+std::string describe(const model_check::ModelCheckResult& e, const std::string& file) {
+    const model_check::SearchStats& s = e.searchStats;
     std::string out = fmt::format("depth {}, {}, {} transitions\n{} s CPU time, {} states per second\n",
                                   s.maxDepthReached, s.isComplete ? "complete" : "incomplete", s.transitionCount,
                                   formatHundredths(static_cast<std::int64_t>(e.cpuSeconds * 100)),
@@ -201,8 +201,8 @@ std::string describe(const explorer::ModelCheckResult& e, const std::string& fil
     return out + states;
 }
 
-std::string toJson(const explorer::ModelCheckResult& e, const std::string& file) {
-    const explorer::SearchStats& s = e.searchStats;
+std::string toJson(const model_check::ModelCheckResult& e, const std::string& file) {
+    const model_check::SearchStats& s = e.searchStats;
     nlohmann::json violation;
     if (s.violation) {
         violation = {{"check", s.violation->checkId},
@@ -218,4 +218,4 @@ std::string toJson(const explorer::ModelCheckResult& e, const std::string& file)
     return toPrintableJson(out);
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

@@ -11,7 +11,7 @@
 #include "engine/trace/text/transcript.h"
 #include "engine/trace_reader/trace_reader.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 namespace {
 
@@ -33,8 +33,8 @@ private:
 };
 
 Result<trace::Recording> open(std::string_view bytes) {
-    return trace::isTraceStream(bytes) ? trace::convertTraceStream(bytes)
-                                       : trace::openRecording({std::make_shared<ViewedFile>(bytes)});
+    return trace_reader::isTraceStream(bytes) ? trace_reader::convertTraceStream(bytes)
+                                              : trace_reader::openRecording({std::make_shared<ViewedFile>(bytes)});
 }
 
 /// Uses the format of the servers' logs.
@@ -89,7 +89,7 @@ Result<TraceCheckResult> checkTrace(std::string_view bytes) {
     TraceCheckResult out{end.lastSeq + 1 - firstSeq, end.endTime,  (*last)->checkerStatuses,
                          recording.violations(),     firstSeq > 1, recording.isUnfinished()};
     if (out.isFromRecording) return out;
-    check::CheckerSuite suite(recording.header().settings);
+    invariants::CheckerSuite suite(recording.header().settings);
     out.violations.clear();
     const auto error = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
         suite.observe(batch, tables);
@@ -100,4 +100,4 @@ Result<TraceCheckResult> checkTrace(std::string_view bytes) {
     return out;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

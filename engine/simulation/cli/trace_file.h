@@ -9,7 +9,7 @@
 #include "engine/base/result.h"
 #include "engine/trace/record/batch.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 /// Prints one line per record, as text (sequence number, time, node and event) or as a JSON object. Stops and returns
 /// an error if the file is corrupt.
@@ -27,4 +27,4 @@ struct TraceCheckResult {
 /// Runs all checkers on the whole trace. Fails if the file is corrupt.
 Result<TraceCheckResult> checkTrace(std::string_view bytes);
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

@@ -6,7 +6,7 @@
 #include "engine/trace/record/fields.h"
 #include "engine/trace/text/describe.h"
 
-namespace qs::campaign {
+namespace qs::cli {
 
 namespace {
 
@@ -60,4 +60,4 @@ std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables, 
     return out;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::cli

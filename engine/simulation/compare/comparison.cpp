@@ -12,7 +12,7 @@ namespace {
 
 /// Returns the partition sides: the connected components of the links that work in both directions. A single side means
 /// that there is no partition.
-std::vector<NodeSet> partitionSides(const sim::Simulator& simulator) {
+std::vector<NodeSet> partitionSides(const simulator::Simulator& simulator) {
     std::vector<NodeSet> out;
     for (const NodeId node : simulator.membership().allMembers().nodes()) {
         NodeSet side = NodeSet::of(node);
@@ -265,7 +265,7 @@ scenario::Scenario ComparedSystem::toScenario(VirtualTime until) const {
 // --- All systems ---------------------------------------------------------------------------------------------------
 
 Comparison::Comparison(const ComparisonPlan& plan) : m_plan(plan), m_systems(plan.systems.begin(), plan.systems.end()) {
-    const sim::SimulatorConfig& first = plan.systems.front().config;
+    const simulator::SimulatorConfig& first = plan.systems.front().config;
     for (TimedCommand& entry :
          generateCommands(plan.workload, first.membership().allMembers().size(), first.seed, plan.endTime))
         m_scheduled.emplace(entry.scheduledTime, std::move(entry));
@@ -294,7 +294,7 @@ void Comparison::addCommand(const TimedCommand& entry) {
 }
 
 std::optional<std::string> Comparison::exceededLimit() const {
-    constexpr auto Limit = sim::bounds::MaxMessagesInFlight;
+    constexpr auto Limit = simulator::bounds::MaxMessagesInFlight;
     if (std::ranges::none_of(
             m_systems, [](const ComparedSystem& system) { return system.simulator().inFlightMessageCount() > Limit; }))
         return std::nullopt;

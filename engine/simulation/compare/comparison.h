@@ -25,7 +25,7 @@ public:
     void runUntil(VirtualTime until);
 
     const SystemPlan& plan() const { return m_plan; }
-    const sim::Simulator& simulator() const { return m_simulator; }
+    const simulator::Simulator& simulator() const { return m_simulator; }
     const OperationHistory& history() const { return m_history; }
     const WriteLineage& lineage() const { return m_lineage; }
     const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checkerStatuses; }
@@ -65,15 +65,15 @@ private:
     }
 
     SystemPlan m_plan;
-    sim::Simulator m_simulator;
-    check::CheckerSuite m_suite;
+    simulator::Simulator m_simulator;
+    invariants::CheckerSuite m_suite;
     std::vector<trace::CheckerStatus> m_checkerStatuses;
     std::optional<trace::Violation> m_firstViolation;
     WriteLineage m_lineage;
     OperationHistory m_history;
     std::map<std::string, std::uint64_t> m_requestCounts;  ///< Keyed by client.
     std::map<std::string, command::StartClient> m_clients;
-    check::ReadOnlyServers m_readOnly;
+    invariants::ReadOnlyServers m_readOnly;
     /// The name of the read-only client for each server that is or was in read-only mode.
     std::map<NodeId, std::string> m_readOnlyClients;
     std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_inFlight;  ///< Operations awaiting a response.

@@ -87,8 +87,8 @@ private:
         if (const auto* delay = std::get_if<scenario::DelayStep>(&step.action)) {
             const VirtualTime next = delay->isAbsolute ? delay->time : m_out.endTime + delay->time;
             if (next < m_out.endTime) return fail(step, "this time is earlier than the previous step");
-            if (next > sim::bounds::MaxRunDuration)
-                return fail(step, "a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
+            if (next > simulator::bounds::MaxRunDuration)
+                return fail(step, "a run cannot be longer than " + formatDuration(simulator::bounds::MaxRunDuration));
             m_out.endTime = next;
         } else if (const auto* command = std::get_if<scenario::RunCommand>(&step.action)) {
             if (command->text.starts_with("add-server") || command->text.starts_with("remove-server"))

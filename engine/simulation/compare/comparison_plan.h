@@ -22,7 +22,7 @@ namespace qs::compare {
 
 /// The configuration and read mode of one system.
 struct SystemPlan {
-    sim::SimulatorConfig config;
+    simulator::SimulatorConfig config;
     /// Readers send a sync before each read (`read=sync`). Requires ProtocolTraits::hasLeader.
     bool syncsBeforeReads = false;
 };

@@ -125,7 +125,7 @@ const WriteLineage::Write* WriteLineage::newestWriteOn(const NodeSet& nodes, con
         return &m_writes[committed->second];
     const Write* out = nullptr;
     for (const NodeId node : nodes.nodes()) {
-        const check::DurableVersions::Version* held = m_disks.newestVersion(node, path);
+        const invariants::DurableVersions::Version* held = m_disks.newestVersion(node, path);
         const Write* write = held ? &m_writes[m_byTxn.at(held->txn.index)] : nullptr;
         if (write && (!out || write->rank > out->rank)) out = write;
     }

@@ -81,7 +81,7 @@ private:
     std::map<std::string, std::set<WriteRank>> m_ranks;                ///< The ranks of all writes, keyed by path.
 
     // State for the eventually consistent (AP) store.
-    check::DurableVersions m_disks;
+    invariants::DurableVersions m_disks;
     std::vector<VersionSequence> m_sequences;
     /// Indices into m_sequences for the current disks, keyed by node and path.
     std::map<NodeId, std::map<std::string, std::size_t>> m_openSequences;

@@ -234,7 +234,7 @@ Response CommandExecutor::run(const command::Reset& c) {
 /// Returns why a built-in client cannot accept requests, or an empty text if it can.
 Text CommandExecutor::inactiveReason(const std::string& name, const ClientInfo& client) const {
     if (client.process.hasClosed || (client.isClosing && !isFuzzing())) return makeText<Phrase::ClientHasClosed>(name);
-    return recipe::rejectionReason(client.process.state, name);
+    return recipes::rejectionReason(client.process.state, name);
 }
 
 Response CommandExecutor::run(const command::StartClient& c) {
@@ -257,7 +257,7 @@ Response CommandExecutor::run(const command::ClientRequest& c) {
     if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(c.client));
     if (!client.startCommand) return reject(unknownClientText(c.client, m_target));
     if (m_target.recipes().contains(c.client)) return reject(makeText<Phrase::ClientRunsRecipe>(c.client));
-    Text reason = recipe::rejectionReason(client.process.state, c.client);
+    Text reason = recipes::rejectionReason(client.process.state, c.client);
     if (reason.empty()) reason = inactiveReason(c.client, client);
     if (!reason.empty()) return reject(std::move(reason));
     recordCommand();
@@ -272,7 +272,7 @@ Response CommandExecutor::run(const command::RunRecipe& c) {
 }
 
 Response CommandExecutor::run(const command::ClientAction& c) {
-    const recipe::RecipeClients& recipes = m_target.recipes();
+    const recipes::RecipeClients& recipes = m_target.recipes();
     const std::string name = recipes.targetClientName(c);
     const ClientInfo client = m_target.client(name);
     if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(name));

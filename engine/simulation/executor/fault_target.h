@@ -26,9 +26,9 @@ struct NodeInfo {
 /// The state of a named client. A built-in client is run by Quorumscope; an external client is another program.
 struct ClientInfo {
     const command::StartClient* startCommand =
-        nullptr;                                 ///< The command that started a built-in client, otherwise null.
-    recipe::RecipeClients::ProcessInfo process;  ///< Valid only for a built-in client.
-    bool isClosing = false;                      ///< A built-in client has a pending request to close its session.
+        nullptr;                                  ///< The command that started a built-in client, otherwise null.
+    recipes::RecipeClients::ProcessInfo process;  ///< Valid only for a built-in client.
+    bool isClosing = false;                       ///< A built-in client has a pending request to close its session.
     bool isExternal = false;
     bool connected = false;
     SessionId session;
@@ -90,7 +90,7 @@ public:
     virtual ClientInfo client(const std::string& name) const = 0;
     /// Returns the names of the built-in clients, and of the external clients that have a session.
     virtual std::set<std::string> clientNames() const = 0;
-    virtual const recipe::RecipeClients& recipes() const = 0;
+    virtual const recipes::RecipeClients& recipes() const = 0;
     /// Returns true if the session exists in the leader's session table. The cluster must have a leader.
     virtual bool hasSession(SessionId session) = 0;
     /// Whether the connection is open and belongs to an external client.

@@ -4,7 +4,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -97,37 +97,37 @@ std::string ClientProgram::box() {
 /// read.
 std::string ClientProgram::writeRegister(Rng& rng) {
     m_drawn = {Kind::Register, "/register", "", 0, {}};
-    check::RegisterOp& op = m_drawn.op;
+    invariants::RegisterOp& op = m_drawn.op;
     op.value = m_name + "." + std::to_string(m_serial);
     const std::uint64_t what = rng.uniformBelow(8);
     if (what > 1 && m_version >= 0) op.version = m_version;
     const std::string version = op.version < 0 ? "" : " " + std::to_string(op.version);
     if (what == 0 || m_version < 0) {
-        op.kind = check::RegisterOp::Kind::Create;
+        op.kind = invariants::RegisterOp::Kind::Create;
         op.version = -1;
         return "create /register " + op.value;
     }
     if (what == 7) {
-        op.kind = check::RegisterOp::Kind::Delete;
+        op.kind = invariants::RegisterOp::Kind::Delete;
         return "delete /register" + version;
     }
-    op.kind = check::RegisterOp::Kind::Set;
+    op.kind = invariants::RegisterOp::Kind::Set;
     return "set /register " + op.value + version;
 }
 
 std::string ClientProgram::readRegister() {
     m_drawn = {Kind::ReadRegister, "/register", "", 0, {}};
-    m_drawn.op.kind = check::RegisterOp::Kind::Read;
+    m_drawn.op.kind = invariants::RegisterOp::Kind::Read;
     return "get /register";
 }
 
-std::optional<check::RegisterOp> ClientProgram::completedRegisterOp(const client::ResponseWithClientName& response,
-                                                                    VirtualTime now) const {
-    using Result = check::RegisterOp::Result;
+std::optional<invariants::RegisterOp> ClientProgram::completedRegisterOp(const client::ResponseWithClientName& response,
+                                                                         VirtualTime now) const {
+    using Result = invariants::RegisterOp::Result;
     const bool writes = m_lastCompleted.kind == Kind::Register;
     if (!writes && m_lastCompleted.kind != Kind::ReadRegister) return std::nullopt;
     if (!writes && (response.connectionLoss || m_ordered + 1 != response.requestNumber)) return std::nullopt;
-    check::RegisterOp out = m_lastCompleted.op;
+    invariants::RegisterOp out = m_lastCompleted.op;
     if (response.connectionLoss) {
         out.result = Result::Unknown;
         return out;
@@ -343,4 +343,4 @@ std::optional<ClientProgram::DataLoss> ClientProgram::findLostWrite(const tree::
                     value, m_acknowledgedCounter, m_counter)};
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -17,7 +17,7 @@
 #include "engine/invariants/register_history.h"
 #include "engine/simulation/simulator/simulator.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class ClientProgram {
 public:
@@ -48,8 +48,8 @@ public:
     /// Returns the operation on the shared register znode that the last response completed, or nullopt if there is
     /// none. A read is reported only if it directly follows a write that became a transaction, because ZooKeeper does
     /// not guarantee that other reads are linearizable.
-    std::optional<check::RegisterOp> completedRegisterOp(const client::ResponseWithClientName& response,
-                                                         VirtualTime now) const;
+    std::optional<invariants::RegisterOp> completedRegisterOp(const client::ResponseWithClientName& response,
+                                                              VirtualTime now) const;
     std::uint64_t acknowledgedWriteCount() const { return m_acknowledgedWrites; }
 
     struct DataLoss {
@@ -85,7 +85,7 @@ private:
         std::string path;
         std::string data;
         std::uint64_t value = 0;
-        check::RegisterOp op = {};  ///< The register operation, for Kind::Register and Kind::ReadRegister.
+        invariants::RegisterOp op = {};  ///< The register operation, for Kind::Register and Kind::ReadRegister.
     };
     struct ExpectedZnode {
         bool exists = true;
@@ -130,4 +130,4 @@ private:
     std::map<std::string, ExpectedZnode> m_expected;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -1,6 +1,6 @@
 #include "engine/simulation/fuzz/disk_corruption_injector.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -27,12 +27,12 @@ void DiskCorruptionInjector::observe(const trace::Record& record, const trace::T
 /// Checking only committed transactions is not enough. In-flight messages may depend on later transactions that `node`
 /// acknowledged, or on the epoch that it accepted.
 bool DiskCorruptionInjector::othersHaveAllDataOf(NodeId node, const trace::Tables& tables) const {
-    const check::DurableLogs::Log& own = m_disks.logOf(node);
+    const invariants::DurableLogs::Log& own = m_disks.logOf(node);
     const trace::TxnRef tail = own.txns.empty() ? trace::TxnRef{} : own.txns.back();
-    const check::DurableLogs::Log* first = nullptr;
+    const invariants::DurableLogs::Log* first = nullptr;
     for (const NodeId n : m_membership.allMembers().nodes()) {
         if (n == node) continue;
-        const check::DurableLogs::Log& log = m_disks.logOf(n);
+        const invariants::DurableLogs::Log& log = m_disks.logOf(n);
         if (tail && !m_disks.contains(n, tail, tables)) return false;
         if (m_committed && !m_disks.contains(n, m_committed, tables)) return false;
         if (log.acceptedEpoch < own.acceptedEpoch || log.currentEpoch < own.currentEpoch) return false;
@@ -94,4 +94,4 @@ std::vector<std::string> DiskCorruptionInjector::corruptRecord(NodeId node, cons
     return {"kill " + name, "disk " + name + " rot zxid=" + toString(tables.zxid(txn))};
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

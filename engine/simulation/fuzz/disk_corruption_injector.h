@@ -13,7 +13,7 @@
 #include "engine/base/rng.h"
 #include "engine/invariants/durable_logs.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class DiskCorruptionInjector {
 public:
@@ -40,11 +40,11 @@ private:
     std::vector<std::string> corruptRecord(NodeId node, const trace::Tables& tables, Rng& rng);
 
     Membership m_membership;
-    check::DurableLogs m_disks;
+    invariants::DurableLogs m_disks;
     trace::TxnRef m_committed;  ///< The last committed transaction.
     NodeSet m_damaged;          ///< The nodes whose disks were damaged.
     NodeId m_ignoringFsync;
     std::uint64_t m_outOfModelCount = 0;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -2,7 +2,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 std::string FaultInjectionRun::randomNodeOf(const NodeSet& nodes) {
     const std::vector<NodeId> all = nodes.nodes();
@@ -69,4 +69,4 @@ std::string FaultInjectionRun::drawFaultCommand(const std::vector<std::string>& 
     return drawProcessFault();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -6,7 +6,7 @@
 
 #include "engine/simulation/fuzz/fuzz_run.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 class FaultInjectionRun : protected FuzzRun {
 protected:
@@ -47,4 +47,4 @@ SeedResult fuzzStoreWithSeed(const SeedOptions& options);
 /// faults are then cleared, and all clients must converge.
 SeedResult fuzzRecipesWithSeed(const SeedOptions& options);
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

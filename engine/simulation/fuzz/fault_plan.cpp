@@ -2,7 +2,7 @@
 
 #include "engine/base/format.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -129,4 +129,4 @@ std::string drawLeaderChange(Rng& rng) {
     return Commands[rng.uniformBelow(std::size(Commands))];
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -8,7 +8,7 @@
 #include "engine/base/membership.h"
 #include "engine/base/rng.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// Returns a random crash, freeze or link cut as command text. The simulator may reject the command.
 std::string drawFault(const Membership& membership, Rng& rng);
@@ -26,4 +26,4 @@ std::string drawMachineFault(const Membership& membership, Rng& rng);
 /// Returns a command that kills the leader or clears faults, to encourage a leader change.
 std::string drawLeaderChange(Rng& rng);
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -4,7 +4,7 @@
 
 #include "engine/simulation/fuzz/shrink.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -96,4 +96,4 @@ FuzzResult runFuzzCampaign(const FuzzOptions& options) {
     return out;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

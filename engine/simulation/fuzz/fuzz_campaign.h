@@ -12,7 +12,7 @@
 #include "engine/simulation/fuzz/goal_tracker.h"
 #include "engine/trace/record/batch.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 struct SeedOptions {
     std::uint64_t seed = 1;
@@ -123,4 +123,4 @@ struct FuzzResult {
 /// target check is set, these two checks run only if they are the target.
 FuzzResult runFuzzCampaign(const FuzzOptions& options);
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

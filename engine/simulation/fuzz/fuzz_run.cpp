@@ -2,9 +2,9 @@
 
 #include "engine/simulation/fuzz/fault_plan.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
-void drawServerSettings(sim::SimulatorConfig& config, const SeedOptions& options, Rng& rng) {
+void drawServerSettings(simulator::SimulatorConfig& config, const SeedOptions& options, Rng& rng) {
     static constexpr std::size_t SmallSlices[] = {256, 1024, 4096};
     config.isProduction = config.protocol == Protocol::Zab && (options.isProductionOnly || rng.withProbability(3, 4));
     config.isReconfigEnabled = !config.isProduction || rng.withProbability(1, 2);
@@ -88,4 +88,4 @@ std::string FuzzRun::scenarioText() const {
     return scenario::format(s);
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

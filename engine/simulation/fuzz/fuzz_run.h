@@ -14,15 +14,15 @@
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/stream/stream_hash.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// Draws the settings of ZAB or Multi-Paxos in which a server process differs from a lesson. The limits of a replica
 /// are multiples of its time slice, so some seeds use a small slice, which makes it cheap to reach them.
-void drawServerSettings(sim::SimulatorConfig& config, const SeedOptions& options, Rng& rng);
+void drawServerSettings(simulator::SimulatorConfig& config, const SeedOptions& options, Rng& rng);
 
 class FuzzRun {
 protected:
-    using ConfigGenerator = sim::SimulatorConfig (*)(const SeedOptions& options, Rng& rng);
+    using ConfigGenerator = simulator::SimulatorConfig (*)(const SeedOptions& options, Rng& rng);
 
     /// `salt` gives each kind of run a different random sequence for the same seed.
     FuzzRun(const SeedOptions& options, std::uint64_t salt, ConfigGenerator drawConfig);
@@ -62,9 +62,9 @@ protected:
     }
 
     Rng m_rng;
-    sim::SimulatorConfig m_config;
-    sim::Simulator m_simulator;
-    check::CheckerSuite m_suite;
+    simulator::SimulatorConfig m_config;
+    simulator::Simulator m_simulator;
+    invariants::CheckerSuite m_suite;
     SeedResult m_result;
 
 private:
@@ -76,4 +76,4 @@ private:
     std::vector<std::pair<VirtualTime, std::string>> m_commands;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

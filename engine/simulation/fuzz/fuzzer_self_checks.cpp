@@ -6,7 +6,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/simulation/fuzz/shrink.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -15,8 +15,8 @@ constexpr std::uint64_t SelfTestBudget = 60'000;  ///< The maximum number of tra
 /// Runs a scenario's commands and returns true if the check reports a violation. As in shrinkScenario(), an assertion
 /// failure in the engine does not count.
 bool violatesCheck(const scenario::Scenario& s, const std::string& check) try {
-    sim::Simulator simulator(s.config);
-    check::CheckerSuite suite(simulator.ensembleSettings());
+    simulator::Simulator simulator(s.config);
+    invariants::CheckerSuite suite(simulator.ensembleSettings());
     const auto playUntil = [&](VirtualTime until) {
         simulator.runUntil(until);
         trace::Batch batch = simulator.takeBatch();
@@ -96,4 +96,4 @@ std::optional<std::string> FuzzerSelfChecks::recordResult(trace::CheckerStatus& 
     return text;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

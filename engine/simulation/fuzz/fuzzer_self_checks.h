@@ -9,7 +9,7 @@
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/trace/record/batch.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// A campaign checks determinism (M-01) once per this many seeds, by running the seed twice.
 inline constexpr std::uint64_t DeterminismCheckInterval = 100;
@@ -37,4 +37,4 @@ private:
     std::vector<trace::CheckerStatus> m_statuses;
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -5,7 +5,7 @@
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/tree/txn.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 using trace::Role;
 using trace::SyncMode;
@@ -361,4 +361,4 @@ void GoalTracker::connectionLost(ConnectionId connection) {
     m_pending.erase(pending);
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

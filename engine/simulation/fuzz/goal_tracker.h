@@ -14,7 +14,7 @@
 #include "engine/base/protocol.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 struct CoverageGoal {
     int number;  ///< The numeric part of the goal's ID, such as 1 for W-01.
@@ -107,4 +107,4 @@ private:
     std::set<Request> m_lost;  ///< Writes that ended in a connection loss and have not been committed.
 };
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -2,7 +2,7 @@
 
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -74,4 +74,4 @@ std::vector<std::string> drawMalformedRequests(Rng& rng) {
     return out;
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

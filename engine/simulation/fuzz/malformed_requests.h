@@ -8,9 +8,9 @@
 
 #include "engine/base/rng.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// Returns byte strings to send, in order, on one external client connection.
 std::vector<std::string> drawMalformedRequests(Rng& rng);
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -5,16 +5,16 @@
 #include "engine/simulation/fuzz/fault_injection_run.h"
 #include "engine/simulation/fuzz/goal_tracker.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
 /// The message kinds that a fault may target. An empty string means all kinds.
 const std::vector<std::string> Kinds{"", "PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "REJECT"};
 
-sim::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
+simulator::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    sim::SimulatorConfig c;
+    simulator::SimulatorConfig c;
     c.protocol = Protocol::Paxos;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
@@ -141,4 +141,4 @@ SeedResult fuzzPaxosWithSeed(const SeedOptions& options) {
     return PaxosRun(options).run();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

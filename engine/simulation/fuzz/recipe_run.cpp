@@ -7,7 +7,7 @@
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/zookeeper/tree/tree.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 using command::Recipe;
 
@@ -21,9 +21,9 @@ constexpr const char* ClientNames[] = {"ada",      "bob",      "cem", "web-1", "
                                        "orders-2", "orders-3", "dan", "eve",   "fay",   "gus",
                                        "ida",      "jan",      "kim", "leo",   "mia",   "ada2"};
 
-sim::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
+simulator::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    sim::SimulatorConfig c;
+    simulator::SimulatorConfig c;
     c.protocol = options.protocol;
     c.voterCount = options.replicaCount;
     c.seed = options.seed;
@@ -118,9 +118,9 @@ private:
         const Membership& membership = m_simulator.membership();
         if (m_rng.withProbability(1, 2)) return drawClientFault();
         if (m_usesMessageFaults && m_rng.withProbability(1, 3)) return drawPeerMessageFault();
-        if (m_usesDiskFaults && m_rng.withProbability(1, 4)) return campaign::drawDiskFault(membership, m_rng);
-        if (m_usesMachineFaults && m_rng.withProbability(1, 4)) return campaign::drawMachineFault(membership, m_rng);
-        return campaign::drawFault(membership, m_rng);
+        if (m_usesDiskFaults && m_rng.withProbability(1, 4)) return fuzz::drawDiskFault(membership, m_rng);
+        if (m_usesMachineFaults && m_rng.withProbability(1, 4)) return fuzz::drawMachineFault(membership, m_rng);
+        return fuzz::drawFault(membership, m_rng);
     }
 
     void runFaultPhase() {
@@ -159,7 +159,7 @@ private:
         return m_simulator.lockHolder().empty() ? "no client holds the lock" : "";
     }
 
-    check::CommittedOrder m_order;
+    invariants::CommittedOrder m_order;
     tree::Tree m_committed;                      ///< The committed state, whether or not every server has applied it.
     Zxid m_newest;                               ///< The highest fencing token used in a write.
     std::set<std::string> m_numbers;             ///< The sequence numbers of all assigned names.
@@ -173,4 +173,4 @@ SeedResult fuzzRecipesWithSeed(const SeedOptions& options) {
     return RecipeRun(options).run();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

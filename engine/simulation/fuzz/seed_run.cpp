@@ -12,7 +12,7 @@
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/fuzz/malformed_requests.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -48,8 +48,8 @@ bool canChangeLeader(const Membership& membership) {
     });
 }
 
-void drawWeights(sim::SimulatorConfig& c, Rng& rng) {
-    const sim::SimulatorConfig equal = c;
+void drawWeights(simulator::SimulatorConfig& c, Rng& rng) {
+    const simulator::SimulatorConfig equal = c;
     for (int i = 1; i <= c.voterCount; ++i)
         c.weights[NodeId{static_cast<std::uint8_t>(i)}] =
             static_cast<std::uint32_t>(rng.uniformBetween(i == 1 && c.voterCount > 3 ? 0 : 1, 2));
@@ -62,7 +62,7 @@ void drawWeights(sim::SimulatorConfig& c, Rng& rng) {
 }
 
 /// Draws settings that most ensembles leave at their defaults.
-void drawUncommonSettings(sim::SimulatorConfig& c, Rng& rng) {
+void drawUncommonSettings(simulator::SimulatorConfig& c, Rng& rng) {
     static constexpr std::int64_t FinalizeWaits[] = {0, 20, 100};
     if (c.voterCount >= 3 && rng.withProbability(1, 8)) drawWeights(c, rng);
     if (rng.withProbability(1, 12))
@@ -77,12 +77,12 @@ void drawUncommonSettings(sim::SimulatorConfig& c, Rng& rng) {
 }
 
 /// Returns the size of a large write. With the default time slice, it is just below the size limit of a znode.
-std::size_t largeWriteBytes(const sim::SimulatorConfig& c) {
-    return node::WorkBudget(c.sliceBudget).windowBytes() / 16 * 15;
+std::size_t largeWriteBytes(const simulator::SimulatorConfig& c) {
+    return replica::WorkBudget(c.sliceBudget).windowBytes() / 16 * 15;
 }
 
 /// Sometimes limits the links to about ten large writes per syncLimit.
-void drawBandwidth(sim::SimulatorConfig& c, Rng& rng) {
+void drawBandwidth(simulator::SimulatorConfig& c, Rng& rng) {
     // A link that is scaled to the smaller slices would be too slow for the ordinary load. Writes of full size are
     // rare, because they take long to simulate.
     if (c.sliceBudget < 4096 || !rng.withProbability(1, c.sliceBudget == 4096 ? 2 : 250)) return;
@@ -90,10 +90,10 @@ void drawBandwidth(sim::SimulatorConfig& c, Rng& rng) {
     c.bandwidth = static_cast<std::uint32_t>(bytesPerTimeout * 1000 / (c.tickTime.ms() * c.syncLimit));
 }
 
-sim::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
+simulator::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20, 40};
     static constexpr std::int64_t Ticks[] = {200, 300, 500};
-    sim::SimulatorConfig c;
+    simulator::SimulatorConfig c;
     c.protocol = options.protocol;
     c.voterCount = options.replicaCount;
     c.seed = options.seed;
@@ -531,7 +531,7 @@ private:
     DiskCorruptionInjector m_outOfModelFaults{m_simulator.membership()};
     std::vector<ClientProgram> m_clients;
     std::set<std::string> m_granted;
-    check::RegisterHistory m_registers;
+    invariants::RegisterHistory m_registers;
     std::optional<scenario::ExpectZnode> m_lossStep;
     // The fault types that this run injects in addition to crashes, freezes and link cuts. Each is enabled at random.
     const bool m_diskFaults = m_rng.withProbability(2, 3);
@@ -542,7 +542,7 @@ private:
     const bool m_allowCorruption = m_rng.withProbability(1, 3) && m_config.protocol == Protocol::Zab;
     const bool m_hostileClients = m_rng.withProbability(1, 4);
     const bool m_misbehavingClients;
-    const bool m_hasLargeWrites = m_config.bandwidth != 0 || m_config.sliceBudget < node::WorkBudget::DefaultSlice;
+    const bool m_hasLargeWrites = m_config.bandwidth != 0 || m_config.sliceBudget < replica::WorkBudget::DefaultSlice;
     bool m_isInBurst = false;
     int m_pendingBulkRequests = 0;
     std::uint32_t m_lastMalformedConnection =
@@ -563,4 +563,4 @@ SeedResult fuzzWithSeed(const SeedOptions& options) {
     return SeedRun(options).run();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

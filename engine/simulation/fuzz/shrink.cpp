@@ -6,7 +6,7 @@
 #include "engine/base/mutant.h"
 #include "engine/invariants/checker.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
@@ -49,10 +49,10 @@ private:
     /// Returns true if the commands violate the check with this seed. In that case, updates m_items, m_until and the
     /// seed of m_scenario to describe this run. An assertion failure in the engine does not count as a violation.
     bool reproduces(const Items& items, std::uint64_t seed) try {
-        sim::SimulatorConfig config = m_scenario.config;
+        simulator::SimulatorConfig config = m_scenario.config;
         config.seed = seed;
-        sim::Simulator simulator(config);
-        check::CheckerSuite suite(simulator.ensembleSettings());
+        simulator::Simulator simulator(config);
+        invariants::CheckerSuite suite(simulator.ensembleSettings());
         Items done;
         const auto runAndCheck = [&](VirtualTime until) {
             simulator.runUntil(until);
@@ -134,4 +134,4 @@ scenario::Scenario shrinkScenario(const scenario::Scenario& failing, const std::
     return Shrinker(failing, check, budget).run();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -7,7 +7,7 @@
 
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 /// The maximum number of trace records to simulate while shrinking one failure (about 30 seconds of work). Unlike a
 /// time limit, a record limit gives the same result on every machine.
@@ -19,4 +19,4 @@ inline constexpr std::uint64_t ShrinkRecordBudget = 25'000'000;
 scenario::Scenario shrinkScenario(const scenario::Scenario& failing, const std::string& check,
                                   std::uint64_t budget = ShrinkRecordBudget);
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -1,15 +1,15 @@
 #include "engine/simulation/fuzz/fault_injection_run.h"
 
-namespace qs::campaign {
+namespace qs::fuzz {
 
 namespace {
 
 /// The message kinds that a fault may target. An empty string means all kinds.
 const std::vector<std::string> StoreKinds{"", "WRITE", "KEPT", "READ", "DIGEST", "LIST"};
 
-sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
+simulator::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    sim::SimulatorConfig c;
+    simulator::SimulatorConfig c;
     c.protocol = Protocol::Eventual;
     c.voterCount = options.replicaCount;
     c.seed = options.seed;
@@ -120,4 +120,4 @@ SeedResult fuzzStoreWithSeed(const SeedOptions& options) {
     return StoreRun(options).run();
 }
 
-}  // namespace qs::campaign
+}  // namespace qs::fuzz

@@ -5,7 +5,7 @@
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 namespace {
 
@@ -146,4 +146,4 @@ void GhostState::encodeState(StateEncoding& out) const {
     out.add(m_violation.has_value());
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

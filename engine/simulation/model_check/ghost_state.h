@@ -19,7 +19,7 @@
 #include "engine/base/membership.h"
 #include "engine/simulation/model_check/model_node.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 class GhostState {
 public:
@@ -53,4 +53,4 @@ private:
     std::optional<InvariantViolation> m_violation;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 tree::TxnPtr HistoryGraph::createTxn(std::uint32_t number, Zxid zxid, const tree::TxnPtr& previous) {
     constexpr std::uint64_t Positive = INT64_MAX;
@@ -40,4 +40,4 @@ bool HistoryGraph::isPrefix(TxnHash a, TxnHash b) const {
     return a == b;
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -7,7 +7,7 @@
 
 #include "engine/zookeeper/tree/txn.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 /// The hash of a transaction's content, or 0 for the empty history.
 using TxnHash = std::uint64_t;
@@ -37,4 +37,4 @@ private:
     std::unordered_map<TxnHash, Entry> m_entries;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -9,7 +9,7 @@
 
 #include "engine/base/state_encoding.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 struct FingerprintHash {
     std::size_t operator()(const Fingerprint& f) const { return f.high; }
@@ -42,4 +42,4 @@ private:
     std::unordered_map<Fingerprint, std::uint32_t, FingerprintHash> m_numbers;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

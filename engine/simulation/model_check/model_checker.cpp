@@ -7,7 +7,7 @@
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 namespace {
 
@@ -119,4 +119,4 @@ Result<ModelCheckResult> modelCheck(const scenario::Scenario& scenario, const Mo
                                                        : modelCheckZab(scenario, options);
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

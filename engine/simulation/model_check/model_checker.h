@@ -6,7 +6,7 @@
 
 #include "engine/simulation/model_check/model_schedule.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 struct ModelCheckOptions {
     std::uint32_t maxDepth = 8;  ///< The maximum number of events to explore after the end of the scenario.
@@ -29,4 +29,4 @@ struct ModelCheckResult {
 /// Returns an error if the scenario uses an ensemble, bound or step that the model checker does not support.
 Result<ModelCheckResult> modelCheck(const scenario::Scenario& scenario, const ModelCheckOptions& options);
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -4,7 +4,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 namespace {
 
@@ -232,4 +232,4 @@ void ModelDisk::encodeState(std::uint64_t durable, StateEncoding& out) const {
     out.add(m_durable.currentEpoch);
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

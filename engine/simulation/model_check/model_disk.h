@@ -12,9 +12,9 @@
 #include "engine/simulation/model_check/history_graph.h"
 #include "engine/simulation/model_check/state_search.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
-/// The durable content of a disk, as check::DurableLogs derives it from a trace.
+/// The durable content of a disk, as invariants::DurableLogs derives it from a trace.
 struct DurableLog {
     std::vector<TxnHash> txns;          ///< The durable transactions, in zxid order.
     std::size_t validPrefixLength = 0;  ///< The length of the prefix of `txns` that forms a single history.
@@ -76,4 +76,4 @@ private:
     std::vector<TxnHash> m_removed;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -6,7 +6,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/timer_kind.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 struct ModelEvent {
     enum class Kind : std::uint8_t {
@@ -42,4 +42,4 @@ struct ModelBounds {
     bool operator==(const ModelBounds&) const = default;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

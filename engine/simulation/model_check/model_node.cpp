@@ -2,7 +2,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 ModelNode::ModelNode(const zab::Config& config, HistoryGraph& histories)
     : m_config(config), m_histories(&histories), m_disk(histories) {}
@@ -236,4 +236,4 @@ void ModelNode::encodeState(StateEncoding& out) const {
     out.add(m_violation.has_value());
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -11,7 +11,7 @@
 #include "engine/protocols/zab/peer.h"
 #include "engine/simulation/model_check/model_disk.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
@@ -155,4 +155,4 @@ private:
     std::optional<InvariantViolation> m_violation;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -6,7 +6,7 @@
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/line_reader.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 using Kind = ModelEvent::Kind;
 
@@ -264,4 +264,4 @@ scenario::Scenario buildReplayScenario(ZabModel& model, const std::vector<ModelE
     return out;
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -21,7 +21,7 @@
 #include "engine/simulation/model_check/zab_model.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 struct ModelCheckPlan {
     int voterCount = 3;
@@ -42,4 +42,4 @@ ZabModel::State replayEvents(ZabModel& model, const std::vector<ModelEvent>& eve
 /// scenario holds all messages and uses minimal latencies and a very long tick.
 scenario::Scenario buildReplayScenario(ZabModel& model, const std::vector<ModelEvent>& events, const std::string& name);
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

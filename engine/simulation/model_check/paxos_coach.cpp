@@ -2,7 +2,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 namespace {
 
@@ -107,4 +107,4 @@ PaxosMove PaxosCoach::moveOf(const PaxosGame::State& state, const PaxosGame::Eve
     return out;
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

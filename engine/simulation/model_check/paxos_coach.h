@@ -7,7 +7,7 @@
 #include "engine/simulation/model_check/paxos_game.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 /// One player move in the Paxos game.
 struct PaxosMove {
@@ -53,4 +53,4 @@ private:
     std::map<std::uint64_t, PaxosGame::Envelope> m_envelopes;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -8,7 +8,7 @@
 #include "engine/simulation/model_check/paxos_model.h"
 #include "engine/simulation/model_check/paxos_step.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 namespace {
 
@@ -311,4 +311,4 @@ std::optional<InvariantViolation> PaxosGame::violated(const State& state) const 
     return InvariantViolation{"P-01", *chosen.begin() + " and " + *chosen.rbegin() + " were both chosen"};
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

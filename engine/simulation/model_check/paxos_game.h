@@ -16,7 +16,7 @@
 #include "engine/simulation/model_check/intern_table.h"
 #include "engine/simulation/model_check/state_search.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 class PaxosGame {
 public:
@@ -114,4 +114,4 @@ private:
     std::unordered_map<Fingerprint, Outcome, FingerprintHash> m_outcomes;  ///< Cached results of deliveryOutcome().
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

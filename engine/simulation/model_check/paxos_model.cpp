@@ -6,7 +6,7 @@
 #include "engine/base/format.h"
 #include "engine/simulation/model_check/paxos_step.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 using PaxosKind = PaxosModel::Event::Kind;
 
@@ -338,4 +338,4 @@ std::vector<std::string> PaxosModel::commandsForPath(const std::vector<Event>& p
     return out;
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

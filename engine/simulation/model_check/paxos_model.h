@@ -21,7 +21,7 @@
 #include "engine/simulation/model_check/intern_table.h"
 #include "engine/simulation/model_check/state_search.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 class PaxosModel {
 public:
@@ -139,4 +139,4 @@ private:
     State m_initial;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

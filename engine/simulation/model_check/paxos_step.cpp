@@ -1,6 +1,6 @@
 #include "engine/simulation/model_check/paxos_step.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::PaxosDurableState& disk, const paxos::Input& input) {
     std::vector<paxos::Send> out;
@@ -30,4 +30,4 @@ int minQuorumSize(const PaxosRules& rules) {
     return some.size();
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -7,7 +7,7 @@
 
 #include "engine/protocols/paxos/node.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 /// Passes the input to the node, applies its writes to `disk`, and returns the messages that it sends. The node must
 /// have a single role.
@@ -16,4 +16,4 @@ std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::PaxosDurableSt
 /// Returns the size of the smallest quorum of acceptors.
 int minQuorumSize(const PaxosRules& rules);
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

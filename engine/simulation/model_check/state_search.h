@@ -13,7 +13,7 @@
 #include "engine/base/check.h"
 #include "engine/base/state_encoding.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 /// An invariant that a state violates.
 struct InvariantViolation {
@@ -180,4 +180,4 @@ private:
     bool m_hasPruned = false;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

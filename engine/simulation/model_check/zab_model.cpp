@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 using Kind = ModelEvent::Kind;
 
@@ -383,4 +383,4 @@ std::string ZabModel::status(const State& state) const {
     return out;
 }
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

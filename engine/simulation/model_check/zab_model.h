@@ -22,7 +22,7 @@
 #include "engine/simulation/model_check/intern_table.h"
 #include "engine/simulation/model_check/model_event.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 enum class CachingMode : std::uint8_t { On, Off };
 
@@ -146,4 +146,4 @@ private:
     ModelBounds m_bounds;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

@@ -13,7 +13,7 @@ using command::Token;
 
 namespace {
 
-namespace bounds = sim::bounds;
+namespace bounds = simulator::bounds;
 
 std::optional<NodeId> nodeOf(std::string_view text) {
     const auto n = parseNumber(text, 1, NodeId::MaxTraceableId);
@@ -33,7 +33,7 @@ bool forEachPart(std::string_view text, char separator, Visitor visit) {
 
 class EnsembleReader {
 public:
-    EnsembleReader(LineReader& in, sim::SimulatorConfig& config) : m_in(in), m_config(config) {}
+    EnsembleReader(LineReader& in, simulator::SimulatorConfig& config) : m_in(in), m_config(config) {}
 
     void readAll() {
         if (m_config.protocol == Protocol::Paxos) return readPaxos();
@@ -47,7 +47,7 @@ private:
     bool nextSetting() {
         while (!m_in.atEnd()) {
             m_token = m_in.nextToken("a setting");
-            const bool known = number("seed", m_config.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
+            const bool known = number("seed", m_config.seed, simulator::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
                                time("latency", m_config.latency) || time("fsync", m_config.fsyncTime);
             if (!known) return true;
         }
@@ -168,7 +168,7 @@ private:
     std::string value(std::string_view key) const { return m_token.text.substr(key.size() + 1); }
 
     template <class T, class B>
-    bool number(std::string_view key, T& out, const sim::Bounds<B>& range) {
+    bool number(std::string_view key, T& out, const simulator::Bounds<B>& range) {
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto min = static_cast<std::uint64_t>(range.min);
         out = static_cast<T>(m_in.parseNumberValue(m_token, key, min, static_cast<std::uint64_t>(range.max)));
@@ -179,7 +179,7 @@ private:
         out = m_in.parseDurationValue(m_token, key);
         return true;
     }
-    bool boundedDuration(std::string_view key, VirtualTime& out, const sim::Bounds<VirtualTime>& range) {
+    bool boundedDuration(std::string_view key, VirtualTime& out, const simulator::Bounds<VirtualTime>& range) {
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = parseDuration(value(key));
         if (!found || !range.contains(*found))
@@ -221,7 +221,7 @@ private:
     }
 
     LineReader& m_in;
-    sim::SimulatorConfig& m_config;
+    simulator::SimulatorConfig& m_config;
     Token m_token;
 };
 
@@ -266,7 +266,7 @@ std::string formatGroups(const VoterGroups& groups) {
     return out;
 }
 
-void readEnsemble(LineReader& in, sim::SimulatorConfig& config) {
+void readEnsemble(LineReader& in, simulator::SimulatorConfig& config) {
     const Token word = in.nextToken("zab, paxos, multipaxos or eventual");
     const std::optional<Protocol> protocol = parseProtocol(word.text);
     if (!protocol) in.failExpected(word, "zab, paxos, multipaxos or eventual");
@@ -274,19 +274,19 @@ void readEnsemble(LineReader& in, sim::SimulatorConfig& config) {
     EnsembleReader(in, config).readAll();
 }
 
-Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line) {
+Result<simulator::SimulatorConfig> parseEnsembleLine(std::string_view line) {
     const command::NodeBindings noNames;
     const std::vector<ScenarioParameter> noParameters;
     LineReader in(line, 1, noNames, noParameters);
-    sim::SimulatorConfig out;
+    simulator::SimulatorConfig out;
     if (!in.consume("ensemble")) in.failAtNextToken("expected ensemble");
     readEnsemble(in, out);
     if (in.error()) return *in.error();
     return out;
 }
 
-std::string formatEnsembleLine(const sim::SimulatorConfig& c) {
-    static const sim::SimulatorConfig defaults;
+std::string formatEnsembleLine(const simulator::SimulatorConfig& c) {
+    static const simulator::SimulatorConfig defaults;
     const std::string shared =
         fmt::format("seed={} latency={} fsync={}", c.seed, formatDuration(c.latency), formatDuration(c.fsyncTime));
     std::string out = fmt::format("ensemble {} ", c.protocol);

@@ -23,10 +23,10 @@ std::optional<VoterGroups> parseGroups(std::string_view text);
 std::string formatGroups(const VoterGroups& groups);
 
 /// Reads the protocol and the settings after `ensemble`, up to the end of the line.
-void readEnsemble(LineReader& in, sim::SimulatorConfig& config);
+void readEnsemble(LineReader& in, simulator::SimulatorConfig& config);
 /// Parses a complete `ensemble` line. An error has a "line:column" location and states what was expected.
-Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line);
+Result<simulator::SimulatorConfig> parseEnsembleLine(std::string_view line);
 /// Formats a complete `ensemble` line without a newline. Uncommon settings appear only if they differ from the default.
-std::string formatEnsembleLine(const sim::SimulatorConfig& config);
+std::string formatEnsembleLine(const simulator::SimulatorConfig& config);
 
 }  // namespace qs::scenario

@@ -38,7 +38,7 @@ public:
 class SimulatorProbe final : public EnsembleProbe {
 public:
     /// `simulator` must outlive this object.
-    explicit SimulatorProbe(const sim::Simulator& simulator) : m_simulator(simulator) {}
+    explicit SimulatorProbe(const simulator::Simulator& simulator) : m_simulator(simulator) {}
     const trace::Tables& tables() const override { return m_simulator.tables(); }
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
         return m_simulator.selectNodes(selection);
@@ -55,7 +55,7 @@ public:
     std::string status() const override { return m_simulator.status(); }
 
 private:
-    const sim::Simulator& m_simulator;
+    const simulator::Simulator& m_simulator;
 };
 
 }  // namespace qs::scenario

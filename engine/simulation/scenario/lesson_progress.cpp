@@ -22,7 +22,7 @@ void LessonProgress::beginPage() {
 }
 
 std::optional<Error> LessonProgress::resolveTask(const AssignTask& task, const command::NodeBindings& names,
-                                                 const sim::Simulator& simulator) {
+                                                 const simulator::Simulator& simulator) {
     if (!m_task.empty()) return std::nullopt;
     for (const std::string& text : task.commands) {
         const auto command = command::parse(text, names);
@@ -40,7 +40,7 @@ bool LessonProgress::waitForStudentAt(Stage stage) {
     return hasStudent();
 }
 
-bool LessonProgress::waitForTask(const sim::Simulator& simulator) {
+bool LessonProgress::waitForTask(const simulator::Simulator& simulator) {
     m_position.taskCommands.clear();
     for (const command::Command& command : remainingCommands(simulator))
         m_position.taskCommands.push_back(command::format(command));
@@ -57,7 +57,7 @@ bool LessonProgress::isTaskUnknown(RemainingSteps steps) const {
 }
 
 bool LessonProgress::isOffTask(const command::Command& command, RemainingSteps steps,
-                               const sim::Simulator& simulator) const {
+                               const simulator::Simulator& simulator) const {
     if (!hasStudent() || m_position.stage == Stage::Explanation || !changesData(command)) return false;
     if (isTaskUnknown(steps) || firstOf<ShowExplanation>(steps) == steps.end()) return false;
     TaskTracker after = m_taskTracker;

@@ -28,20 +28,20 @@ public:
     /// Resolves the node selectors in the task's commands, once per page. Returns an error if a command uses a node
     /// name that is not bound yet.
     std::optional<Error> resolveTask(const AssignTask& task, const command::NodeBindings& names,
-                                     const sim::Simulator& simulator);
+                                     const simulator::Simulator& simulator);
     /// Returns the commands of the task that are not done yet.
-    std::vector<command::Command> remainingCommands(const sim::Simulator& simulator) const {
+    std::vector<command::Command> remainingCommands(const simulator::Simulator& simulator) const {
         return m_taskTracker.remainingCommands(m_task, simulator);
     }
     /// Enters `stage` and returns true if a student is taking the lesson. Returns false in an unattended run.
     bool waitForStudentAt(Stage stage);
     /// Like waitForStudentAt(Stage::Task), but returns false if the task is done.
-    bool waitForTask(const sim::Simulator& simulator);
+    bool waitForTask(const simulator::Simulator& simulator);
     void resume() { m_position = {m_position.pageNumber}; }
 
     /// Returns true if a student's command must be refused, because it changes data without advancing the task. The
     /// command's selectors must be resolved.
-    bool isOffTask(const command::Command& command, RemainingSteps steps, const sim::Simulator& simulator) const;
+    bool isOffTask(const command::Command& command, RemainingSteps steps, const simulator::Simulator& simulator) const;
     /// Call this for every executed command, with its selectors resolved before execution.
     void onCommand(const command::Command& command);
     /// Returns false if the student's command is a fault that would invalidate the explanation of this page.

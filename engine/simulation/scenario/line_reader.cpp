@@ -33,7 +33,7 @@ bool isNameChar(char c) {
 
 /// Returns an error message if the selection names a node or role that the ensemble can never have, or an empty string
 /// otherwise.
-std::string missingNode(const sim::SimulatorConfig& ensemble, const command::NodeSelection& nodes) {
+std::string missingNode(const simulator::SimulatorConfig& ensemble, const command::NodeSelection& nodes) {
     command::NodeRoles whole{ensemble.membership(), {}, {}, {}};
     const NodeSet& voters = whole.membership.voters;
     whole.leader = voters.nodes().front();
@@ -59,7 +59,7 @@ bool isParameterChar(char c) {
 }
 
 LineReader::LineReader(std::string_view line, int number, const command::NodeBindings& names,
-                       const std::vector<ScenarioParameter>& parameters, const sim::SimulatorConfig* ensemble,
+                       const std::vector<ScenarioParameter>& parameters, const simulator::SimulatorConfig* ensemble,
                        std::size_t expansion)
     : m_number(number),
       m_names(names),

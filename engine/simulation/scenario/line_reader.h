@@ -28,7 +28,7 @@ public:
     /// parameter NAME. Keywords and nodes that are not valid for `ensemble` are rejected; pass null to skip this check.
     /// `expansion` is the result of expansionBytes() for the previous line.
     LineReader(std::string_view line, int number, const command::NodeBindings& names,
-               const std::vector<ScenarioParameter>& parameters, const sim::SimulatorConfig* ensemble = nullptr,
+               const std::vector<ScenarioParameter>& parameters, const simulator::SimulatorConfig* ensemble = nullptr,
                std::size_t expansion = 0);
 
     /// Accepts nodes that the ensemble does not start with.
@@ -110,7 +110,7 @@ private:
 
     int m_number;
     const command::NodeBindings& m_names;
-    const sim::SimulatorConfig* m_ensemble;
+    const simulator::SimulatorConfig* m_ensemble;
     bool m_allowsAnyNode = false;
     bool m_hasAddedServer = false;
     std::vector<command::Token> m_tokens;

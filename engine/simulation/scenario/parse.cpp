@@ -319,10 +319,10 @@ private:
             std::string agreement;
         };
         static const std::map<Protocol, Known> all{
-            {Protocol::Zab, {check::initialStatuses(Protocol::Zab), "Z-03"}},
-            {Protocol::Paxos, {check::initialStatuses(Protocol::Paxos), "P-01"}},
-            {Protocol::MultiPaxos, {check::initialStatuses(Protocol::MultiPaxos), "P-01"}},
-            {Protocol::Eventual, {check::initialStatuses(Protocol::Eventual), "A-02"}}};
+            {Protocol::Zab, {invariants::initialStatuses(Protocol::Zab), "Z-03"}},
+            {Protocol::Paxos, {invariants::initialStatuses(Protocol::Paxos), "P-01"}},
+            {Protocol::MultiPaxos, {invariants::initialStatuses(Protocol::MultiPaxos), "P-01"}},
+            {Protocol::Eventual, {invariants::initialStatuses(Protocol::Eventual), "A-02"}}};
         const Protocol protocol = m_out.config.protocol;
         const Known& known = all.at(protocol);
         const Token t = in.nextToken("a check ID such as Z-01");

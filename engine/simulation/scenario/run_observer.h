@@ -80,7 +80,7 @@ private:
     }
     void recordCommitted(trace::TxnRef txn, const trace::Tables& tables);
 
-    check::CommittedOrder m_order;
+    invariants::CommittedOrder m_order;
     std::set<std::string, std::less<>> m_committed;  ///< The paths affected by committed transactions.
     std::map<std::string, int> m_fired;
     std::map<NodeId, trace::SyncMode> m_sync;

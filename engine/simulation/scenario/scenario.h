@@ -295,7 +295,7 @@ struct Scenario {
     BilingualText name;
     BilingualText question;                     ///< The question that the run answers. May be empty.
     std::vector<ScenarioParameter> parameters;  ///< The declared parameters, with any overrides applied.
-    sim::SimulatorConfig config;
+    simulator::SimulatorConfig config;
     std::vector<BranchHeader> branches;  ///< The English names must be unique.
     StepList steps;
     LessonRecap recap = {};

@@ -32,7 +32,7 @@ VirtualTime deadlineOf(const StepAction& action, VirtualTime start) {
 
 }  // namespace
 
-ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
+ExecutedCommand makeExecutedCommand(const simulator::Simulator& simulator, const command::Command& command,
                                     trace::CommandSource source) {
     const auto next = simulator.nextEventAt();
     return {simulator.now(), simulator.handledEventCount(), next && *next <= simulator.now(), source, command};
@@ -41,8 +41,8 @@ ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const comma
 ScenarioRunner::ScenarioRunner(const Scenario& scenario, TranscriptMode transcriptMode, std::uint64_t endSeq,
                                const RunnerCheckpoint* start)
     : m_scenario(selectBranch(scenario, 0)),
-      m_simulator(start ? start->simulator : sim::Simulator(m_scenario.config)),
-      m_suite(start ? start->checkers : check::CheckerSuite(m_simulator.ensembleSettings())),
+      m_simulator(start ? start->simulator : simulator::Simulator(m_scenario.config)),
+      m_suite(start ? start->checkers : invariants::CheckerSuite(m_simulator.ensembleSettings())),
       m_transcriptMode(transcriptMode),
       m_endSeq(endSeq) {
     if (start) {
@@ -112,8 +112,8 @@ std::optional<std::string> ScenarioRunner::exceededLimit() const {
     };
     if (m_lastSeq - m_traceLimit.fromSeq > m_traceLimit.records)
         return message(m_traceLimit.records, "trace records " + m_traceLimit.purpose);
-    if (m_simulator.inFlightMessageCount() > sim::bounds::MaxMessagesInFlight)
-        return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
+    if (m_simulator.inFlightMessageCount() > simulator::bounds::MaxMessagesInFlight)
+        return message(simulator::bounds::MaxMessagesInFlight, "messages in flight");
     constexpr std::int64_t MaxPendingRequests = 100'000;
     if (m_evaluator.observer().totalPendingRequestCount() > MaxPendingRequests)
         return message(MaxPendingRequests, "pending requests");
@@ -254,8 +254,8 @@ void ScenarioRunner::narrate(const BilingualText& text) {
 
 ScenarioRunner::Progress ScenarioRunner::attempt(const DelayStep& s) {
     const VirtualTime due = s.isAbsolute ? s.time : m_stepStart + s.time;
-    if (due > sim::bounds::MaxRunDuration)
-        return fail("a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
+    if (due > simulator::bounds::MaxRunDuration)
+        return fail("a run cannot be longer than " + formatDuration(simulator::bounds::MaxRunDuration));
     if (s.isAbsolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
     // Events that are due at the end of the delay run first, so that replaying the recorded commands produces the same
     // order.

@@ -29,14 +29,14 @@ struct ExecutedCommand {
     BilingualText narration = {};  ///< If not empty, this entry is a narration, and `command` is unused.
 };
 /// Creates the ExecutedCommand for a command that is about to be executed.
-ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
+ExecutedCommand makeExecutedCommand(const simulator::Simulator& simulator, const command::Command& command,
                                     trace::CommandSource source);
 
 /// A point from which a runner can continue a scenario. The scenario must consist only of commands, captions and steps
 /// that advance the simulation, because the state of expectations and lessons is not saved.
 struct RunnerCheckpoint {
-    sim::Simulator simulator;
-    check::CheckerSuite checkers;
+    simulator::Simulator simulator;
+    invariants::CheckerSuite checkers;
     std::uint64_t lastSeq = 0;          ///< The last trace record before this point.
     std::size_t nextStep = 0;           ///< The index of the first step that is not done.
     std::uint64_t stepStartEvents = 0;  ///< The number of events that had been handled when that step began.
@@ -107,10 +107,10 @@ public:
     /// Returns why a step failed, or nullopt if none has. The location is "file:line", or "step N" if the scenario has
     /// no file.
     const std::optional<Error>& failure() const { return m_failure; }
-    const sim::Simulator& simulator() const { return m_simulator; }
+    const simulator::Simulator& simulator() const { return m_simulator; }
     /// Returns the simulator, so that the caller can execute its own commands between steps.
-    sim::Simulator& simulator() { return m_simulator; }
-    const check::CheckerSuite& checkers() const { return m_suite; }
+    simulator::Simulator& simulator() { return m_simulator; }
+    const invariants::CheckerSuite& checkers() const { return m_suite; }
     const Scenario& scenario() const { return m_scenario; }
     /// Returns the commands and narrations since the last call. A failure message counts as a narration.
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
@@ -161,8 +161,8 @@ private:
     Progress attempt(const S&);
 
     Scenario m_scenario;
-    sim::Simulator m_simulator;
-    check::CheckerSuite m_suite;
+    simulator::Simulator m_simulator;
+    invariants::CheckerSuite m_suite;
     StepEvaluator m_evaluator;
     TranscriptMode m_transcriptMode;
     Transcript m_transcript;

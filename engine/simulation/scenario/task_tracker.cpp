@@ -10,7 +10,7 @@ namespace qs::scenario {
 
 namespace {
 
-command::NodeSelection resolve(const command::NodeSelection& nodes, const sim::Simulator& simulator) {
+command::NodeSelection resolve(const command::NodeSelection& nodes, const simulator::Simulator& simulator) {
     command::NodeSelection out;
     for (const NodeId node : simulator.selectNodes(nodes))
         out.set.push_back(command::NodeSelector::of(node));
@@ -20,7 +20,8 @@ command::NodeSelection resolve(const command::NodeSelection& nodes, const sim::S
 
 /// Returns true if the predicate holds for every selected node, or for at least one if the selection is `any`.
 template <class Predicate>
-bool holdsForSelection(const command::NodeSelection& nodes, const sim::Simulator& simulator, Predicate predicate) {
+bool holdsForSelection(const command::NodeSelection& nodes, const simulator::Simulator& simulator,
+                       Predicate predicate) {
     const std::vector<NodeId> found = simulator.selectNodes(nodes);
     return nodes.firstEligibleOnly ? std::ranges::any_of(found, predicate) : std::ranges::all_of(found, predicate);
 }
@@ -28,7 +29,7 @@ bool holdsForSelection(const command::NodeSelection& nodes, const sim::Simulator
 /// Returns true if every link that the command names is in the expected state: cut if `cut` is set, and intact
 /// otherwise.
 template <class Links>
-bool areCut(const Links& links, const sim::Simulator& simulator, bool cut) {
+bool areCut(const Links& links, const simulator::Simulator& simulator, bool cut) {
     return holdsForSelection(links.from, simulator, [&](NodeId a) {
         return holdsForSelection(links.to, simulator, [&](NodeId b) {
             return a == b ||
@@ -43,7 +44,7 @@ bool isWrite(command::ClientVerb verb) {
 }
 
 /// Returns whether the command's effect is in place, or nullopt if that cannot be determined from the ensemble's state.
-std::optional<bool> isInEffect(const command::Command& wanted, const sim::Simulator& simulator) {
+std::optional<bool> isInEffect(const command::Command& wanted, const simulator::Simulator& simulator) {
     if (const auto* c = std::get_if<command::Kill>(&wanted))
         return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.isAlive(n); });
     if (const auto* c = std::get_if<command::Restart>(&wanted))
@@ -58,7 +59,7 @@ std::optional<bool> isInEffect(const command::Command& wanted, const sim::Simula
 }
 
 /// Returns the command without the nodes for which it is already in effect.
-command::Command remainingPart(command::Command wanted, const sim::Simulator& simulator) {
+command::Command remainingPart(command::Command wanted, const simulator::Simulator& simulator) {
     std::visit(
         [&](auto& c) {
             if constexpr (requires { c.nodes.set; }) {
@@ -109,7 +110,7 @@ std::set<Change> changesOf(const command::Command& command) {
 
 }  // namespace
 
-command::Command resolveSelectors(command::Command command, const sim::Simulator& simulator) {
+command::Command resolveSelectors(command::Command command, const simulator::Simulator& simulator) {
     std::visit(
         [&](auto& c) {
             if constexpr (requires { c.nodes.set; }) c.nodes = resolve(c.nodes, simulator);
@@ -154,7 +155,7 @@ void TaskTracker::add(const command::Command& executed) {
 }
 
 std::vector<command::Command> TaskTracker::remainingCommands(const std::vector<command::Command>& task,
-                                                             const sim::Simulator& simulator) const {
+                                                             const simulator::Simulator& simulator) const {
     ServersByClient servers = m_servers;
     for (const command::Command& each : task)
         if (const auto* start = std::get_if<command::StartClient>(&each))

@@ -13,7 +13,7 @@
 namespace qs::scenario {
 
 /// Resolves the command's node selectors to node IDs, and the lock holder to a client name, using the current state.
-command::Command resolveSelectors(command::Command command, const sim::Simulator& simulator);
+command::Command resolveSelectors(command::Command command, const simulator::Simulator& simulator);
 /// Returns true if the command crashes, freezes or isolates nodes, or undoes such a fault.
 bool isFault(const command::Command& command);
 
@@ -32,7 +32,7 @@ public:
     void add(const command::Command& executed);
     /// Returns the commands of `task` that remain to be done. The commands must already be resolved.
     std::vector<command::Command> remainingCommands(const std::vector<command::Command>& task,
-                                                    const sim::Simulator& simulator) const;
+                                                    const simulator::Simulator& simulator) const;
 
 private:
     using ServersByClient =

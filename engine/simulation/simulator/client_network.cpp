@@ -6,7 +6,7 @@
 #include "engine/simulation/simulator/node_manager.h"
 #include "engine/simulation/simulator/sim_clients.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 namespace {
 
@@ -172,12 +172,12 @@ void ClientNetwork::handle(const ClientToNodeDelivery& event) {
         link.isOpenAtNode = node.process.has_value();
         if (node.poweredOff) return;
         sendToClient(event.connection, link.isOpenAtNode ? ToClientEventKind::Opened : ToClientEventKind::Refused);
-        if (link.isOpenAtNode) m_nodes->feed(link.node, machine::ClientOpened{event.connection, link.isExternal});
+        if (link.isOpenAtNode) m_nodes->feed(link.node, protocols::ClientOpened{event.connection, link.isExternal});
     } else if (isOpen && event.kind == ToNodeEventKind::Bytes) {
-        m_nodes->feed(link.node, machine::ClientReceived{event.connection, event.bytes});
+        m_nodes->feed(link.node, protocols::ClientReceived{event.connection, event.bytes});
     } else if (isOpen) {
         link.isOpenAtNode = false;
-        m_nodes->feed(link.node, machine::ClientClosed{event.connection});
+        m_nodes->feed(link.node, protocols::ClientClosed{event.connection});
     } else if (link.closedSilently && !node.poweredOff) {
         link.closedSilently = false;
         sendToClient(event.connection, ToClientEventKind::Closed);
@@ -409,4 +409,4 @@ void ClientNetwork::releaseParked() {
         m_scheduler->deliver(event);
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -9,7 +9,7 @@
 #include "engine/simulation/simulator/scheduler.h"
 #include "engine/simulation/simulator/simulator.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 using ToNodeEventKind = ClientToNodeDelivery::Kind;
 using ToClientEventKind = NodeToClientDelivery::Kind;
@@ -121,4 +121,4 @@ private:
     std::map<std::string, command::ClientFault> m_faults;  ///< Active faults by client name.
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

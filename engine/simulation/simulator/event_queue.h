@@ -14,7 +14,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// A peer message, a reply to a dial, or a connection close reaches its receiver.
 struct MessageArrival {
@@ -159,4 +159,4 @@ private:
     std::uint64_t m_order = 0;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

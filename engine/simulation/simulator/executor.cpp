@@ -6,7 +6,7 @@
 #include "engine/simulation/executor/executor.h"
 #include "engine/trace/command/protocol_keywords.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 namespace {
 
@@ -109,7 +109,7 @@ public:
         info.fault = m_sim.clientNetwork.faultOf(name);
         return info;
     }
-    const recipe::RecipeClients& recipes() const override { return m_sim.clients.recipes(); }
+    const recipes::RecipeClients& recipes() const override { return m_sim.clients.recipes(); }
     bool hasSession(SessionId session) override {
         return m_sim.nodes[m_sim.nodes.leader()].process->tree()->sessions().find(session) != nullptr;
     }
@@ -368,4 +368,4 @@ Result<Text> executeCommand(Simulation& simulation, const command::Command& comm
     return std::visit([&](const auto& c) { return simExecutor.run(c); }, command);
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -4,9 +4,9 @@
 
 #include "engine/simulation/simulator/simulation.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// See Simulator::execute().
 Result<Text> executeCommand(Simulation& simulation, const command::Command& command, trace::CommandSource source);
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

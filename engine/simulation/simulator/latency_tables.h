@@ -7,7 +7,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// Exponential distribution: quantile function -ln(1 - u).
 inline constexpr std::array<std::int64_t, 64> ExponentialQuantiles{
@@ -30,4 +30,4 @@ constexpr VirtualTime scaleQuantile(VirtualTime mean, std::int64_t quantile) {
     return VirtualTime{mean.us / 1024 * quantile + mean.us % 1024 * quantile / 1024};
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

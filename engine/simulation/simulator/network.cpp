@@ -5,7 +5,7 @@
 #include "engine/base/mutant.h"
 #include "engine/simulation/simulator/latency_tables.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 namespace {
 
@@ -384,4 +384,4 @@ std::vector<std::pair<NodeId, NodeId>> Network::cloggedLinks(VirtualTime now) co
     return out;
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -18,7 +18,7 @@
 #include "engine/simulation/simulator/scheduler.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// Notifies the dialer that its connection was accepted.
 struct DialAccepted {};
@@ -193,4 +193,4 @@ private:
     bool m_retransmitting = false;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -8,7 +8,7 @@
 #include "engine/simulation/simulator/client_network.h"
 #include "engine/simulation/simulator/peer_connections.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 NodeManager::NodeManager(const SimulatorConfig& config)
     : m_config(config),
@@ -180,17 +180,19 @@ void NodeManager::handle(const SliceDue& due) {
 void NodeManager::apply(NodeId id, SimNode& node, EffectList& effects) {
     effects.forEach(overload{
         [&](Send& e) { node.outbox.send(std::move(e), [&](Send& send) { m_peers->send(id, send); }); },
-        [&]<class Op>(machine::Persist<Op>& e) { node.disk.enqueue(id, e, *m_journal); },
-        [&](machine::SetTimer& e) { armTimer(id, e); },
-        [&](machine::CancelTimer& e) { node.timers.erase(e.timer); },
-        [&](machine::Dial& e) { m_peers->dial(id, e.peer); },
-        [&](machine::CloseConnection& e) { m_peers->close(id, e); },
-        [&](machine::Emit& e) {
+        [&]<class Op>(protocols::Persist<Op>& e) { node.disk.enqueue(id, e, *m_journal); },
+        [&](protocols::SetTimer& e) { armTimer(id, e); },
+        [&](protocols::CancelTimer& e) { node.timers.erase(e.timer); },
+        [&](protocols::Dial& e) { m_peers->dial(id, e.peer); },
+        [&](protocols::CloseConnection& e) { m_peers->close(id, e); },
+        [&](protocols::Emit& e) {
             m_clientNetwork->trackSessions(e.event);
             m_journal->write(id, e.event, node.disk.predecessorOf(e.event.txn, m_journal->tables()));
         },
-        [&](machine::ClientSend& e) { m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, e.bytes); },
-        [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
+        [&](protocols::ClientSend& e) {
+            m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, e.bytes);
+        },
+        [&](protocols::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
         [&](ConfigurationChange& e) {
             node.configuration = e.activeEnsemble;
             m_journal->write(id, e.toEvent());
@@ -243,7 +245,7 @@ void NodeManager::setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t 
     m_journal->write(id, trace::ClockChanged{wallClockOffset, static_cast<std::uint32_t>(perMille)});
 }
 
-void NodeManager::armTimer(NodeId id, const machine::SetTimer& timer) {
+void NodeManager::armTimer(NodeId id, const protocols::SetTimer& timer) {
     SimNode& node = mutableNode(id);
     // Round up, so that the timer does not expire early according to the node's clock.
     const VirtualTime due =
@@ -270,7 +272,7 @@ void NodeManager::handle(const TimerDue& due) {
 void NodeManager::fireTimer(NodeId id, trace::TimerKind timer) {
     QS_CHECK(mutableNode(id).timers.erase(timer) == 1);
     m_journal->setCause(m_journal->write(id, trace::TimerFired{timer}));
-    feed(id, machine::TimerFired{timer});
+    feed(id, protocols::TimerFired{timer});
 }
 
 void NodeManager::setTimersHeld(NodeId id, bool on) {
@@ -313,7 +315,7 @@ void NodeManager::handle(const DiskSyncCompleted& done) {
 /// Sends the messages that were waiting for the writes up to `persist`, and then notifies the process.
 void NodeManager::onPersisted(NodeId id, std::uint64_t persist) {
     mutableNode(id).outbox.onPersisted(persist, [&](Send& send) { m_peers->send(id, send); });
-    feed(id, machine::Persisted{persist});
+    feed(id, protocols::Persisted{persist});
 }
 
 /// Kills the process, because a replica must not continue after a disk failure. Two deliberately faulty variants
@@ -366,4 +368,4 @@ void NodeManager::recordDamage(NodeId id, const Text& what) {
     m_journal->write(id, trace::DiskDamaged{m_journal->internText(what), mutableNode(id).disk.startupError().empty()});
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

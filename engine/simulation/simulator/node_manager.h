@@ -12,7 +12,7 @@
 #include "engine/simulation/simulator/scheduler.h"
 #include "engine/simulation/simulator/simulated_disk.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// One simulated machine: a process with its timers, a disk, and clocks.
 struct SimNode {
@@ -33,7 +33,7 @@ struct SimNode {
     std::map<trace::TimerKind, Timer> timers;
     /// If true, expired timers do not fire until NodeManager::fireTimer() is called or this flag is cleared.
     bool timersHeld = false;
-    machine::Outbox<Message> outbox;
+    protocols::Outbox<Message> outbox;
     std::list<ScheduledEvent> backlog;  ///< Events that arrived while the process was frozen or busy.
     /// If true, the machine is off, so its operating system cannot refuse or reset connections.
     bool poweredOff = false;
@@ -136,7 +136,7 @@ private:
     void apply(NodeId id, SimNode& node, EffectList& effects);
     void scheduleSlices(NodeId id, SimNode& node);
     void onPersisted(NodeId id, std::uint64_t persist);
-    void armTimer(NodeId id, const machine::SetTimer& timer);
+    void armTimer(NodeId id, const protocols::SetTimer& timer);
     void advanceDisk(NodeId id, SimNode& node);
     void onDiskFailure(NodeId id);
     void recordDamage(NodeId id, const Text& what);
@@ -160,4 +160,4 @@ private:
     std::uint64_t m_timerGeneration = 0;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

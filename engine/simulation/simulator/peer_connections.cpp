@@ -3,7 +3,7 @@
 #include "engine/base/overload.h"
 #include "engine/simulation/simulator/node_manager.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 using trace::Channel;
 
@@ -82,7 +82,7 @@ void PeerConnections::handle(const DialArrival& due) {
     const trace::ConnectionOpened opened{dial.from, Channel::Quorum, connection};
     m_journal->setCause(m_journal->write(dial.to, opened));
     sendControl(dial.to, dial.from, connection, m_journal->cause(), DialAccepted{});
-    m_nodes->feed(dial.to, machine::ConnectionUp{dial.from, connection});
+    m_nodes->feed(dial.to, protocols::ConnectionUp{dial.from, connection});
 }
 
 // --- Messages ------------------------------------------------------------------------------------------------------
@@ -116,18 +116,18 @@ void PeerConnections::handle(const MessageArrival& due) {
                        const trace::ConnectionOpened opened{flight.from, Channel::Quorum, flight.connection};
                        m_journal->setCause(flight.causeSeq);
                        if (flight.connection != 0) m_journal->setCause(m_journal->write(flight.to, opened));
-                       m_nodes->feed(flight.to, machine::ConnectionUp{flight.from, flight.connection});
+                       m_nodes->feed(flight.to, protocols::ConnectionUp{flight.from, flight.connection});
                    },
                    [&](const DialRefused&) {
                        if ((*m_nodes)[flight.to].incarnation != flight.receiverIncarnation) return;
                        m_journal->setCause(flight.causeSeq);
-                       m_nodes->feed(flight.to, machine::ConnectionDown{flight.from, 0});
+                       m_nodes->feed(flight.to, protocols::ConnectionDown{flight.from, 0});
                    },
                    [&](const FinPacket&) {
                        if (!isOpen(flight.connection, flight.to)) return;
                        m_journal->setCause(flight.causeSeq);
                        m_journal->setCause(closeEnd(flight.to, flight.connection));
-                       m_nodes->feed(flight.to, machine::ConnectionDown{flight.from, flight.connection});
+                       m_nodes->feed(flight.to, protocols::ConnectionDown{flight.from, flight.connection});
                    },
                    [&](const VoteRefused&) {
                        if ((*m_nodes)[flight.to].incarnation != flight.receiverIncarnation) return;
@@ -160,7 +160,7 @@ void PeerConnections::receive(InFlightMessage& flight, Message& message) {
     const trace::MessageReceived received{flight.sentSeq, flight.from, flight.kind, flight.channel};
     m_journal->setCause(m_journal->write(flight.to, received));
     if (!flight.isBackgroundTraffic) ++m_delivered;
-    m_nodes->feed(flight.to, machine::Received<Message>{flight.from, flight.connection, std::move(message)});
+    m_nodes->feed(flight.to, protocols::Received<Message>{flight.from, flight.connection, std::move(message)});
     Connection* c = find(flight.connection);
     if (!c && !isMesh()) return;
     MessageCounts& messagesLeft = c ? c->messagesLeft : m_meshMessagesLeft;
@@ -173,7 +173,7 @@ void PeerConnections::receive(InFlightMessage& flight, Message& message) {
 
 // --- Closing -------------------------------------------------------------------------------------------------------
 
-void PeerConnections::close(NodeId id, const machine::CloseConnection& effect) {
+void PeerConnections::close(NodeId id, const protocols::CloseConnection& effect) {
     if (effect.connection != 0) {
         closeEnd(id, effect.connection);
     } else {
@@ -211,7 +211,7 @@ void PeerConnections::reset(NodeId from, NodeId to, std::uint32_t afterMessages)
         for (const NodeId end : {from, to}) {
             if (!isOpen(connection, end)) continue;
             closeEnd(end, connection, true);
-            m_nodes->feed(end, machine::ConnectionDown{end == from ? to : from, connection});
+            m_nodes->feed(end, protocols::ConnectionDown{end == from ? to : from, connection});
         }
     }
 }
@@ -244,4 +244,4 @@ std::uint64_t PeerConnections::closeEnd(NodeId id, std::uint32_t connection, boo
     return closed;
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

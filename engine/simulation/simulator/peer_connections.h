@@ -4,7 +4,7 @@
 
 #include "engine/simulation/simulator/network.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 class PeerConnections {
 public:
@@ -13,7 +13,7 @@ public:
     /// Sends the message, unless the sender has closed the connection.
     void send(NodeId from, Send& send);
     void dial(NodeId from, NodeId to);
-    void close(NodeId id, const machine::CloseConnection& effect);
+    void close(NodeId id, const protocols::CloseConnection& effect);
     /// Closes the node's connections. After a `powerFailure`, its peers are not notified.
     void onNodeDown(NodeId id, bool powerFailure);
     void onNodeRestarted(NodeId id);
@@ -78,4 +78,4 @@ private:
     std::uint64_t m_delivered = 0;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

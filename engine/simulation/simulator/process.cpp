@@ -7,7 +7,7 @@
 #include "engine/protocols/multipaxos/wire.h"
 #include "engine/server/wire/peer_packets.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 namespace {
 
@@ -49,10 +49,10 @@ ProtocolStateMachine makeMachine(const SimulatorConfig& config, NodeId self, Vir
     if (config.protocol == Protocol::Eventual)
         return eventual::Store(storeConfigOf(config, self, wallClockOffset), std::get<eventual::Durable>(durable), now);
     if (config.protocol == Protocol::MultiPaxos)
-        return node::Replica(replicaConfigOf(config, self, wallClockOffset, saved, now),
-                             std::get<multipaxos::DurableState>(durable), now);
-    return node::Replica(replicaConfigOf(config, self, wallClockOffset, saved, now),
-                         std::get<zab::DurableState>(durable), now);
+        return replica::Replica(replicaConfigOf(config, self, wallClockOffset, saved, now),
+                                std::get<multipaxos::DurableState>(durable), now);
+    return replica::Replica(replicaConfigOf(config, self, wallClockOffset, saved, now),
+                            std::get<zab::DurableState>(durable), now);
 }
 
 std::string describePaxos(const paxos::Node& node) {
@@ -72,9 +72,9 @@ std::string describePaxos(const paxos::Node& node) {
 
 }  // namespace
 
-node::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
-                                    const SavedConfiguration& saved, VirtualTime now) {
-    node::ReplicaConfig out;
+replica::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
+                                       const SavedConfiguration& saved, VirtualTime now) {
+    replica::ReplicaConfig out;
     out.peer.self = self;
     out.peer.membership = config.membership();
     if ((config.protocol == Protocol::Zab || config.isProduction) && config.weights.empty() && config.groups.empty()) {
@@ -110,7 +110,7 @@ SavedConfiguration configurationForJoining(Membership members, NodeId server) {
     return std::make_shared<const zab::Ensemble>(serverListOf(members, {}));
 }
 
-node::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion) {
+replica::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion) {
     std::string text = serverListOf(members, {}).text();
     std::ranges::replace(text, '\n', ',');
     return {text, fromVersion.value};
@@ -149,14 +149,14 @@ SimulatedProcess::SimulatedProcess(const SimulatorConfig& config, NodeId self, V
 
 void SimulatedProcess::start(EffectList& out) {
     std::visit(overload{
-                   [&](node::Replica& m) { m.start(out.m_replicaEffects); },
+                   [&](replica::Replica& m) { m.start(out.m_replicaEffects); },
                    [&](paxos::Node& m) { m.start(m_isRestart, out.m_paxosEffects); },
                    [&](eventual::Store& m) { m.start(out.m_storeEffects); },
                },
                m_machine);
 }
 
-void SimulatedProcess::step(machine::Received<Message>&& received, VirtualTime now, EffectList& out) {
+void SimulatedProcess::step(protocols::Received<Message>&& received, VirtualTime now, EffectList& out) {
     std::visit(overload{
                    [&](zab::PeerMessage& m) {
                        step(zab::Received{received.from, received.connection, std::move(m)}, now, out);
@@ -175,7 +175,7 @@ void SimulatedProcess::step(machine::Received<Message>&& received, VirtualTime n
 }
 
 void SimulatedProcess::setClock(const SimulatorConfig& config, VirtualTime wallClockOffset) {
-    if (auto* m = std::get_if<node::Replica>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
+    if (auto* m = std::get_if<replica::Replica>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
     if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
 }
 
@@ -211,7 +211,7 @@ DataFingerprint SimulatedProcess::dataFingerprint() const {
 }
 
 std::string SimulatedProcess::describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const {
-    node::ProcessEnvironment environment;
+    replica::ProcessEnvironment environment;
     environment.dataDirBytes = environment.logDirBytes = diskBytes;
     return replica() ? replica()->formatAdminResponse(request.adminCommand, environment) : std::string();
 }
@@ -282,4 +282,4 @@ bool isRetransmitTimer(TimerKind timer) {
     return timer == TimerKind::Notification || timer == TimerKind::Retransmit || timer == TimerKind::Heartbeat;
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -14,7 +14,7 @@
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/tables.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// MessageContent is a protocol-specific message. StartupState is the state that a process starts with, as recovered by
 /// the protocol's storage (storage.h).
@@ -29,12 +29,12 @@ struct Message {
     std::optional<Text> text;      ///< A text payload for the trace, such as a Paxos value.
     MessageContent content;
 };
-using Send = machine::Send<Message>;
-using node::ClientSlice;
-using node::DropResponse;
-using node::EnvironmentRequest;
-using node::ExpireSession;
+using Send = protocols::Send<Message>;
 using paxos::Propose;
+using replica::ClientSlice;
+using replica::DropResponse;
+using replica::EnvironmentRequest;
+using replica::ExpireSession;
 using zab::PeerUnreachable;
 
 /// The version of the configuration with which a simulated ensemble starts. It is not 0, because ZAB would replace such
@@ -46,7 +46,7 @@ using ConfigurationChange = zab::EnsembleChanged;
 /// Returns the configuration file of a server that is about to join `members`.
 SavedConfiguration configurationForJoining(Membership members, NodeId server);
 /// Returns the input that makes a leader replace the configuration `fromVersion`.
-node::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion);
+replica::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion);
 
 /// The effects produced by one step of a protocol state machine, in order.
 class EffectList {
@@ -61,7 +61,7 @@ public:
             Send packet = wrap(e);
             handler(packet);
         };
-        for (node::Effect& effect : m_replicaEffects) {
+        for (replica::Effect& effect : m_replicaEffects) {
             std::visit(overload{
                            [&](zab::Send& e) { send(e); },
                            [&](multipaxos::Send& e) { send(e); },
@@ -88,7 +88,7 @@ private:
     static Send wrap(paxos::Send& send);
     static Send wrap(multipaxos::Send& send);
     static Send wrap(eventual::Send& send);
-    node::Effects m_replicaEffects;
+    replica::Effects m_replicaEffects;
     paxos::Effects m_paxosEffects;
     eventual::Effects m_storeEffects;
 };
@@ -107,7 +107,7 @@ struct DataFingerprint {
     bool operator==(const DataFingerprint&) const = default;
 };
 
-using ProtocolStateMachine = std::variant<node::Replica, paxos::Node, eventual::Store>;
+using ProtocolStateMachine = std::variant<replica::Replica, paxos::Node, eventual::Store>;
 
 /// The process of one node, for any protocol. Copying it creates a checkpoint.
 class SimulatedProcess {
@@ -118,21 +118,22 @@ public:
                      const StartupState& durable, const SavedConfiguration& saved, VirtualTime now);
 
     void start(EffectList& out);
-    void step(machine::Received<Message>&& received, VirtualTime now, EffectList& out);
+    void step(protocols::Received<Message>&& received, VirtualTime now, EffectList& out);
     /// Passes an input to the state machine. The input is a command or a type from engine/protocols/common/step.h. A
     /// protocol ignores the inputs that it does not define.
     template <class Input>
     void step(Input&& input, VirtualTime now, EffectList& out) {
-        if (auto* server = std::get_if<node::Replica>(&m_machine)) {
+        if (auto* server = std::get_if<replica::Replica>(&m_machine)) {
             if constexpr (std::is_constructible_v<multipaxos::Input, Input>) {
                 if (server->multiPaxosPeer())
-                    return server->step(node::Input(std::in_place_type<multipaxos::Input>, std::forward<Input>(input)),
-                                        now, out.m_replicaEffects);
+                    return server->step(
+                        replica::Input(std::in_place_type<multipaxos::Input>, std::forward<Input>(input)), now,
+                        out.m_replicaEffects);
             }
             if constexpr (std::is_constructible_v<zab::Input, Input>)
-                server->step(node::Input(std::in_place_type<zab::Input>, std::forward<Input>(input)), now,
+                server->step(replica::Input(std::in_place_type<zab::Input>, std::forward<Input>(input)), now,
                              out.m_replicaEffects);
-            else if constexpr (std::is_constructible_v<node::Input, Input>)
+            else if constexpr (std::is_constructible_v<replica::Input, Input>)
                 server->step(std::forward<Input>(input), now, out.m_replicaEffects);
         } else if (auto* paxosNode = std::get_if<paxos::Node>(&m_machine)) {
             if constexpr (std::is_constructible_v<paxos::Input, Input>)
@@ -173,7 +174,7 @@ public:
     const multipaxos::Peer* multiPaxosPeer() const { return replica() ? replica()->multiPaxosPeer() : nullptr; }
 
 private:
-    const node::Replica* replica() const { return std::get_if<node::Replica>(&m_machine); }
+    const replica::Replica* replica() const { return std::get_if<replica::Replica>(&m_machine); }
     const eventual::Store* store() const { return std::get_if<eventual::Store>(&m_machine); }
 
     ProtocolStateMachine m_machine;
@@ -181,8 +182,8 @@ private:
 };
 
 /// Returns the settings of a ZAB or Multi-Paxos node that starts at `now` on its own clock.
-node::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
-                                    const SavedConfiguration& saved, VirtualTime now);
+replica::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
+                                       const SavedConfiguration& saved, VirtualTime now);
 
 /// The share of a link that a message takes.
 struct WireSize {
@@ -200,4 +201,4 @@ bool isElectionMessage(trace::MessageKind kind);
 /// Returns true if this timer only retransmits earlier messages.
 bool isRetransmitTimer(TimerKind timer);
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -6,7 +6,7 @@
 #include "engine/simulation/simulator/peer_connections.h"
 #include "engine/simulation/simulator/sim_clients.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 void Scheduler::attach(Journal& journal, const Network& network, PeerConnections& peers, NodeManager& nodes,
                        ClientNetwork& clientNetwork, SimClients& clients) {
@@ -86,4 +86,4 @@ bool Scheduler::needsNoTime(const ScheduledEvent& event) const {
            !std::holds_alternative<LockWriteDue>(event);
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -6,7 +6,7 @@
 #include "engine/simulation/simulator/event_queue.h"
 #include "engine/trace/record/journal.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 using trace::Journal;
 class ClientNetwork;
@@ -57,4 +57,4 @@ private:
     std::uint64_t m_handled = 0;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

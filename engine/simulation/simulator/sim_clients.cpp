@@ -8,7 +8,7 @@
 #include "engine/simulation/simulator/node_manager.h"
 #include "engine/trace/record/fields.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 namespace {
 
@@ -51,7 +51,7 @@ void SimClients::submit(const command::ClientRequest& request) {
 }
 
 Text SimClients::runRecipe(const command::RunRecipe& recipe) {
-    recipe::RecipeClients::Effects effects;
+    recipes::RecipeClients::Effects effects;
     const auto isTaken = [this](const std::string& name) { return find(name) || m_clientNetwork->isExternal(name); };
     Text response = m_recipes.run(recipe, isTaken, effects);
     apply(effects);
@@ -64,7 +64,7 @@ void SimClients::applyAction(const std::string& name, command::ClientAction::Kin
         c.processState = state;
         m_journal->setCause(m_journal->write({}, trace::ClientChanged{m_journal->internText(name), state}));
     };
-    recipe::RecipeClients::Effects effects;
+    recipes::RecipeClients::Effects effects;
     switch (action) {
         case command::ClientAction::Kind::Release:
             m_recipes.release(name, effects);
@@ -117,7 +117,7 @@ void SimClients::handle(const ClientTimerDue& due) {
 
 void SimClients::handle(const LockWriteDue& due) {
     m_journal->setCause(due.causeSeq);
-    recipe::RecipeClients::Effects effects;
+    recipes::RecipeClients::Effects effects;
     m_recipes.doWork(due.client, due.fencingToken, m_clients.at(due.client).stateMachine.isEstablished(), effects);
     apply(effects);
 }
@@ -132,7 +132,7 @@ void SimClients::step(const std::string& name, const client::Input& input) {
 
 void SimClients::apply(const std::string& name, const client::Effects& effects) {
     SimClient& c = m_clients.at(name);
-    recipe::RecipeClients::Effects recipeEffects;
+    recipes::RecipeClients::Effects recipeEffects;
     for (const client::Effect& effect : effects) {
         std::visit(
             overload{
@@ -160,24 +160,26 @@ void SimClients::apply(const std::string& name, const client::Effects& effects) 
     apply(recipeEffects);
 }
 
-void SimClients::apply(const recipe::RecipeClients::Effects& effects) {
+void SimClients::apply(const recipes::RecipeClients::Effects& effects) {
     const std::uint64_t cause = m_journal->cause();
-    for (const recipe::RecipeClients::Effect& effect : effects) {
+    for (const recipes::RecipeClients::Effect& effect : effects) {
         std::visit(
             overload{
-                [&](const recipe::RecipeClients::StartRecipeClient& e) {
+                [&](const recipes::RecipeClients::StartRecipeClient& e) {
                     start({e.client, {{command::NodeSelector::all()}}}, m_nodes->membership().allMembers().nodes());
                 },
-                [&](const recipe::RecipeClients::SubmitClientRequest& e) { step(e.client, client::Submit{e.request}); },
-                [&](const recipe::RecipeClients::ScheduleWork& e) {
-                    m_scheduler->scheduleAt(m_journal->now() + recipe::Lock::WriteInterval,
+                [&](const recipes::RecipeClients::SubmitClientRequest& e) {
+                    step(e.client, client::Submit{e.request});
+                },
+                [&](const recipes::RecipeClients::ScheduleWork& e) {
+                    m_scheduler->scheduleAt(m_journal->now() + recipes::Lock::WriteInterval,
                                             LockWriteDue{e.client, e.token, cause});
                 },
-                [&](const recipe::RecipeClients::KillRecipeClient& e) {
+                [&](const recipes::RecipeClients::KillRecipeClient& e) {
                     applyAction(e.client, command::ClientAction::Kind::Kill);
                     m_journal->setCause(cause);
                 },
-                [&](const recipe::RecipeClients::RecordEvent& e) {
+                [&](const recipes::RecipeClients::RecordEvent& e) {
                     m_journal->write(
                         {}, trace::withTexts(e.event, m_journal->internText(e.text), m_journal->internText(e.detail)));
                 },
@@ -230,4 +232,4 @@ void SimClients::onResponse(SimClient& c, const client::Response& response) {
                      trace::RequestAbandoned{m_journal->internText(named.client), named.requestNumber, outcome});
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

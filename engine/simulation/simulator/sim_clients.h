@@ -10,7 +10,7 @@
 #include "engine/client/session/command_adapter.h"
 #include "engine/simulation/simulator/scheduler.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 struct SimClient {
     client::Client stateMachine;
@@ -36,7 +36,7 @@ public:
     const std::map<std::string, SimClient>& all() const { return m_clients; }
     /// Returns null if no built-in client has this name.
     const SimClient* find(const std::string& name) const;
-    const recipe::RecipeClients& recipes() const { return m_recipes; }
+    const recipes::RecipeClients& recipes() const { return m_recipes; }
     std::vector<client::ResponseWithClientName> takeResponses() { return std::exchange(m_responses, {}); }
 
     /// start(), submit(), runRecipe() and applyAction() require a command that the executor has already validated.
@@ -53,7 +53,7 @@ public:
 private:
     void step(const std::string& name, const client::Input& input);
     void apply(const std::string& name, const client::Effects& effects);
-    void apply(const recipe::RecipeClients::Effects& effects);
+    void apply(const recipes::RecipeClients::Effects& effects);
     void dial(SimClient& c, NodeId server);
     void send(SimClient& c, const std::string& bytes);
     void onResponse(SimClient& c, const client::Response& response);
@@ -64,8 +64,8 @@ private:
     const NodeManager* m_nodes = nullptr;
     ClientNetwork* m_clientNetwork = nullptr;
     std::map<std::string, SimClient> m_clients;
-    recipe::RecipeClients m_recipes;
+    recipes::RecipeClients m_recipes;
     std::vector<client::ResponseWithClientName> m_responses;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

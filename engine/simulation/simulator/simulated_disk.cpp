@@ -6,7 +6,7 @@
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/txn_log.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 using codec::SectorBytes;
 using storage::createsFile;
@@ -293,4 +293,4 @@ void SimulatedDisk::swapWith(SimulatedDisk& other) {
     m_damaged = other.m_damaged = true;
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

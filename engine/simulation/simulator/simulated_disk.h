@@ -11,7 +11,7 @@
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/disk_faults.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 class SimulatedDisk {
 public:
@@ -37,7 +37,7 @@ public:
     }
     /// Queues a durable operation of the node's protocol; writes TxnLogged to the trace for a transaction.
     template <class Op>
-    void enqueue(NodeId node, const machine::Persist<Op>& persist, Journal& journal) {
+    void enqueue(NodeId node, const protocols::Persist<Op>& persist, Journal& journal) {
         m_storage.queuePersist(node, persist, journal);
     }
     /// Executes file operations until an fsync starts or the queue is empty.
@@ -131,4 +131,4 @@ private:
     Failure m_failure;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

@@ -7,7 +7,7 @@
 #include "engine/simulation/simulator/peer_connections.h"
 #include "engine/simulation/simulator/sim_clients.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// Owns and connects the simulator's components. Copying a Simulation creates an independent checkpoint: each component
 /// is copied by value, and its pointers to the other components are then updated.
@@ -48,4 +48,4 @@ private:
     }
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

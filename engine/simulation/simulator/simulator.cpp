@@ -5,7 +5,7 @@
 #include "engine/simulation/simulator/executor.h"
 #include "engine/simulation/simulator/simulation.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 Membership SimulatorConfig::membership() const {
     if (protocol == Protocol::Paxos)
@@ -220,4 +220,4 @@ Result<Text> Simulator::execute(const command::Command& command, trace::CommandS
     return response;
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

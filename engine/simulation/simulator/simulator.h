@@ -22,7 +22,7 @@
 #include "engine/trace/record/batch.h"
 #include "engine/trace/record/ensemble_settings.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 /// Settings of `ensemble paxos`.
 struct PaxosSettings {
@@ -77,7 +77,7 @@ struct SimulatorConfig {
     /// The first sequence number under "/". Use a value near 2^31 - 1 to test overflow.
     std::int32_t initialSequenceNumber = 0;
     bool isReadOnlyModeEnabled = false;  ///< Enables read-only mode on replicas that have no leader.
-    /// See node::ReplicaConfig::sliceBudget. A lower value lets a small workload reach the limits of a server.
+    /// See replica::ReplicaConfig::sliceBudget. A lower value lets a small workload reach the limits of a server.
     std::size_t sliceBudget = std::size_t{128} * 1024;
     /// Enables the parts of a ZAB server that are not in the protocol's paper: the ensemble ID, /zookeeper/config, the
     /// backoff after failed elections, and elections that do not wait for a crashed peer.
@@ -211,4 +211,4 @@ private:
     std::unique_ptr<Simulation> m_simulation;
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

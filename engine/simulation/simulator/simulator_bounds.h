@@ -6,7 +6,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 template <class T>
 struct Bounds {
@@ -45,4 +45,4 @@ inline constexpr std::uint32_t MaxVoterWeight = 1000;
 
 }  // namespace bounds
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

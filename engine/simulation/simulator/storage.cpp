@@ -7,7 +7,7 @@
 #include "engine/protocols/common/record_log.h"
 #include "engine/server/storage/names.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 namespace {
 
@@ -320,7 +320,7 @@ storage::FileSteps EventualStorage::write(const Journal&) {
         records += eventual::encodeRecord(persist.op);
         ++m_recordsSinceCompaction;
     });
-    return {{storage::Append{eventual::StoreFileName, machine::encodeRecordBatch(records)}},
+    return {{storage::Append{eventual::StoreFileName, protocols::encodeRecordBatch(records)}},
             {storage::Fsync{eventual::StoreFileName}, lastQueuedId()}};
 }
 
@@ -379,4 +379,4 @@ AnyStorage::AnyStorage(Protocol protocol) {
     if (protocol == Protocol::Eventual) m_storage.emplace<EventualStorage>();
 }
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

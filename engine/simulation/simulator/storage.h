@@ -18,7 +18,7 @@
 #include "engine/simulation/simulator/process.h"
 #include "engine/trace/record/journal.h"
 
-namespace qs::sim {
+namespace qs::simulator {
 
 using trace::Journal;
 
@@ -249,4 +249,4 @@ private:
     std::set<std::uint32_t> m_chosen;             ///< The text indices of the chosen values.
 };
 
-}  // namespace qs::sim
+}  // namespace qs::simulator

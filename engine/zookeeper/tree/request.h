@@ -110,7 +110,7 @@ struct ValidationOptions {
 ///
 /// A rejected write becomes an ErrorTxn, and a rejected multi becomes a MultiTxn that contains ErrorTxns. A znode write
 /// from an unknown session fails with SessionExpired. A ReconfigRequest always fails with ReconfigDisabled; when
-/// reconfiguration is enabled, node::prepareReconfig() handles it instead.
+/// reconfiguration is enabled, replica::prepareReconfig() handles it instead.
 TxnBody prepareTxn(const Tree& tree, const Caller& caller, const WriteRequest& request,
                    const ValidationOptions& rules = {});
 

@@ -100,10 +100,10 @@ private slots:
 private:
     /// Measures the captions of a seven-node ensemble under every fault that has a dedicated caption.
     void measureFaults(const CaptionArea& area, Protocol protocol) {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.protocol = protocol;
         config.voterCount = 7;
-        sim::Simulator lab(config);
+        simulator::Simulator lab(config);
         for (const char* text : {"client you at all",
                                  "client you: create /services/payments/primary \"10.0.0.17:8080\"",
                                  "client you: get /services/payments/primary",

@@ -120,7 +120,7 @@ struct Fixture : CommandSink {
     test::TemporarySettings settings;
     ThemeManager theme;
     LanguageManager language{u"en"_s};
-    SimulatorRun lab{sim::SimulatorConfig{}};
+    SimulatorRun lab{simulator::SimulatorConfig{}};
     Run run{lab.simulator().ensembleSettings()};
     LiveStatus live;
     QStringList submitted;

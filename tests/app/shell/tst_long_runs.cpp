@@ -132,7 +132,7 @@ public:
 /// thread.
 class PagedRun : public CommandSink {
 public:
-    explicit PagedRun(const sim::SimulatorConfig& config = {})
+    explicit PagedRun(const simulator::SimulatorConfig& config = {})
         : simulator(config),
           run(simulator.ensembleSettings()),
           pager(backend, {{simulator.ensembleSettings()}, false, directory.path(), {0, 100}, 200}) {
@@ -174,7 +174,7 @@ public:
     std::string shownValue() const { return std::string(*run.index.node(NodeId{3}).tree.find("/a")->data); }
 
     QTemporaryDir directory;
-    sim::Simulator simulator;
+    simulator::Simulator simulator;
     Run run;
     ManualBackend backend;
     HistoryPager pager;
@@ -283,7 +283,7 @@ private slots:
     }
     void everyViewSurvivesRestarts() {
         QFETCH(int, protocol);
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.protocol = static_cast<Protocol>(protocol);
         if (config.protocol == Protocol::Paxos) config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         PagedRun paged(config);

@@ -440,7 +440,7 @@ private slots:
 
     /// Activity of the ensemble or its clients never moves or resizes a widget.
     void layoutIsStableDuringActivity() {
-        sim::Simulator lab{sim::SimulatorConfig{}};
+        simulator::Simulator lab{simulator::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.ensembleSettings());
         build();
         const auto runCommand = [&](const std::string& text) {

@@ -54,8 +54,8 @@ class SteppedSimulator : public CommandSink {
 public:
     SteppedSimulator() : m_simulator(config()), m_suite(m_simulator.ensembleSettings()) {}
 
-    static sim::SimulatorConfig config() {
-        sim::SimulatorConfig out;
+    static simulator::SimulatorConfig config() {
+        simulator::SimulatorConfig out;
         out.voterCount = 3;
         out.observerCount = 1;
         return out;
@@ -100,8 +100,8 @@ private:
         submit(*command);
     }
 
-    sim::Simulator m_simulator;
-    check::CheckerSuite m_suite;
+    simulator::Simulator m_simulator;
+    invariants::CheckerSuite m_suite;
 };
 
 class Monkey {

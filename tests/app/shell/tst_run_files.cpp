@@ -39,7 +39,7 @@ private slots:
     void init() {
         m_folder = std::make_unique<QTemporaryDir>();
         m_settings.emplace();
-        m_run = std::make_unique<Run>(sim::Simulator(sim::SimulatorConfig{}).ensembleSettings());
+        m_run = std::make_unique<Run>(simulator::Simulator(simulator::SimulatorConfig{}).ensembleSettings());
         build();
     }
     void cleanup() {
@@ -360,10 +360,10 @@ private slots:
             });
         };
         QVERIFY(!savesRun());
-        sim::SimulatorConfig paxos;
+        simulator::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         m_window.reset();
-        m_run = std::make_unique<Run>(sim::Simulator(paxos).ensembleSettings());
+        m_run = std::make_unique<Run>(simulator::Simulator(paxos).ensembleSettings());
         build();
         QVERIFY(savesRun());
     }
@@ -457,7 +457,7 @@ private:
 
     /// Starts a new run with one unsaved user command, which kills a node.
     void startUnsavedRun() {
-        sim::Simulator lab{sim::SimulatorConfig{}};
+        simulator::Simulator lab{simulator::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.ensembleSettings());
         build();
         QVERIFY(lab.execute(command::Kill{{command::NodeSelector::of(NodeId{1})}}, trace::CommandSource::User).ok());

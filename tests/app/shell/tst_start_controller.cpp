@@ -29,7 +29,7 @@ class TestStartController : public QObject {
 private slots:
     void init() {
         m_settings.emplace();
-        m_run.emplace(sim::Simulator(sim::SimulatorConfig{}).ensembleSettings());
+        m_run.emplace(simulator::Simulator(simulator::SimulatorConfig{}).ensembleSettings());
         m_preferences.emplace();
         m_window = std::make_unique<QWidget>();
         m_files = new RunFiles(*m_run, *m_preferences, *m_window);

@@ -40,7 +40,7 @@ class TestUnsavedText : public QObject {
 private slots:
     /// Opens a local cluster window with a simulated tree, and edits the data of /a.
     void init() {
-        sim::Simulator lab{sim::SimulatorConfig{}};
+        simulator::Simulator lab{simulator::SimulatorConfig{}};
         for (const char* line : {"client ada at all", "client ada: create /a \"x\"", "client ada: create /b \"x\""}) {
             lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
             QVERIFY(lab.execute(*command::parse(line), trace::CommandSource::User).ok());

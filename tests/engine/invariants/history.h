@@ -4,7 +4,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
-namespace qs::check {
+namespace qs::invariants {
 
 inline NodeId node(int n) {
     return NodeId{static_cast<std::uint8_t>(n)};
@@ -76,4 +76,4 @@ private:
     VirtualTime m_now;
 };
 
-}  // namespace qs::check
+}  // namespace qs::invariants

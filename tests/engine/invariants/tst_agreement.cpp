@@ -7,7 +7,7 @@
 namespace tst_agreement {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 class TestAgreement : public QObject {
     Q_OBJECT

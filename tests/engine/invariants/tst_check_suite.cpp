@@ -1,4 +1,4 @@
-// Tests check::Suite, which runs all checkers on one trace.
+// Tests invariants::Suite, which runs all checkers on one trace.
 #include <QTest>
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 namespace tst_check_suite {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 namespace {
 

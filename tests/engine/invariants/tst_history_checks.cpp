@@ -8,7 +8,7 @@
 namespace tst_history_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 class TestHistoryChecks : public QObject {
     Q_OBJECT

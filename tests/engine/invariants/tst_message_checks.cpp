@@ -8,7 +8,7 @@
 namespace tst_message_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 using trace::MessageKind;
 using trace::RejectReason;
 using trace::Role;

@@ -7,7 +7,7 @@
 namespace tst_paxos_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 namespace {
 

@@ -8,7 +8,7 @@
 namespace tst_quorum_durable {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 class TestQuorumDurable : public QObject {
     Q_OBJECT

@@ -8,7 +8,7 @@
 namespace tst_register_history {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 using Kind = RegisterOp::Kind;
 using Outcome = RegisterOp::Result;
 

@@ -8,7 +8,7 @@
 namespace tst_session_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 namespace {
 

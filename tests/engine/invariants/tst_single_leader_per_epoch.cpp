@@ -7,7 +7,7 @@
 namespace tst_single_leader_per_epoch {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 class TestSingleLeaderPerEpoch : public QObject {
     Q_OBJECT

@@ -10,7 +10,7 @@
 namespace tst_tree_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 using tree::ErrorCode;
 using tree::WatchEventType;
 using tree::WatchKind;

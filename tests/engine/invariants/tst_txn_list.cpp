@@ -9,7 +9,7 @@
 namespace tst_txn_list {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 class TestTxnList : public QObject {
     Q_OBJECT

@@ -8,7 +8,7 @@
 namespace tst_watch_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 using tree::WatchEventType;
 using tree::WatchKind;
 

@@ -9,7 +9,7 @@
 namespace tst_zab_epoch_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::invariants;
 
 namespace {
 

@@ -35,8 +35,8 @@ struct LiveRun {
     }
 };
 
-sim::SimulatorConfig testConfig() {
-    sim::SimulatorConfig config;
+simulator::SimulatorConfig testConfig() {
+    simulator::SimulatorConfig config;
     config.voterCount = 5;
     config.observerCount = 1;
     config.seed = 77;
@@ -162,7 +162,7 @@ private slots:
 
     /// The window title and menu entry of an unnamed run use the file name.
     void unnamedRunStaysUnnamed() {
-        const CommandLog log{sim::SimulatorConfig{}};
+        const CommandLog log{simulator::SimulatorConfig{}};
         const auto saved = scenario::parse(log.toScenarioText({}, {}), "f");
         QVERIFY(saved.ok());
         QVERIFY(saved->name.text.empty());

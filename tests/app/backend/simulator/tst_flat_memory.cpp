@@ -29,7 +29,7 @@ class TestFlatMemory : public QObject {
     Q_OBJECT
 private slots:
     void writesRetainNoMemory() {
-        SimulatorRun run{sim::SimulatorConfig{}};
+        SimulatorRun run{simulator::SimulatorConfig{}};
         const auto command = [&run](const std::string& text) {
             const auto parsed = command::parse(text);
             QVERIFY(parsed.ok() && run.execute(*parsed, trace::CommandSource::User, false).ok());
@@ -55,7 +55,7 @@ private slots:
     /// Models clients such as health checks, which connect and disconnect without sending requests.
     void sessionsRetainNoMemory() {
         const std::string closeSession = test::frame(test::bigEndian(1, 4) + test::bigEndian(0xfffffff5, 4));
-        SimulatorRun run{sim::SimulatorConfig{}};
+        SimulatorRun run{simulator::SimulatorConfig{}};
         run.runUntil(VirtualTime::ofMs(3000));
         const ConnectionId connection{1};
         const auto visit = [&](int count) {

@@ -155,7 +155,7 @@ public:
         const trace::RecordingFilePtr file = trace::makeMemoryFile();
         for (const auto ranges = m_recording->contents(); const trace::FileRange& range : *ranges)
             (void)file->append(range.file->read(range.offset, range.size).value());
-        auto saved = trace::Recording::open({file}, check::initialStatuses(m_header.settings.protocol)).value();
+        auto saved = trace::Recording::open({file}, invariants::initialStatuses(m_header.settings.protocol)).value();
         std::string out;
         const trace::Batch all = trace::TraceWindow(saved, 0).read(SIZE_MAX).batch;
         trace::StreamWriter(out, m_header.settings).write(all);
@@ -223,7 +223,7 @@ private slots:
     /// A client that authenticated still has access in the replay, although neither the trace nor the file contains the
     /// password.
     void savedRunContainsNoPassword() {
-        SimulatorRun run{sim::SimulatorConfig()};
+        SimulatorRun run{simulator::SimulatorConfig()};
         for (const char* line : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",
                                  "client ada: create /diary Monday auth::cdrwa", "client eve: get /diary",
                                  "client eve: auth digest ada:secret", "client eve: get /diary"}) {

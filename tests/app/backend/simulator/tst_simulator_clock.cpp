@@ -14,9 +14,9 @@ using namespace qs::app;
 
 namespace {
 
-constexpr sim::SimulatorActivity Nothing{};
-constexpr sim::SimulatorActivity Write{sim::SimulatorActivity::Kind::Replicating, 1};
-constexpr sim::SimulatorActivity Election{sim::SimulatorActivity::Kind::Electing, 2};
+constexpr simulator::SimulatorActivity Nothing{};
+constexpr simulator::SimulatorActivity Write{simulator::SimulatorActivity::Kind::Replicating, 1};
+constexpr simulator::SimulatorActivity Election{simulator::SimulatorActivity::Kind::Electing, 2};
 
 SimulatorClock slowMotionClock() {
     SimulatorClock clock;
@@ -24,22 +24,22 @@ SimulatorClock slowMotionClock() {
     return clock;
 }
 
-sim::Simulator settled(int voters) {
-    sim::SimulatorConfig config;
+simulator::Simulator settled(int voters) {
+    simulator::SimulatorConfig config;
     config.voterCount = voters;
-    sim::Simulator simulator(config);
+    simulator::Simulator simulator(config);
     simulator.runUntil(VirtualTime::ofMs(5000));
     return simulator;
 }
 
-void execute(sim::Simulator& simulator, const char* text) {
+void execute(simulator::Simulator& simulator, const char* text) {
     const auto response = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
     QVERIFY2(response.ok(), text);
 }
 
 /// Runs the simulator in slow motion until `done` returns true. Returns the elapsed wall time in seconds.
 template <class Done>
-double secondsUntil(sim::Simulator& simulator, Done done) {
+double secondsUntil(simulator::Simulator& simulator, Done done) {
     return test::SlowMotionPlayer{simulator}.secondsUntil(done, [](const trace::Batch&) {});
 }
 
@@ -52,7 +52,7 @@ private slots:
         SimulatorClock clock;
         clock.setSpeed(app::SpeedSettings{false, false, 2.5});
         clock.addBudget(4000);
-        for (const sim::SimulatorActivity& activity : {Nothing, Write, Election}) {
+        for (const simulator::SimulatorActivity& activity : {Nothing, Write, Election}) {
             clock.updateSpeed(activity, {});
             QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{10000});
         }
@@ -78,7 +78,7 @@ private slots:
     }
     void writeTakesFiveSeconds() {
         QFETCH(int, voters);
-        sim::Simulator simulator = settled(voters);
+        simulator::Simulator simulator = settled(voters);
         execute(simulator, "client you at all");  // the session opens during the first write
         for (int i = 0; i < 5; ++i) {
             execute(simulator, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
@@ -91,9 +91,9 @@ private slots:
     void firstElectionTakesAtMostFiveSeconds_data() { writeTakesFiveSeconds_data(); }
     void firstElectionTakesAtMostFiveSeconds() {
         QFETCH(int, voters);
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.voterCount = voters;
-        sim::Simulator simulator(config);
+        simulator::Simulator simulator(config);
         const double seconds = secondsUntil(simulator, [&] { return bool(simulator.leader()); });
         QVERIFY2(seconds >= 2 && seconds <= 5, qPrintable(QString::number(seconds)));
     }
@@ -101,7 +101,7 @@ private slots:
     void electionTakesFifteenSeconds_data() { writeTakesFiveSeconds_data(); }
     void electionTakesFifteenSeconds() {
         QFETCH(int, voters);
-        sim::Simulator simulator = settled(voters);
+        simulator::Simulator simulator = settled(voters);
         execute(simulator, "kill leader");
         const double seconds = secondsUntil(simulator, [&] { return bool(simulator.leader()); });
         QVERIFY2(seconds >= 10 && seconds <= 18, qPrintable(QString::number(seconds)));
@@ -109,7 +109,7 @@ private slots:
 
     /// A minority that stays in LOOKING keeps resending its votes.
     void minorityVotesDoNotTriggerSlowMotion() {
-        sim::Simulator simulator = settled(5);
+        simulator::Simulator simulator = settled(5);
         execute(simulator, "cut 1,2<->3,4,5");
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(10'000));
         QVERIFY(simulator.leader());
@@ -120,7 +120,7 @@ private slots:
 
     /// A link that is 50 times slower adds a few seconds rather than 40, and its message moves without jumps.
     void speedsUpSmoothlyForDelayedMessage() {
-        sim::Simulator simulator = settled(3);
+        simulator::Simulator simulator = settled(3);
         execute(simulator, "delay leader->all 500ms");
         execute(simulator, "client x at leader");
         execute(simulator, "client x: create /a");

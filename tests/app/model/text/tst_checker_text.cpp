@@ -40,7 +40,7 @@ class TstCheckerText : public QObject {
 private slots:
     void everyInvariantIsTranslatable() {
         const QSet<QString> known = checkerTexts();
-        const auto statuses = check::CheckerSuite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses();
+        const auto statuses = invariants::CheckerSuite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses();
         QVERIFY(statuses.size() > 30);
         for (const trace::CheckerStatus& status : statuses) {
             QVERIFY2(known.contains(toQString(status.name)), status.name.data());

@@ -16,13 +16,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Fixture {
-    sim::Simulator simulator;
+    simulator::Simulator simulator;
     TraceIndex index{simulator.ensembleSettings()};
     RequestTracker requests;
 
     explicit Fixture(Protocol protocol = Protocol::Zab) : simulator(configOf(protocol)) { pass(3000); }
-    static sim::SimulatorConfig configOf(Protocol protocol) {
-        sim::SimulatorConfig out;
+    static simulator::SimulatorConfig configOf(Protocol protocol) {
+        simulator::SimulatorConfig out;
         out.protocol = protocol;
         return out;
     }

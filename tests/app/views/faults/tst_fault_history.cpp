@@ -91,7 +91,7 @@ public:
         return out.join(u'\n');
     }
 
-    sim::Simulator simulator{sim::SimulatorConfig{}};
+    simulator::Simulator simulator{simulator::SimulatorConfig{}};
     TraceIndex index{simulator.ensembleSettings()};
     ClientInfo clients{index};
     FaultHistory history{*this, index.records(), clients.requests};

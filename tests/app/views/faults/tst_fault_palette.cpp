@@ -92,7 +92,7 @@ private slots:
 
     /// A Paxos ensemble has no leader, so its nodes are offered by role and name.
     void offersPaxosNodesByRoleAndName() {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         SimulatorFixture bench(config);

@@ -303,9 +303,9 @@ private slots:
 
     /// Adopting a reported value is the key step in Paxos, so no earlier caption may delay it.
     void showsAdoptedValueImmediately() {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
-        sim::Simulator simulator(config);
+        simulator::Simulator simulator(config);
         Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
@@ -332,10 +332,10 @@ private slots:
 
     /// Paxos lessons refer to the invariants as safety rules.
     void reportsPaxosViolationAsSafetyViolation() {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         config.variant = config.paxosSettings.rules.variant = ProtocolVariant::IgnoreAccepted;
-        sim::Simulator simulator(config);
+        simulator::Simulator simulator(config);
         Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
@@ -407,9 +407,9 @@ private slots:
 
     /// Every causal chain in a partition ends at the command that caused it, or at node startup.
     void everyPartitionEventTracesBackToCommand() {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.voterCount = 7;
-        sim::Simulator simulator(config);
+        simulator::Simulator simulator(config);
         Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
@@ -490,7 +490,7 @@ private slots:
     }
     void describesUserCommands() {
         QFETCH(QByteArray, command);
-        sim::Simulator simulator(sim::SimulatorConfig{});
+        simulator::Simulator simulator(simulator::SimulatorConfig{});
         Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;

@@ -104,7 +104,7 @@ private slots:
     /// With manual delivery, no time passes. Step delivers the message highlighted in the topology view, which need not
     /// be the earliest.
     void manualStepDeliversHighlightedMessage() {
-        sim::SimulatorConfig paxos;
+        simulator::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         SimulatorFixture bench(paxos);
         LiveStatus live;

@@ -23,8 +23,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-sim::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::withSeparateRoles(2, 3, 1)) {
-    sim::SimulatorConfig out;
+simulator::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::withSeparateRoles(2, 3, 1)) {
+    simulator::SimulatorConfig out;
     out.protocol = Protocol::Paxos;
     out.paxosSettings.rules = rules;
     return out;
@@ -141,7 +141,7 @@ private slots:
     /// has no promise.
     void crashedAcceptorShowsPersistedState() {
         for (const ProtocolVariant variant : {ProtocolVariant::None, ProtocolVariant::VolatilePromises}) {
-            sim::SimulatorConfig config = paxos();
+            simulator::SimulatorConfig config = paxos();
             config.variant = config.paxosSettings.rules.variant = variant;
             SimulatorFixture bench(config);
             bench.executeCommand("hold PROMISE all->all");

@@ -93,7 +93,7 @@ private slots:
 
     /// A wiped disk can lose an acknowledged write. The card must then stop showing the write as committed.
     void lostWriteIsNotShownAsCommitted() {
-        sim::Simulator simulator{sim::SimulatorConfig{}};
+        simulator::Simulator simulator{simulator::SimulatorConfig{}};
         Run run(simulator.ensembleSettings());
         const auto responseAfter = [&](const QStringList& commands, int millis) {
             for (const QString& commandText : commands)
@@ -294,7 +294,7 @@ private slots:
     }
 
     void storeCardsShowDivergingValues() {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.protocol = Protocol::Eventual;
         SimulatorFixture bench(config);
         const auto valuesAfter = [&bench](std::initializer_list<const char*> commands) {

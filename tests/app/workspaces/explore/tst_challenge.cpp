@@ -21,7 +21,7 @@ namespace {
 
 /// A paused simulator with a challenge box.
 struct Fixture : CommandSink {
-    sim::Simulator lab;
+    simulator::Simulator lab;
     Run run{lab.ensembleSettings()};
     LiveStatus live;
     ViewContext context{run, *this, live};
@@ -32,8 +32,8 @@ struct Fixture : CommandSink {
         : lab(configOf(challenge.variant)), box(context, challenge, best) {
         observe();
     }
-    static sim::SimulatorConfig configOf(ProtocolVariant variant) {
-        sim::SimulatorConfig out;
+    static simulator::SimulatorConfig configOf(ProtocolVariant variant) {
+        simulator::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
         if (variant == ProtocolVariant::HalfQuorum) out.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 4, 1);
         out.variant = out.paxosSettings.rules.variant = variant;
@@ -149,12 +149,12 @@ private slots:
     void newSearchCancelsPreviousOne() {
         const PaxosRules rules = rulesOf(ProtocolVariant::VolatilePromises);
         ChallengeSolver search;
-        search.solve(explorer::PaxosCoach(rules));
+        search.solve(model_check::PaxosCoach(rules));
         search.cancel();
         QTest::qWait(20);
         QVERIFY(!search.result());
-        search.solve(explorer::PaxosCoach(rules));
-        search.solve(explorer::PaxosCoach(rulesOf(ProtocolVariant::IgnoreAccepted)));
+        search.solve(model_check::PaxosCoach(rules));
+        search.solve(model_check::PaxosCoach(rulesOf(ProtocolVariant::IgnoreAccepted)));
         QTRY_VERIFY(search.result());
         QCOMPARE(search.result()->size(), std::size_t{14});
     }

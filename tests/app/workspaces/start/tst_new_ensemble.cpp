@@ -95,7 +95,7 @@ private slots:
         type(u"newAcceptors"_s, u"5"_s);
         type(u"newRetry"_s, u"70ms"_s);
         type(u"newPaxosSeed"_s, u"42"_s);
-        const sim::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
+        const simulator::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QVERIFY(chosen.paxosSettings.rules == PaxosRules::withSeparateRoles(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
         const auto read = scenario::parseEnsembleLine(line().toStdString());
@@ -117,7 +117,7 @@ private slots:
         type(u"newReads"_s, u"2"_s);
         type(u"newWrites"_s, u"3"_s);
         field<QComboBox>(u"newConflicts"_s)->setCurrentIndex(1);
-        const sim::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
+        const simulator::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QCOMPARE(m_dialog->options().clientPort, quint16(2181));
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY(read.ok() && read->eventualSettings == chosen.eventualSettings && read->voterCount == 5);

@@ -5,7 +5,7 @@
 
 namespace tst_contender {
 
-using namespace qs::recipe;
+using namespace qs::recipes;
 
 class TestContender : public QObject {
     Q_OBJECT

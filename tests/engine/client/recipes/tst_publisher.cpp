@@ -6,7 +6,7 @@
 namespace tst_publisher {
 
 using namespace qs;
-using namespace qs::recipe;
+using namespace qs::recipes;
 
 namespace {
 

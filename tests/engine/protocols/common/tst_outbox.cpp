@@ -6,7 +6,7 @@
 namespace tst_outbox {
 
 using namespace qs;
-using namespace qs::machine;
+using namespace qs::protocols;
 
 class TestOutbox : public QObject {
     Q_OBJECT

@@ -109,7 +109,7 @@ private:
         std::optional<Store> store;
         Durable disk;
         std::vector<Persist> saving;
-        machine::Outbox<Message> outbox;
+        protocols::Outbox<Message> outbox;
         std::map<TimerKind, VirtualTime> timers;
         std::int32_t xid = 0;
     };

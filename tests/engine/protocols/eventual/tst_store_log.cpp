@@ -30,7 +30,7 @@ private slots:
     void roundTrips() {
         const Durable written = state();
         std::string log = encodeState(written);
-        log += machine::encodeRecordBatch(encodeRecord(SaveVersions{write(5, "/a", "z")}));
+        log += protocols::encodeRecordBatch(encodeRecord(SaveVersions{write(5, "/a", "z")}));
         const auto read = decodeLog(log);
         QVERIFY(read.ok());
         QCOMPARE(read->validBytes, log.size());
@@ -45,7 +45,7 @@ private slots:
         Durable written;
         eventual::apply(SaveVersions{both}, written);
         for (const std::string& log :
-             {encodeState(written), encodeState({}) + machine::encodeRecordBatch(encodeRecord(SaveVersions{both}))}) {
+             {encodeState(written), encodeState({}) + protocols::encodeRecordBatch(encodeRecord(SaveVersions{both}))}) {
             const auto read = decodeLog(log);
             QVERIFY(read.ok());
             QVERIFY(revisionOf(*read->state.versions.find("/a")) == revisionOf(both));
@@ -56,9 +56,9 @@ private slots:
     void purgedTombstonesStayPurged() {
         const auto deletion =
             std::make_shared<const tree::Txn>(tree::Txn{{}, 0, Zxid::of(Epoch{1}, 9), 5000, tree::DeleteTxn{"/a"}});
-        std::string log = encodeState(state()) + machine::encodeRecordBatch(encodeRecord(SaveVersions{deletion}));
+        std::string log = encodeState(state()) + protocols::encodeRecordBatch(encodeRecord(SaveVersions{deletion}));
         QCOMPARE(decodeLog(log)->state.versions.size(), 2U);
-        log += machine::encodeRecordBatch(encodeRecord(PurgeTombstones{timestampOf(*deletion)}));
+        log += protocols::encodeRecordBatch(encodeRecord(PurgeTombstones{timestampOf(*deletion)}));
         const auto read = decodeLog(log);
         QCOMPARE(read->state.versions.size(), 1U);
         QVERIFY(read->state.stableUpTo == timestampOf(*deletion));
@@ -71,8 +71,8 @@ private slots:
     /// A log truncated at any byte yields its complete writes.
     void recoversToLastCompleteWrite() {
         const std::string whole = encodeState(state());
-        const std::string log = whole + machine::encodeRecordBatch(encodeRecord(SaveVersions{write(3, "/c", "w")}) +
-                                                                   encodeRecord(SaveVersions{write(4, "/d", "w")}));
+        const std::string log = whole + protocols::encodeRecordBatch(encodeRecord(SaveVersions{write(3, "/c", "w")}) +
+                                                                     encodeRecord(SaveVersions{write(4, "/d", "w")}));
         for (std::size_t size = whole.size(); size < log.size(); ++size) {
             const auto read = decodeLog(std::string_view(log).substr(0, size));
             QCOMPARE(read->validBytes, whole.size());
@@ -86,8 +86,8 @@ private slots:
     void detectsEveryBitFlip() {
         const std::string first =
             encodeState(state()) +
-            machine::encodeRecordBatch(encodeRecord(SaveVersions{write(3, "/c", std::string(300, 'w'))}));
-        const std::string log = first + machine::encodeRecordBatch(encodeRecord(SaveVersions{write(4, "/d", "w")}));
+            protocols::encodeRecordBatch(encodeRecord(SaveVersions{write(3, "/c", std::string(300, 'w'))}));
+        const std::string log = first + protocols::encodeRecordBatch(encodeRecord(SaveVersions{write(4, "/d", "w")}));
         for (std::size_t i = 0; i < log.size(); ++i) {
             std::string damaged = log;
             damaged[i] = static_cast<char>(damaged[i] ^ (1 << (i % 8)));

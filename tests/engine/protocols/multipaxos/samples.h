@@ -64,7 +64,7 @@ inline RequestPtr request(RequestId id) {
 
 /// All requests have the same xid, as those of a client that restarts its xids on every connection may.
 inline Entry write(RequestId id, tree::WriteRequest op) {
-    return entryOf(makeRequest({id, Session, 1, machine::ForwardedOp{std::move(op)}, {}}));
+    return entryOf(makeRequest({id, Session, 1, protocols::ForwardedOp{std::move(op)}, {}}));
 }
 
 inline Entry resume(RequestId id) {

@@ -17,7 +17,7 @@ struct Server {
     void step(const Input& input, std::int64_t ms) {
         peer.step(input, out.step(ms));
         if (const auto writes = out.all<Persist>(); !writes.empty())
-            peer.step(machine::Persisted{writes.back().id}, out.step(ms));
+            peer.step(protocols::Persisted{writes.back().id}, out.step(ms));
     }
     /// Handles a message, and forgets the earlier effects.
     void receive(NodeId from, Message message, std::int64_t ms = 0) {
@@ -30,7 +30,7 @@ struct Server {
     }
     void startBallot() {
         receive(One, PreVote{{}, 1, true});
-        step(machine::TimerFired{TimerKind::Backoff}, 0);
+        step(protocols::TimerFired{TimerKind::Backoff}, 0);
     }
     bool stoppedServing() const {
         return std::ranges::any_of(out.all<ServingChanged>(), [](const ServingChanged& e) { return !e.isServing; });
@@ -50,7 +50,7 @@ private slots:
         for (Slot slot = 2; slot < 20; ++slot) {
             const auto ms = static_cast<std::int64_t>(slot) * 400;
             s.receive(One, Accept{First, slot, shared(NoOp{})}, ms);
-            QVERIFY(!s.stoppedServing() && s.out.all<machine::SetTimer>().at(0).timer == TimerKind::Election);
+            QVERIFY(!s.stoppedServing() && s.out.all<protocols::SetTimer>().at(0).timer == TimerKind::Election);
             s.receive(One, Chosen{First, slot + 1, {}, VirtualTime::ofMs(ms - 100)}, ms);
         }
     }
@@ -60,15 +60,15 @@ private slots:
         s.follow();
         s.receive(One, Chosen{First, 2, {}, VirtualTime{}}, 2000);
         QVERIFY(s.stoppedServing());
-        QVERIFY(s.out.all<machine::Emit>().at(0).event.text->english.starts_with("closing client connections"));
+        QVERIFY(s.out.all<protocols::Emit>().at(0).event.text->english.starts_with("closing client connections"));
     }
 
     void followerReportsSessionsWhileHeartbeatsAreQueued() {
         Server s;
         s.follow();
-        s.step(machine::TimerFired{TimerKind::Heartbeat}, 250);
+        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 250);
         QVERIFY(s.out.sent<HeartbeatReply>(One).empty());
-        s.step(machine::TimerFired{TimerKind::Heartbeat}, 500);
+        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 500);
         QCOMPARE(s.out.sent<HeartbeatReply>(One).size(), std::size_t{1});
     }
 
@@ -79,7 +79,7 @@ private slots:
         for (std::int64_t ms = 1500; ms < 10'000; ms += 1500)
             s.receive(One, Accepted{s.peer.ballot(), 1}, ms);
         QVERIFY(s.peer.role() == trace::Role::Leading);
-        s.step(machine::TimerFired{TimerKind::Heartbeat}, 11'000);
+        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 11'000);
         QVERIFY(s.peer.role() == trace::Role::Looking);
     }
 
@@ -88,7 +88,7 @@ private slots:
         s.startBallot();
         s.receive(One, Promise{s.peer.ballot(), 1, {}});
         s.receive(One, HeartbeatReply{s.peer.ballot(), {}, {}, VirtualTime{}}, 1000);
-        s.step(machine::TimerFired{TimerKind::Heartbeat}, 1000);
+        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 1000);
         QVERIFY(s.out.sent<Accept>(One).empty());
         s.receive(One, HeartbeatReply{s.peer.ballot(), {}, {}, VirtualTime::ofMs(1000)}, 1010);
         QCOMPARE(s.out.sent<Accept>(One).size(), std::size_t{1});

@@ -214,10 +214,10 @@ private slots:
         Election election;
         election.onPreVote(One, {{}, 1, false}, {});
         election.update(configOf(Three), 1, {}, out.step());
-        QVERIFY(out.all<machine::SetTimer>().empty());
+        QVERIFY(out.all<protocols::SetTimer>().empty());
         election.onPreVote(One, {{}, 1, true}, {});
         election.update(configOf(Three), 1, {}, out.step());
-        QVERIFY(out.all<machine::SetTimer>().at(0).delay.us > 0);
+        QVERIFY(out.all<protocols::SetTimer>().at(0).delay.us > 0);
         QVERIFY(!election.onBackoff(configOf(Three), 1, VirtualTime::ofMs(501)));  // The pre-vote has expired.
     }
 
@@ -226,7 +226,7 @@ private slots:
         Election election;
         election.onPreVote(One, {{}, 1, true}, {});
         election.update(configOf(Three), 1, NodeSet::of(Two), out.step());
-        QCOMPARE(out.all<machine::SetTimer>().at(0).delay.us, 0);
+        QCOMPARE(out.all<protocols::SetTimer>().at(0).delay.us, 0);
         QVERIFY(election.onBackoff(configOf(Three), 1, {}));
     }
 

@@ -92,9 +92,9 @@ private slots:
         QVERIFY(errorOf(codec::encodeElectionHandshake({3, "127.0.0.1:2888"})).contains(u"runs ZAB"));
         QVERIFY(errorOf(std::string(WireMagic) + encodeFrame(Message{Ask{1}})).contains(u"expected a hello"));
         QVERIFY(errorOf(greeting(Two) + encodeFrame(Message{Prepare{First, 1}})).contains(u"another server"));
-        std::string newer = encodeFrame(Hello{One, "voters 1"}).substr(machine::BatchHeaderBytes);
+        std::string newer = encodeFrame(Hello{One, "voters 1"}).substr(protocols::BatchHeaderBytes);
         ++newer.at(7);  // the last byte of the version
-        QVERIFY(errorOf(std::string(WireMagic) + machine::encodeRecordBatch(newer)).contains(u"rules version"));
+        QVERIFY(errorOf(std::string(WireMagic) + protocols::encodeRecordBatch(newer)).contains(u"rules version"));
     }
 };
 

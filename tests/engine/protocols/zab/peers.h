@@ -45,7 +45,7 @@ struct Faults {
     /// This server loses its leader as soon as it starts serving. If set, all servers use the backoff and tick of real
     /// server processes.
     NodeId flapping{};
-    /// A vote sent to a server that is down yields Unreachable, subject to host::StartupElectionWait as in a real
+    /// A vote sent to a server that is down yields Unreachable, subject to server::StartupElectionWait as in a real
     /// server.
     bool reportsUnreachable = false;
 };
@@ -137,10 +137,10 @@ private:
         std::unique_ptr<Peer> peer;
         std::uint32_t incarnation = 0;
         VirtualTime startedAt;
-        host::StartupElectionWait startupWait;
+        server::StartupElectionWait startupWait;
         std::deque<Persist> pendingWrites;
         bool writing = false;
-        machine::Outbox<PeerMessage> outbox;
+        protocols::Outbox<PeerMessage> outbox;
         std::map<trace::TimerKind, std::uint32_t> timers;
     };
     struct Connection {

@@ -68,7 +68,7 @@ struct Server {
     }
 
     NodeId id;
-    host::TraceRecorder recorder;
+    server::TraceRecorder recorder;
     std::optional<apache::InferredReplica> replica;
     std::vector<tree::TxnPtr> onDisk;
     NodeId peer;

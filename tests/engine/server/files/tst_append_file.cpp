@@ -14,7 +14,7 @@
 
 namespace tst_append_file {
 
-using namespace qs::host;
+using namespace qs::server;
 using qs::test::bytesInPageCache;
 
 namespace {

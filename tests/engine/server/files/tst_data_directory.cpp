@@ -33,7 +33,7 @@ extern "C" int fsync(int fd) {
 namespace tst_data_directory {
 
 using namespace qs;
-using namespace qs::host;
+using namespace qs::server;
 
 namespace {
 

@@ -15,7 +15,7 @@
 namespace tst_ensemble_files {
 
 using namespace qs;
-using namespace qs::host;
+using namespace qs::server;
 
 namespace {
 

@@ -13,7 +13,7 @@
 namespace tst_start_state {
 
 using namespace qs;
-using namespace qs::host;
+using namespace qs::server;
 
 namespace {
 

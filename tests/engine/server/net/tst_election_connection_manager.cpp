@@ -10,7 +10,7 @@
 namespace tst_election_connection_manager {
 
 using namespace qs;
-using namespace qs::host;
+using namespace qs::server;
 
 namespace {
 

@@ -12,7 +12,7 @@
 
 namespace tst_stream {
 
-using namespace qs::host;
+using namespace qs::server;
 using namespace std::chrono_literals;
 using asio::ip::tcp;
 

@@ -6,7 +6,7 @@
 
 namespace tst_time_slicer {
 
-using namespace qs::host;
+using namespace qs::server;
 using namespace std::chrono_literals;
 
 namespace {

@@ -14,10 +14,10 @@ namespace {
 /// Returns the last ID of each batch when transactions with the given numbers of changes become durable together. IDs
 /// start at 1. A transaction with more than 512 changes counts as large.
 Numbers batchEnds(const Numbers& changes) {
-    node::ReplicaConfig config = node::standalone();
+    replica::ReplicaConfig config = replica::standalone();
     config.sliceBudget = 128 * 1024;
-    const node::Replica replica(config, zab::DurableState{}, {});
-    host::CommitBatcher batcher(config.sliceBudget);
+    const replica::Replica replica(config, zab::DurableState{}, {});
+    server::CommitBatcher batcher(config.sliceBudget);
     std::uint64_t id = 0;
     for (const std::uint64_t count : changes) {
         tree::Txn txn;

@@ -16,7 +16,7 @@
 namespace tst_disk_thread {
 
 using namespace qs;
-using namespace qs::host;
+using namespace qs::server;
 
 namespace {
 

@@ -10,7 +10,7 @@
 namespace tst_environment {
 
 using namespace qs;
-using namespace qs::host;
+using namespace qs::server;
 
 namespace {
 
@@ -40,13 +40,13 @@ private slots:
         write(folder, "data/myid", 2);  // not in version-2, so it does not count
         write(folder, "logs/version-2/log.1", 300);
         write(folder, "logs/version-2/log.2", 4);
-        const node::ProcessEnvironment both = collectEnvironment(config, nullptr);
+        const replica::ProcessEnvironment both = collectEnvironment(config, nullptr);
         QCOMPARE(both.dataDirBytes, std::uint64_t{70});
         QCOMPARE(both.logDirBytes, std::uint64_t{304});
         QCOMPARE(*both.dataDir, path + "/data/version-2");
         QCOMPARE(*both.dataLogDir, path + "/logs/version-2");
         config.dataLogDir.clear();
-        const node::ProcessEnvironment one = collectEnvironment(config, nullptr);
+        const replica::ProcessEnvironment one = collectEnvironment(config, nullptr);
         QCOMPARE(one.dataDirBytes, std::uint64_t{70});
         QCOMPARE(one.logDirBytes, std::uint64_t{70});
         QCOMPARE(*one.dataLogDir, path + "/data/version-2");
@@ -55,12 +55,13 @@ private slots:
     void reportsPortsFromOwnServerLine() {
         const std::string common = "tickTime=500\ninitLimit=5\nsyncLimit=5\ndataDir=/nowhere\n";
         const config::ServerLine own{NodeId{2}, {"b", 21}, {"b", 22}, true, config::HostPort{"0.0.0.0", 23}};
-        const node::ProcessEnvironment ensemble = collectEnvironment(parsed(common + "clientPort=2181\n"), &own);
+        const replica::ProcessEnvironment ensemble = collectEnvironment(parsed(common + "clientPort=2181\n"), &own);
         QCOMPARE(*ensemble.clientPort, std::uint16_t{23});
         QCOMPARE(*ensemble.quorumPort, std::uint16_t{21});
         QCOMPARE(*ensemble.electionPort, std::uint16_t{22});
         QCOMPARE(ensemble.dataDirBytes, std::uint64_t{0});
-        const node::ProcessEnvironment standalone = collectEnvironment(parsed(common + "clientPort=2181\n"), nullptr);
+        const replica::ProcessEnvironment standalone =
+            collectEnvironment(parsed(common + "clientPort=2181\n"), nullptr);
         QCOMPARE(*standalone.clientPort, std::uint16_t{2181});
         QVERIFY(!standalone.quorumPort && !standalone.electionPort);
     }
@@ -70,7 +71,7 @@ private slots:
         const auto before = collectEnvironment(config, nullptr).openDescriptorCount;
         QFile file(QStringLiteral("/dev/null"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const node::ProcessEnvironment after = collectEnvironment(config, nullptr);
+        const replica::ProcessEnvironment after = collectEnvironment(config, nullptr);
         QCOMPARE(*after.openDescriptorCount, *before + 1);
         QVERIFY(*after.maxDescriptorCount > *after.openDescriptorCount);
     }

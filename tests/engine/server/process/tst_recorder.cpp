@@ -9,7 +9,7 @@
 namespace tst_recorder {
 
 using namespace qs;
-using namespace qs::host;
+using namespace qs::server;
 using namespace qs::test;
 
 namespace {

@@ -16,7 +16,7 @@ private slots:
         constexpr std::uint64_t SnapshotBytes = std::uint64_t{100} << 20U;
         constexpr std::size_t Blocks = 200'000;
         constexpr std::size_t BlockBytes = 200;
-        qs::host::reserveTreeMemory(SnapshotBytes);
+        qs::server::reserveTreeMemory(SnapshotBytes);
         for (int round = 0; round < 2; ++round) {
             std::vector<std::unique_ptr<char[]>> blocks(Blocks);
             for (std::size_t i = 0; i < Blocks; ++i) {
@@ -28,7 +28,7 @@ private slots:
                 const auto expected = static_cast<char>(i % 251);
                 QVERIFY(blocks[i][0] == expected && blocks[i][BlockBytes - 1] == expected);
             }
-            qs::host::reserveTreeMemory(SnapshotBytes);  // another call does nothing
+            qs::server::reserveTreeMemory(SnapshotBytes);  // another call does nothing
         }
     }
 };

@@ -13,7 +13,7 @@
 #include "engine/zookeeper/codec/jute.h"
 #include "tests/engine/server/replica/single_server.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// Servers 1 to `voters`, of which the last is the leader, followed by the observers. Disk operations are durable
 /// immediately. Only the timers that complete an election fire.
@@ -209,4 +209,4 @@ private:
     std::set<ConnectionId> m_closed;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -10,7 +10,7 @@
 #include "engine/base/overload.h"
 #include "engine/server/replica/replica.h"
 
-namespace qs::node {
+namespace qs::replica {
 
 /// The origin of the replica's clock in Unix ms: Wed Nov 25 00:00:00 UTC 2026. Starting at midnight makes the time of
 /// day equal the uptime.
@@ -158,4 +158,4 @@ private:
     std::vector<tree::TxnPtr> m_logged;
 };
 
-}  // namespace qs::node
+}  // namespace qs::replica

@@ -8,7 +8,7 @@ namespace tst_forward_window {
 using namespace qs;
 
 /// Returns the packets that may be sent now: "w" for a write, "s" for a sync and "r" for a REVALIDATE.
-std::string takeAll(node::ForwardWindow& window) {
+std::string takeAll(replica::ForwardWindow& window) {
     std::string out;
     while (const auto packet = window.takeNext(2000)) {
         const auto* request = std::get_if<zab::Request>(&*packet);
@@ -26,7 +26,7 @@ class TestForwardWindow : public QObject {
 
 private slots:
     void waitsForMarkerAndKeepsOrder() {
-        node::ForwardWindow window;
+        replica::ForwardWindow window;
         window.add(zab::Request{SessionId{1}, 1, zab::SyncRequest{}, {}});
         for (int i = 0; i < 5; ++i)
             window.add(write(600));
@@ -39,7 +39,7 @@ private slots:
     }
 
     void sendsWriteThatExceedsWindow() {
-        node::ForwardWindow window;
+        replica::ForwardWindow window;
         window.add(write(10'000));
         QCOMPARE(takeAll(window), "ws");
     }

@@ -9,7 +9,7 @@
 namespace tst_four_letter_words {
 
 using namespace qs;
-using namespace qs::node;
+using namespace qs::replica;
 
 namespace {
 

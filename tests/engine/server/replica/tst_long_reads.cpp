@@ -9,7 +9,7 @@ Q_DECLARE_METATYPE(qs::codec::Request)
 namespace tst_long_reads {
 
 using namespace qs;
-using namespace qs::node;
+using namespace qs::replica;
 
 namespace {
 

@@ -7,7 +7,7 @@
 namespace tst_long_transactions {
 
 using namespace qs;
-using namespace qs::node;
+using namespace qs::replica;
 
 namespace {
 

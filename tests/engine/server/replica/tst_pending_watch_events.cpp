@@ -7,7 +7,7 @@
 namespace tst_pending_watch_events {
 
 using namespace qs;
-using namespace qs::node;
+using namespace qs::replica;
 
 namespace {
 

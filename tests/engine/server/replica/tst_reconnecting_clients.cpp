@@ -6,7 +6,7 @@
 namespace tst_reconnecting_clients {
 
 using namespace qs;
-using namespace qs::node;
+using namespace qs::replica;
 using Responses = std::vector<std::string>;
 
 constexpr NodeId First{1};

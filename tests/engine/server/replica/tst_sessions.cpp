@@ -8,7 +8,7 @@
 namespace tst_sessions {
 
 using namespace qs;
-using namespace qs::node;
+using namespace qs::replica;
 
 class TestSessions : public QObject {
     Q_OBJECT

@@ -7,7 +7,7 @@
 namespace tst_work_budget {
 
 using namespace qs;
-using namespace qs::node;
+using namespace qs::replica;
 
 namespace {
 

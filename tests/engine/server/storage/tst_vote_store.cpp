@@ -91,7 +91,7 @@ private slots:
     void executesVotesThatAreRecordedAsChosen() {
         const auto firstOpenAfter = [](multipaxos::ChosenVotes chosen) {
             FileContentMap files = filesOf(withVotes());
-            files[LogFileName] += machine::encodeRecordBatch(multipaxos::encodeRecord(chosen));
+            files[LogFileName] += protocols::encodeRecordBatch(multipaxos::encodeRecord(chosen));
             const DurableState read = recoverFrom(files).value().state;
             return read.votes.empty() ? read.snapshot.firstOpenSlot() : read.votes.begin()->first;
         };
@@ -103,7 +103,7 @@ private slots:
     void discardsTornWrite() {
         FileContentMap files = filesOf({withSession(), 1, First});
         const std::string start = files.at(LogFileName);
-        const std::string appended = machine::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
+        const std::string appended = protocols::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
         for (std::size_t size = 0; size <= appended.size(); ++size) {
             files[LogFileName] = start + appended.substr(0, size);
             const RecoveredVotes read = recoverFrom(files).value();
@@ -115,25 +115,25 @@ private slots:
 
     void tornWriteMayContainDataThatLooksLikeWrite() {
         FileContentMap files = filesOf(withVotes());
-        const std::string inner = machine::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
-        const std::string outer = machine::encodeRecordBatch(machine::encodeRecord(inner + "more"));
+        const std::string inner = protocols::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
+        const std::string outer = protocols::encodeRecordBatch(protocols::encodeRecord(inner + "more"));
         const std::string start = files.at(LogFileName);
         files[LogFileName] = start + outer.substr(0, outer.size() - 1);
         QCOMPARE(errorOf(files), QString());
-        files[LogFileName] = start + std::string(512, '\0') + inner.substr(0, machine::BatchHeaderBytes) + "more";
+        files[LogFileName] = start + std::string(512, '\0') + inner.substr(0, protocols::BatchHeaderBytes) + "more";
         QCOMPARE(errorOf(files), QString());
     }
 
     void refusesDamageAcrossTheLastTwoWrites() {
         FileContentMap files = filesOf(withVotes());
-        const std::string appended = machine::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
+        const std::string appended = protocols::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
         files[LogFileName] += appended.substr(0, appended.size() - 4) + "damaged!" + appended.substr(4);
         QVERIFY(errorOf(files).contains(u"not a torn write"));
     }
 
     void refusesEveryCorruptByteAndNamesTheFile() {
         FileContentMap files = filesOf(withVotes());
-        const std::string appended = machine::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
+        const std::string appended = protocols::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
         files[LogFileName] += appended + appended;
         for (auto& [name, bytes] : files) {
             // Damage to the last write of the log cannot be told from a torn write.

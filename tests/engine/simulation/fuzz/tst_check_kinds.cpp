@@ -23,7 +23,7 @@ private slots:
     void filteringRecordsDoesNotChangeResult() {
         QFETCH(int, replicas);
         QFETCH(quint64, seed);
-        const auto parsed = scenario::parse(campaign::fuzzWithSeed({seed, replicas}).reproducingScenario, "seed");
+        const auto parsed = scenario::parse(fuzz::fuzzWithSeed({seed, replicas}).reproducingScenario, "seed");
         QVERIFY(parsed.ok());
         scenario::ScenarioRunner runner(*parsed);
         runner.run();
@@ -31,10 +31,10 @@ private slots:
         QVERIFY(batch.records.size() > 1000);
 
         const trace::EnsembleSettings setting = runner.simulator().ensembleSettings();
-        for (const auto& check : check::makeCheckers(setting, check::SharedGhostState(setting))) {
+        for (const auto& check : invariants::makeCheckers(setting, invariants::SharedGhostState(setting))) {
             const auto filtered = check->clone();
-            check->setSharedState(check::SharedGhostState(setting));
-            filtered->setSharedState(check::SharedGhostState(setting));
+            check->setSharedState(invariants::SharedGhostState(setting));
+            filtered->setSharedState(invariants::SharedGhostState(setting));
             for (const trace::Record& r : batch.records) {
                 check->observe(r, runner.simulator().tables());
                 if (check->eventTypes().contains(r.event.index())) filtered->observe(r, runner.simulator().tables());

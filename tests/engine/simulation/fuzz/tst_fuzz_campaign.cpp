@@ -11,7 +11,8 @@
 namespace tst_fuzz_campaign {
 
 using namespace qs;
-using namespace qs::campaign;
+using namespace qs::cli;
+using namespace qs::fuzz;
 
 class TestFuzzCampaign : public QObject {
     Q_OBJECT

@@ -8,9 +8,9 @@
 namespace tst_goals {
 
 using namespace qs;
-using namespace qs::campaign;
-using check::History;
-using check::node;
+using namespace qs::fuzz;
+using invariants::History;
+using invariants::node;
 
 namespace {
 

@@ -11,9 +11,9 @@
 namespace tst_out_of_model_faults {
 
 using namespace qs;
-using namespace qs::campaign;
-using check::History;
-using check::node;
+using namespace qs::fuzz;
+using invariants::History;
+using invariants::node;
 
 namespace {
 

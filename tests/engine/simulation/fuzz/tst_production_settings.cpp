@@ -15,18 +15,18 @@ using namespace qs;
 constexpr NodeId Self{1};
 
 /// Returns the settings of a server with the timeouts of `simulated`, and `more` in its zoo.cfg.
-node::ReplicaConfig serverSettings(const sim::SimulatorConfig& simulated, const std::string& more,
-                                   trace::TraceLevel traceLevel) {
+replica::ReplicaConfig serverSettings(const simulator::SimulatorConfig& simulated, const std::string& more,
+                                      trace::TraceLevel traceLevel) {
     std::string text = fmt::format("consensus={}\ntickTime={}\ninitLimit={}\nsyncLimit={}\n{}\n", simulated.protocol,
                                    simulated.tickTime.ms(), simulated.initLimit, simulated.syncLimit, more);
     text += "dataDir=/nonexistent\nclientPort=2181\nextendedTypesEnabled=true\nstandaloneEnabled=false\n";
     for (int id = 1; id <= 3; ++id)
         text += fmt::format("server.{0}=node{0}:2888:3888\n", id);
-    return host::makeReplicaConfig(config::parseZooConfig(text, "zoo.cfg").value(), Self, 0, 7, traceLevel);
+    return server::makeReplicaConfig(config::parseZooConfig(text, "zoo.cfg").value(), Self, 0, 7, traceLevel);
 }
 
 /// Resets the settings that may differ between a server and the simulator.
-node::ReplicaConfig comparable(node::ReplicaConfig settings, Protocol protocol) {
+replica::ReplicaConfig comparable(replica::ReplicaConfig settings, Protocol protocol) {
     // Addresses, times and random numbers.
     if (protocol == Protocol::Zab && !settings.peer.ensemble) settings.peer.membership = {};
     settings.peer.ensemble = nullptr;
@@ -59,14 +59,14 @@ private slots:
     void fuzzerDrawsSettingsOfServer() {
         QFETCH(QString, protocol);
         QFETCH(QString, zooCfg);
-        campaign::SeedOptions options{1, 3, parseProtocol(protocol.toStdString()).value()};
+        fuzz::SeedOptions options{1, 3, parseProtocol(protocol.toStdString()).value()};
         options.isProductionOnly = true;
         // Most seeds also draw an observer, weights or a setting of zoo.cfg.
         for (; options.seed <= 30; ++options.seed) {
-            const auto run = scenario::parse(campaign::fuzzWithSeed(options).reproducingScenario, "seed").value();
-            const node::ReplicaConfig server =
+            const auto run = scenario::parse(fuzz::fuzzWithSeed(options).reproducingScenario, "seed").value();
+            const replica::ReplicaConfig server =
                 serverSettings(run.config, zooCfg.toStdString(), trace::TraceLevel::Full);
-            const node::ReplicaConfig fuzzed = sim::replicaConfigOf(run.config, Self, {}, nullptr, {});
+            const replica::ReplicaConfig fuzzed = simulator::replicaConfigOf(run.config, Self, {}, nullptr, {});
             if (comparable(server, options.protocol) == comparable(fuzzed, options.protocol)) return;
         }
         QFAIL(
@@ -75,7 +75,7 @@ private slots:
 
     /// The checkers need a trace. The operator fuzzer covers the reconfigurations by clients.
     void untracedServerOnlyAddsReconfigurationByClients() {
-        node::ReplicaConfig untraced = serverSettings({}, "", trace::TraceLevel::Off);
+        replica::ReplicaConfig untraced = serverSettings({}, "", trace::TraceLevel::Off);
         untraced.traceLevel = trace::TraceLevel::Full;
         untraced.acceptsClientReconfig = false;
         QVERIFY(comparable(untraced, Protocol::Zab) ==

@@ -1,4 +1,4 @@
-// A slow, simple reference implementation of explorer::ZabModel for its tests. A state holds complete replicas and
+// A slow, simple reference implementation of model_check::ZabModel for its tests. A state holds complete replicas and
 // message queues instead of table indices. States are compared by their full encoding, not by fingerprint.
 #pragma once
 
@@ -10,7 +10,7 @@
 #include "engine/simulation/model_check/ghost_state.h"
 #include "engine/simulation/model_check/model_event.h"
 
-namespace qs::explorer {
+namespace qs::model_check {
 
 class PlainEnsemble {
 public:
@@ -229,4 +229,4 @@ private:
     bool m_broken = false;
 };
 
-}  // namespace qs::explorer
+}  // namespace qs::model_check

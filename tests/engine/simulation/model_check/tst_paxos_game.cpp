@@ -10,7 +10,7 @@
 namespace tst_paxos_game {
 
 using namespace qs;
-using namespace qs::explorer;
+using namespace qs::model_check;
 
 namespace {
 
@@ -48,8 +48,8 @@ public:
     const std::set<std::string>& chosen() const { return m_chosen; }
 
 private:
-    static sim::SimulatorConfig makeConfig(ProtocolVariant variant, int acceptors) {
-        sim::SimulatorConfig out;
+    static simulator::SimulatorConfig makeConfig(ProtocolVariant variant, int acceptors) {
+        simulator::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
         out.variant = variant;
         out.paxosSettings.rules =
@@ -70,7 +70,7 @@ private:
         }
     }
 
-    sim::Simulator m_simulator;
+    simulator::Simulator m_simulator;
     std::set<std::string> m_chosen;
     std::map<std::uint64_t, std::string> m_inFlight;  ///< the link of each message, by its MessageSent record
 

@@ -7,7 +7,7 @@
 namespace tst_paxos_model {
 
 using namespace qs;
-using namespace qs::explorer;
+using namespace qs::model_check;
 
 namespace {
 

@@ -6,7 +6,7 @@
 namespace tst_state_search {
 
 using namespace qs;
-using namespace qs::explorer;
+using namespace qs::model_check;
 
 class TestStateSearch : public QObject {
     Q_OBJECT

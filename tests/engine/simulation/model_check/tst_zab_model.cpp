@@ -11,7 +11,7 @@
 namespace tst_zab_model {
 
 using namespace qs;
-using namespace qs::explorer;
+using namespace qs::model_check;
 
 namespace {
 

@@ -179,8 +179,8 @@ private slots:
         ScenarioRunner ended(read(Writes));
         ended.run();
         (void)ended.takeBatch();
-        sim::Simulator simulator = ended.simulator();
-        check::CheckerSuite suite = ended.checkers();
+        simulator::Simulator simulator = ended.simulator();
+        invariants::CheckerSuite suite = ended.checkers();
         simulator.runUntil(end);
         auto rest = simulator.takeBatch();
         suite.observe(rest, simulator.tables());

@@ -81,7 +81,7 @@ class TestScenarioText : public QObject {
     Q_OBJECT
 private slots:
     void ensembleLineRoundTrips() {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.voterCount = 5;
         config.finalizeWait = {};
         config.groups = {NodeSet{}, NodeSet{}};

@@ -8,7 +8,7 @@
 namespace tst_client_faults {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

@@ -7,7 +7,7 @@
 namespace tst_disk_damage {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

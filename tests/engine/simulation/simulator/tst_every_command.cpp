@@ -8,7 +8,7 @@
 namespace tst_every_command {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

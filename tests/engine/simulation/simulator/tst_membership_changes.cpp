@@ -55,8 +55,8 @@ struct Fixture {
         return out.join(u'|');
     }
 
-    sim::Simulator simulator;
-    check::CheckerSuite suite{simulator.ensembleSettings()};
+    simulator::Simulator simulator;
+    invariants::CheckerSuite suite{simulator.ensembleSettings()};
     trace::MembershipTracker tracker{simulator.ensembleSettings().membership};
     std::function<void(trace::Record&)> tamper;  ///< changes a record before the checkers see it
     NodeSet serving;
@@ -164,8 +164,8 @@ private slots:
                                                 "add-server observer",
                                                 "remove-server leader",
                                                 "remove-server " + toString(nodes[rng.uniformBelow(nodes.size())]),
-                                                campaign::drawFault(now, rng),
-                                                campaign::drawFault(now, rng),
+                                                fuzz::drawFault(now, rng),
+                                                fuzz::drawFault(now, rng),
                                                 "poweroff " + toString(nodes[rng.uniformBelow(nodes.size())]),
                                                 "restart all",
                                                 "heal all",

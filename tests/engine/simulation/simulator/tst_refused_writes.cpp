@@ -7,7 +7,7 @@
 namespace tst_refused_writes {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

@@ -9,7 +9,7 @@
 namespace tst_shared_lock {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

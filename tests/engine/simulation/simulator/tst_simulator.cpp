@@ -9,7 +9,7 @@
 namespace tst_simulator {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

@@ -8,7 +8,7 @@
 namespace tst_simulator_four_letter_words {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

@@ -6,7 +6,7 @@
 namespace tst_unaccepted_connections {
 
 using namespace qs;
-using namespace qs::sim;
+using namespace qs::simulator;
 
 namespace {
 

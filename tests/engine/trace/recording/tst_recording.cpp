@@ -19,6 +19,7 @@ namespace tst_recording {
 
 using namespace qs;
 using namespace qs::trace;
+using namespace qs::trace_reader;
 
 namespace {
 
@@ -29,9 +30,9 @@ struct Trace {
 
 /// Returns a run in which node 1 is down during `writes` writes, and then catches up.
 Trace traceOf(int writes) {
-    sim::Simulator simulator(sim::SimulatorConfig{});
+    simulator::Simulator simulator(simulator::SimulatorConfig{});
     Trace out{simulator.ensembleSettings(), {}};
-    check::CheckerSuite suite(out.settings);
+    invariants::CheckerSuite suite(out.settings);
     Tables tables;
     const auto run = [&](const std::string& text, int ms) {
         QS_CHECK(simulator.execute(command::parse(text).value(), CommandSource::User).ok());
@@ -101,7 +102,7 @@ std::string recordingOf(const Trace& trace, std::size_t segmentRecords) {
 }
 
 Result<Recording> openBytes(std::string bytes) {
-    return Recording::open({makeMemoryFile(std::move(bytes))}, check::initialStatuses(Protocol::Zab));
+    return Recording::open({makeMemoryFile(std::move(bytes))}, invariants::initialStatuses(Protocol::Zab));
 }
 
 std::string dump(Recording recording) {
@@ -256,7 +257,7 @@ private slots:
         const Trace trace = traceOf(50);
         test::MemoryRecorder source(trace.settings, 70);
         Recording copy(
-            {trace.settings}, [] { return makeMemoryFile(); }, UINT64_MAX, check::initialStatuses(Protocol::Zab));
+            {trace.settings}, [] { return makeMemoryFile(); }, UINT64_MAX, invariants::initialStatuses(Protocol::Zab));
         BlockReader reader(source.recording, 0, Compression::None);
         for (Batch batch : trace.batches) {
             batch.violations.push_back({"Z-01", batch.records.back().seq, "text"});

@@ -17,8 +17,8 @@ using Kind = TimeBandEvent::Kind;
 
 namespace {
 
-sim::SimulatorConfig five() {
-    sim::SimulatorConfig out;
+simulator::SimulatorConfig five() {
+    simulator::SimulatorConfig out;
     out.voterCount = 5;
     return out;
 }
@@ -37,12 +37,12 @@ protected:
 };
 
 struct Fixture {
-    sim::Simulator simulator;
+    simulator::Simulator simulator;
     TraceIndex index{simulator.ensembleSettings()};
     ViewState state;
     CountedBand band{index, state};
 
-    explicit Fixture(const sim::SimulatorConfig& config = five()) : simulator(config) {
+    explicit Fixture(const simulator::SimulatorConfig& config = five()) : simulator(config) {
         band.resize(1100, 83);
         band.show();
         if (!QTest::qWaitForWindowExposed(&band)) qFatal("no window");
@@ -76,7 +76,7 @@ class TestTimeBand : public QObject {
 private slots:
     /// The end of the label may be elided, so the important word comes first.
     void chosenValueLabelStartsWithChosen() {
-        sim::SimulatorConfig paxos;
+        simulator::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         paxos.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         Fixture b(paxos);
@@ -91,7 +91,7 @@ private slots:
 
     /// An AP store has no leader by design, so the band must not report a missing one.
     void apStoreIsLabeledLeaderless() {
-        sim::SimulatorConfig store;
+        simulator::SimulatorConfig store;
         store.protocol = Protocol::Eventual;
         Fixture b(store);
         const QPoint bar(static_cast<int>(b.band.pixelOf(VirtualTime::ofMs(1000))), b.band.height() * 6 / 10);
@@ -102,7 +102,7 @@ private slots:
 
     /// With manual delivery, no time passes between the two choices that violate agreement.
     void twoChosenValuesGetSeparateMarks() {
-        sim::SimulatorConfig paxos;
+        simulator::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         paxos.variant = paxos.paxosSettings.rules.variant = ProtocolVariant::IgnoreAccepted;
         Fixture b(paxos);
@@ -138,7 +138,7 @@ private slots:
     /// The ballots of two proposers overlap, so each gets its own lane. With manual delivery no time passes, but the
     /// user's steps are still spaced apart.
     void overlappingBallotsGetSeparateLanes() {
-        sim::SimulatorConfig paxos;
+        simulator::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         Fixture b(paxos);
         for (const char* text : {"hold all->all", "propose P1 tea", "propose P2 coffee"}) {

@@ -13,7 +13,7 @@ class TestVersionGrid : public QObject {
     Q_OBJECT
 private slots:
     void laterWriteOverwritesEarlierWriteAfterHeal() {
-        sim::SimulatorConfig config;
+        simulator::SimulatorConfig config;
         config.protocol = Protocol::Eventual;
         config.voterCount = 2;
         SimulatorFixture bench(config);
