@@ -79,7 +79,7 @@ qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/
           views/znodes/actions)
 qs_module(views/clients USES common ui/widgets model/* views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
-qs_module(views/faults USES engine/base engine/trace/* ui/* model/* views/messages)
+qs_module(views/faults USES engine/base ui/* model/* views/messages)
 qs_module(views/playback USES engine/base engine/trace/command common ui/* model/* views/common)
 qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)

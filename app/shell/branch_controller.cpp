@@ -185,7 +185,6 @@ bool BranchController::finishReplay() {
     if (change.target && change.position.time < m_run.index.extent().endTime)
         m_run.viewState.setCursor(change.position);
     if (change.removesPrevious) remove(*change.previous);
-    if (m_live.isRecording()) m_handle.call(&RunRecorder::setRecording, true);
     if (change.isActionPending) m_run.viewState.setCursor({});  // The user may have moved it during the replay.
     emit m_state.replayFinished(change.isActionPending);
     return true;

@@ -3,10 +3,8 @@
 #include <QInputDialog>
 #include <QMenu>
 #include <QMessageBox>
-#include <QPushButton>
 
 #include "app/shell/presenter_mode.h"
-#include "app/views/faults/fault_history.h"
 #include "app/views/playback/fault_trigger.h"
 #include "app/workspaces/clusters/cluster_process.h"
 
@@ -14,63 +12,15 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-EnsembleActions::EnsembleActions(const WindowInfo& info, const ViewContext& context, FaultHistory& history,
-                                 PlaybackController& playback, std::function<void()> writeNext, QWidget& window)
+EnsembleActions::EnsembleActions(const WindowInfo& info, const ViewContext& context, PlaybackController& playback,
+                                 std::function<void()> writeNext, QWidget& window)
     : QObject(&window),
       m_info(info),
       m_context(context),
-      m_history(history),
       m_playback(playback),
       m_writeNext(std::move(writeNext)),
       m_window(window),
       m_faultTrigger(new FaultTrigger(playback, context.sink, context.run.index, context.live, this)) {}
-
-void EnsembleActions::addUndoActionsTo(QMenu& menu) {
-    m_undo = menu.addAction(tr("&Undo"), QKeySequence::Undo);
-    m_redo = menu.addAction(tr("&Redo"), QKeySequence::Redo);
-    m_undo->setObjectName(u"undoFault"_s);
-    m_redo->setObjectName(u"redoFault"_s);
-    if (m_info.challenge.kind == Challenge::Kind::None) return connectFaultHistory();
-    m_undo->setText(tr("Und&o last move"));
-    setCanUndoMove(m_info.challenge.previousAttempt != nullptr);
-    connect(m_undo, &QAction::triggered, &m_context.live, &LiveStatus::undoMoveRequested);
-    m_redo->setVisible(false);
-}
-
-void EnsembleActions::setCanUndoMove(bool enabled) {
-    m_undo->setEnabled(enabled);
-}
-
-void EnsembleActions::connectFaultHistory() {
-    connect(m_undo, &QAction::triggered, this, [this] {
-        stepHistory(&FaultHistory::undo, m_history.undoWouldKillNode(),
-                    tr("Undoing %1 will kill at least one server process.").arg(labelForCommand(m_history.undoText())));
-    });
-    connect(m_redo, &QAction::triggered, this, [this] {
-        stepHistory(&FaultHistory::redo, m_history.redoWouldKillNode(),
-                    tr("Redoing %1 will kill at least one server process.").arg(labelForCommand(m_history.redoText())));
-    });
-    const auto refresh = [this] {
-        const bool live = m_context.run.index.isLive();
-        m_undo->setEnabled(live && m_history.canUndo());
-        m_redo->setEnabled(live && m_history.canRedo());
-        m_undo->setText(m_history.canUndo() ? tr("&Undo: %1").arg(labelForCommand(m_history.undoText())) : tr("&Undo"));
-        m_redo->setText(m_history.canRedo() ? tr("&Redo: %1").arg(labelForCommand(m_history.redoText())) : tr("&Redo"));
-    };
-    connect(&m_history, &FaultHistory::changed, this, refresh);
-    connect(&m_context.run.index, &TraceIndex::cursorChanged, this, refresh);
-    refresh();
-}
-
-void EnsembleActions::stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question) {
-    if (!kills || m_info.capabilities.isInMemory) return (m_history.*step)();
-    auto* box = new QMessageBox(QMessageBox::Question, tr("Crash servers?"), question, QMessageBox::Cancel, &m_window);
-    box->setObjectName(u"crashAgain"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    connect(box->addButton(tr("C&rash"), QMessageBox::DestructiveRole), &QPushButton::clicked, &m_history, step);
-    box->setDefaultButton(QMessageBox::Cancel);
-    box->open();
-}
 
 void EnsembleActions::addCommandsTo(QMenu& menu) {
     using command::NodeSelector;
@@ -79,7 +29,6 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     };
     menu.setToolTipsVisible(true);
     menu.addActions(m_playback.actions());
-    menu.addAction(m_playback.recordAction());
     menu.addSeparator();
     const bool isPaxos = m_context.run.index.settings().protocol == Protocol::Paxos;
     menu.addAction(isPaxos ? tr("&Propose next value") : tr("&Write next value"), QKeySequence(u"Ctrl+Shift+W"_s), this,

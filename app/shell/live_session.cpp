@@ -380,7 +380,6 @@ void LiveSession::connectWindowSignals() {
             [this] { m_handle.call(&TimeControl::stepMessage); });
     connect(&time, &PlaybackController::runUntilRequested, this,
             [this](const StopCondition& goal) { m_handle.call(&TimeControl::runUntil, goal); });
-    connect(&time, &PlaybackController::recordingRequested, this, &LiveSession::setRecording);
     connect(&m_live, &LiveStatus::narrationRequested, m_window.get(),
             [this](const QString& what) { m_handle.call(&RunRecorder::showCaption, what); });
     if (const LessonState* lesson = m_info.lesson.get()) {
@@ -411,13 +410,6 @@ void LiveSession::requestSavedRun() {
         return;
     }
     m_handle.call(&RunRecorder::requestRunScenario, {m_info.title, m_branches.tree(), currentView()});
-}
-
-/// Fetches the recorded run before turning recording off, because setRecording(false) discards the recording's start
-/// position.
-void LiveSession::setRecording(bool on) {
-    if (!on) m_handle.call(&RunRecorder::requestRunScenario, {m_info.title, m_branches.tree()});
-    m_handle.call(&RunRecorder::setRecording, on);
 }
 
 /// Switches to another ensemble, file or challenge attempt. Before starting a new attempt, it fetches the moves of the

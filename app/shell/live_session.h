@@ -80,7 +80,6 @@ private:
     void connectWindowSignals();
     /// Asks the backend for the scenario text of all branches, as soon as no branch is being replayed.
     void requestSavedRun();
-    void setRecording(bool on);
     void applyNextUpdate();
     /// Lets the displayed time go back, to the end of another branch.
     void resetClock();

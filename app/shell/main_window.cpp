@@ -23,7 +23,6 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/enter_key_filter.h"
 #include "app/ui/widgets/window_placement.h"
-#include "app/views/faults/fault_history.h"
 #include "app/views/history/timeline/history_bar.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/playback/caption_controller.h"
@@ -69,12 +68,11 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_language(language),
       m_run(context.run),
       m_live(context.live),
-      m_history(new FaultHistory(context.sink, m_run.index.records(), m_run.clients.requests, this)),
-      m_sink(*m_history, m_run.index, m_live),
+      m_sink(context.sink, m_run.index, m_live),
       m_context{context.run, m_sink, context.live},
       m_playback(new PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
       m_actions(new EnsembleActions(
-          m_info, m_context, *m_history, *m_playback, [this] { writeNext(); }, *this)),
+          m_info, m_context, *m_playback, [this] { writeNext(); }, *this)),
       m_writer(new QuickWriteController(m_context, *this)),
       m_proposing(new ProposalController(m_context, this)),
       m_narrator(new CaptionController(m_context, this)),
@@ -109,16 +107,13 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     });
     connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
     connect(&m_run.viewState, &ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
-    connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->readNewRecords(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live.branches(), &BranchState::runReplaced, m_history, &FaultHistory::clear);
     connect(&m_live, &LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
     connect(&m_live, &LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
     updateAppearance();
-    m_history->readNewRecords();
     m_files->setEndpoints(m_live.endpoints());
     m_run.seekToCursor();
     setCentralWidget(m_frame);
@@ -128,7 +123,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
                                        *m_files, *m_narrator,   m_run.viewState, *m_presenter,
                                        m_live,   m_preferences, m_theme,         m_language};
     const bool hasZnodes = traitsOf(m_run.index.settings().protocol).hasZnodes;
-    const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
+    const auto* menus = new WindowMenus(*this, targets, m_info, hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
     m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });

@@ -18,7 +18,6 @@ namespace qs::app {
 
 class BranchActions;
 class EnsembleActions;
-class FaultHistory;
 class CaptionController;
 class PresenterMode;
 class ProposalController;
@@ -84,7 +83,6 @@ private:
     Preferences m_preferences;
     Run& m_run;
     LiveStatus& m_live;
-    FaultHistory* m_history;
     LiveCommandSink m_sink;
     const ViewContext m_context;  ///< The context shared by all views. It routes their commands through m_sink.
     PlaybackController* m_playback;

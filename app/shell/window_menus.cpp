@@ -36,14 +36,14 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const LessonState* lesson, bool hasZnodes)
+WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, bool hasZnodes)
     : QObject(&window), m_window(window), m_targets(targets) {
     m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     addPresenterKeys();
     QMenuBar* bar = window.menuBar();
-    addFileMenu(lesson);
-    addEditMenu();
+    addFileMenu(info.lesson.get());
+    addEditMenu(info.challenge);
     QMenu* ensemble = bar->addMenu(tr("E&nsemble"));
     m_runActions.addAction(ensemble->menuAction());
     targets.ensembleActions.addCommandsTo(*ensemble);
@@ -111,14 +111,17 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
                                                        : tr("Could not save %1").arg(problem));
 }
 
-void WindowMenus::addEditMenu() {
+void WindowMenus::addEditMenu(const Challenge& challenge) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&Edit"));
-    m_targets.ensembleActions.addUndoActionsTo(menu);
-    for (QAction* action : menu.actions())
-        m_runActions.addAction(action);
-    connect(&m_targets.panels, &WindowPanels::canUndoMoveChanged, &m_targets.ensembleActions,
-            &EnsembleActions::setCanUndoMove);
-    menu.addSeparator();
+    if (challenge.kind != Challenge::Kind::None) {
+        QAction* undo =
+            menu.addAction(tr("Und&o last move"), QKeySequence::Undo, &m_targets.live, &LiveStatus::undoMoveRequested);
+        undo->setObjectName(u"undoMove"_s);
+        undo->setEnabled(challenge.previousAttempt != nullptr);
+        m_runActions.addAction(undo);
+        connect(&m_targets.panels, &WindowPanels::canUndoMoveChanged, undo, &QAction::setEnabled);
+        menu.addSeparator();
+    }
     m_find = menu.addAction(tr("&Find"), QKeySequence::Find, this, &WindowMenus::find);
     menu.addSeparator();
     QAction* settings =

@@ -44,7 +44,7 @@ public:
     };
 
     /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a workspace is open.
-    WindowMenus(QMainWindow& window, const Targets& targets, const LessonState* lesson, bool hasZnodes);
+    WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, bool hasZnodes);
 
 signals:
     void settingsRequested();
@@ -52,7 +52,7 @@ signals:
 
 private:
     void addFileMenu(const LessonState* lesson);
-    void addEditMenu();
+    void addEditMenu(const Challenge& challenge);
     void addViewMenu();
     void addPanelsTo(QMenu& menu);
     void addHelpMenu();

@@ -6359,42 +6359,6 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>EnsembleActions</name>
     <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>重做(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Und&amp;o last move</source>
-        <translation>撤销上一步(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Undoing %1 will kill at least one server process.</source>
-        <translation>撤销 %1 将终止至少一个服务器进程。</translation>
-    </message>
-    <message>
-        <source>Redoing %1 will kill at least one server process.</source>
-        <translation>重做 %1 将终止至少一个服务器进程。</translation>
-    </message>
-    <message>
-        <source>&amp;Undo: %1</source>
-        <translation>撤销(&amp;U)：%1</translation>
-    </message>
-    <message>
-        <source>&amp;Redo: %1</source>
-        <translation>重做(&amp;R)：%1</translation>
-    </message>
-    <message>
-        <source>Crash servers?</source>
-        <translation>要让服务器崩溃吗？</translation>
-    </message>
-    <message>
-        <source>C&amp;rash</source>
-        <translation>崩溃(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;Propose next value</source>
         <translation>提议下一个值(&amp;P)</translation>
     </message>
@@ -7071,58 +7035,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>not listening</source>
         <translation>未监听</translation>
-    </message>
-</context>
-<context>
-    <name>FaultHistory</name>
-    <message>
-        <source>crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>power off</source>
-        <translation>断电</translation>
-    </message>
-    <message>
-        <source>freeze</source>
-        <translation>冻结</translation>
-    </message>
-    <message>
-        <source>cut</source>
-        <translation>切断</translation>
-    </message>
-    <message>
-        <source>hold</source>
-        <translation>暂扣</translation>
-    </message>
-    <message>
-        <source>delay</source>
-        <translation>延迟</translation>
-    </message>
-    <message>
-        <source>slow down</source>
-        <translation>减速</translation>
-    </message>
-    <message>
-        <source>disk fault</source>
-        <translation>磁盘故障</translation>
-    </message>
-    <message>
-        <source>restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>thaw</source>
-        <translation>解冻</translation>
-    </message>
-    <message>
-        <source>heal</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <extracomment>%1 is the name of the action, %2 is the command</extracomment>
-        <translation>%1 (%2)</translation>
     </message>
 </context>
 <context>
@@ -12565,10 +12477,6 @@ token (czxid) %4</source>
         <translation>单步</translation>
     </message>
     <message>
-        <source>Record your actions (F9). Click again to save them as a scenario that reproduces this run.</source>
-        <translation>录制你的操作（F9）。再次单击可将这些操作保存为场景，用于重现本次运行。</translation>
-    </message>
-    <message>
         <source>The next &amp;proposal</source>
         <translation>下一个提案(&amp;P)</translation>
     </message>
@@ -12645,14 +12553,6 @@ token (czxid) %4</source>
     <message>
         <source>Pause, or run to the next request, message, fsync or response if already paused (F11)</source>
         <translation>暂停；如已暂停，则运行到下一个请求、消息、落盘或响应（F11）</translation>
-    </message>
-    <message>
-        <source>Reco&amp;rd scenario</source>
-        <translation>录制场景(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Save &amp;recorded scenario...</source>
-        <translation>保存录制的场景(&amp;R)...</translation>
     </message>
     <message>
         <source>A new &amp;leader takes over</source>
@@ -18487,6 +18387,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Save or copy a picture, a sequence diagram, an animation or a web page</source>
         <translation>保存或复制图片、时序图、动画或网页</translation>
+    </message>
+    <message>
+        <source>Und&amp;o last move</source>
+        <translation>撤销上一步(&amp;O)</translation>
     </message>
 </context>
 <context>

@@ -59,10 +59,6 @@ public:
 
     /// Emits Backend::runScenarioReady() with the run as a scenario. Does nothing if the backend has stopped.
     virtual void requestRunScenario(const SavedRunExtras& extras) = 0;
-    /// Turns recording on or off. While recording is on, the scenario from requestRunScenario() has a comment that
-    /// marks where the recording starts. The comment precedes the first later command that is not from an external
-    /// client.
-    virtual void setRecording(bool on) = 0;
     /// Adds a caption to the run, like the scenario step `say`.
     virtual void showCaption(const QString& caption) = 0;
 };

@@ -34,8 +34,6 @@ CommandLog::CommandLog(const simulator::SimulatorConfig& config, const Bilingual
                scenario::formatEnsembleLine(config) + "\n") {}
 
 void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
-    const bool isExplicit = !executed.isSettle && executed.source != trace::CommandSource::ExternalClient;
-    if (m_recording && isExplicit && !m_recorded) m_recorded = m_steps.size();
     std::string step = stepTo(executed, m_end.at, m_end.events);
     m_end.at = executed.executionTime;
     m_end.events = executed.handledEventCount;
@@ -57,21 +55,12 @@ void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) 
 void CommandLog::truncate(const Mark& mark) {
     m_steps.truncate(mark.bytes);
     m_end = mark;
-    if (m_recorded >= mark.bytes) m_recorded.reset();
-}
-
-void CommandLog::setRecording(bool on) {
-    m_recording = on;
-    m_recorded.reset();
 }
 
 std::string CommandLog::textWithEnd(const BilingualText& name, const std::string& end) const {
-    std::string out = (name.text.empty() ? "" : "scenario " + scenario::formatQuotedText(name) + "\n") + m_header;
-    const std::size_t begin = out.size();
-    out += m_steps.read();
-    if (m_recorded) out.insert(begin + *m_recorded, "# recording starts here\n");
+    const std::string title = name.text.empty() ? "" : "scenario " + scenario::formatQuotedText(name) + "\n";
     // A scenario must have at least one step.
-    return out + (end.empty() && m_steps.size() == 0 ? "wait 0ms\n" : end);
+    return title + m_header + m_steps.read() + (end.empty() && m_steps.size() == 0 ? "wait 0ms\n" : end);
 }
 
 std::string CommandLog::toScenarioText(const BilingualText& name, const scenario::ExecutedCommand& end) const {

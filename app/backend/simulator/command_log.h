@@ -6,7 +6,6 @@
 #pragma once
 
 #include <QString>
-#include <optional>
 #include <string>
 
 #include "app/backend/simulator/spooled_text.h"
@@ -32,9 +31,6 @@ public:
     const Mark& mark() const { return m_end; }
     /// Removes everything that was added after mark() returned `mark`.
     void truncate(const Mark& mark);
-    /// Turns recording on or off. While recording is on, toScenarioText() inserts a comment that marks where the
-    /// recording starts. The comment precedes the first later command that is not from an external client.
-    void setRecording(bool on);
 
     /// Returns the run as a scenario called `name`, which may be empty. The scenario runs up to the position of `end`;
     /// the command in `end` is ignored.
@@ -49,10 +45,6 @@ private:
     std::string m_header;  ///< the scenario's `question` and `ensemble` lines
     SpooledText m_steps;
     Mark m_end;
-    bool m_recording = false;
-    /// Offset in m_steps of the comment that marks the start of the recording, or nullopt if no command has been
-    /// recorded yet.
-    std::optional<std::size_t> m_recorded;
 };
 
 }  // namespace qs::app

@@ -245,10 +245,6 @@ void SimulatorBackend::requestRunScenario(const SavedRunExtras& extras) {
     });
 }
 
-void SimulatorBackend::setRecording(bool on) {
-    guarded([&] { m_run->commandLog().setRecording(on); });
-}
-
 void SimulatorBackend::showCaption(const QString& sentence) {
     if (replaying() || sentence.isEmpty()) return;
     guarded([&] {

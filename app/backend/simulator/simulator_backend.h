@@ -73,7 +73,6 @@ public:
     void performTask() override;
 
     void requestRunScenario(const SavedRunExtras& extras) override;
-    void setRecording(bool on) override;
     void showCaption(const QString& sentence) override;
 
     void setTraceStore(TraceStore& store) override { m_checkpoints.emplace(store); }

@@ -67,7 +67,6 @@ SimulatorRun::SimulatorRun(const scenario::Scenario& scenario, const Cursor& end
       m_lastSeq(start.state.lastSeq),
       m_scenarioEndTime(end.time) {
     m_log.truncate(start.log);
-    m_log.setRecording(false);
     m_runner->setCancelPredicate(isInterruptionRequested);
     checkScenarioEnd();
 }

@@ -23,10 +23,6 @@ void LiveStatus::setTracingReads(bool on) {
     emit readTracingChanged();
 }
 
-void LiveStatus::setRecording(bool on) {
-    if (std::exchange(m_recording, on) != on) emit playbackChanged();
-}
-
 void LiveStatus::setExternalClientWaiting(bool waiting) {
     if (std::exchange(m_isExternalClientWaiting, waiting) != waiting) emit playbackChanged();
 }

@@ -46,7 +46,6 @@ public:
     const SpeedSettings& speedSetting() const { return m_speedSetting; }
     const SpeedStatus& speed() const { return m_speed; }
     const Capabilities& capabilities() const { return m_capabilities; }
-    bool isRecording() const { return m_recording; }
     /// Returns whether a local cluster currently traces the reads that set no watch.
     bool isTracingReads() const { return m_isTracingReads; }
     /// Returns whether an external client is waiting for a response because the simulation is slowed down.
@@ -73,7 +72,6 @@ public:
     void setSpeedSetting(const SpeedSettings& speedSetting);
     void setSpeed(const SpeedStatus& speed);
     void setCapabilities(const Capabilities& capabilities);
-    void setRecording(bool on);
     void setTracingReads(bool on);
     void setExternalClientWaiting(bool waiting);
     void setDisplayTime(VirtualTime displayTime);
@@ -90,7 +88,7 @@ public:
     void reportCommandResult(const QString& command, bool ok, const QString& text);
 
 signals:
-    void playbackChanged();  ///< The speed, capabilities, recording state or isExternalClientWaiting() changed.
+    void playbackChanged();  ///< The speed, capabilities or isExternalClientWaiting() changed.
     void displayTimeChanged();
     void connectionsChanged();  ///< endpoints() or externalClients() changed.
     void replicaUsageChanged();
@@ -126,7 +124,6 @@ private:
     SpeedSettings m_speedSetting;
     SpeedStatus m_speed;
     Capabilities m_capabilities = SimulatorCapabilities;
-    bool m_recording = false;
     bool m_isTracingReads = false;
     bool m_isExternalClientWaiting = false;
     VirtualTime m_displayTime;

@@ -30,8 +30,7 @@ public:
     /// Returns a user-visible explanation of why the command is unavailable, or an empty string if it is available. For
     /// example, the backend may not support it, or the user may be viewing history.
     virtual QString disabledReason(const command::Command&) const { return {}; }
-    /// Submits the commands of one user action. A sink that supports undo (app/views/faults/fault_history.h) undoes
-    /// them together.
+    /// Submits the commands of one user action.
     virtual void submitAll(const std::vector<command::Command>& commands) {
         for (const command::Command& each : commands)
             submit(each);

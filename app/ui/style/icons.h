@@ -26,7 +26,6 @@ enum class Icon {
     StepMessage,
     StepEvent,
     RunUntil,
-    Record,
     Back,
     Forward,
     Cause,

@@ -2,7 +2,6 @@
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
 #include "app/views/faults/active_fault_list.h"
-#include "app/views/faults/fault_state_tracker.h"
 #include "app/views/faults/network_shapes.h"
 #include "app/views/messages/inbox.h"
 

@@ -58,7 +58,6 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
       m_pause(new PauseAction(this)),
       m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this)),
       m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
-      m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd scenario"), this)),
       m_untilMenu(new QMenu(tr("Run &until"), &window)),
       m_speedMenu(new QMenu(tr("Sp&eed"), &window)) {
     m_pause->setObjectName(u"transportPause"_s);
@@ -70,11 +69,6 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
     m_stepMessage->setShortcut(Qt::Key_F11);
     m_stepMessage->setToolTip(
         tr("Pause, or run to the next request, message, fsync or response if already paused (F11)"));
-    m_record->setObjectName(u"transportRecord"_s);
-    m_record->setCheckable(true);
-    m_record->setShortcut(Qt::Key_F9);
-    m_record->setToolTip(
-        tr("Record your actions (F9). Click again to save them as a scenario that reproduces this run."));
     m_latestCaptionSeq = latestCaptionSeq();
     makeUntilMenu();
     makeSpeedMenu();
@@ -86,10 +80,6 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
         emit stepEventRequested();
     });
     connect(m_stepMessage, &QAction::triggered, this, &PlaybackController::step);
-    connect(m_record, &QAction::triggered, this, [this](bool on) {
-        m_live.setRecording(on);
-        emit recordingRequested(on);
-    });
     connect(&m_live, &LiveStatus::playbackChanged, this, &PlaybackController::refresh);
     connect(&m_live, &LiveStatus::ensembleFailed, this, &PlaybackController::refresh);
     connect(&m_live, &LiveStatus::manualDeliveryRequested, this, &PlaybackController::setManualDelivery);
@@ -375,10 +365,8 @@ void PlaybackController::refreshPause() {
 void PlaybackController::refresh() {
     const bool runs = canControlTime() && m_live.failureReason().isEmpty();
     refreshPause();
-    m_record->setChecked(m_live.isRecording());
-    m_record->setText(m_live.isRecording() ? tr("Save &recorded scenario...") : tr("Reco&rd scenario"));
     for (QAction* action :
-         {pauseAction(), m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_speedMenu->menuAction()})
+         {pauseAction(), m_stepEvent, m_stepMessage, m_untilMenu->menuAction(), m_speedMenu->menuAction()})
         action->setEnabled(runs);
     for (QMenu* menu : {m_untilMenu, m_speedMenu})
         for (QAction* action : menu->actions())

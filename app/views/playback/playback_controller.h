@@ -29,7 +29,6 @@ public:
     QAction* pauseAction() const { return m_pause; }
     /// Returns the action that pauses the run, or advances to the next message if the run is already paused.
     QAction* stepAction() const { return m_stepMessage; }
-    QAction* recordAction() const { return m_record; }
     /// Returns the actions for the Ensemble menu: pause or resume, both step actions, run until and speed.
     QList<QAction*> actions() const;
     QMenu* speedMenu() const { return m_speedMenu; }
@@ -74,9 +73,6 @@ signals:
     void runUntilRequested(const qs::app::StopCondition& goal);
     /// Emitted by handleGoalReached() when the run has paused at its goal.
     void goalReached();
-    /// Emitted to start recording the user's commands (`on` is true), or to stop and save the recording (`on` is
-    /// false).
-    void recordingRequested(bool on);
 
 private:
     void makeUntilMenu();
@@ -104,7 +100,6 @@ private:
     PauseAction* m_pause;
     QAction* m_stepEvent;
     QAction* m_stepMessage;
-    QAction* m_record;
     QMenu* m_untilMenu;
     QMenu* m_speedMenu;
     QAction* m_realTime = nullptr;

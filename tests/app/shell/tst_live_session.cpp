@@ -169,7 +169,7 @@ private slots:
         press(u"largeDeliver"_s);
         QTRY_VERIFY(kinds() != afterDeliver && flights() == 3);
         for (const auto& before : {afterDeliver, afterPropose}) {
-            auto* back = session->window().findChild<QAction*>(u"undoFault"_s);
+            auto* back = session->window().findChild<QAction*>(u"undoMove"_s);
             QTRY_VERIFY(back->isEnabled());
             back->trigger();
             QTRY_VERIFY(requested);

@@ -677,62 +677,6 @@ private slots:
         QVERIFY(panels.panel(u"faults"_s)->isVisible());
     }
 
-    void shortcutTogglesRecording() {
-        QSignalSpy asked(&m_window->playbackController(), &PlaybackController::recordingRequested);
-        trigger(u"F9"_s);
-        trigger(u"F9"_s);
-        QCOMPARE(asked.count(), 2);
-        QCOMPARE(asked.at(0).at(0).toBool(), true);
-        QCOMPARE(asked.at(1).at(0).toBool(), false);
-        m_live->setRecording(true);
-        build();  // simulates a language change
-        QVERIFY(m_window->playbackController().recordAction()->isChecked());
-    }
-
-    void undoRevertsInjectedFault() {
-        QAction* undo = entryOf(u"Ctrl+Z"_s);
-        QVERIFY(undo && !undo->isEnabled());
-        const QTemporaryDir folder;
-        const QString file = folder.filePath(u"kill.scenario"_s);
-        QVERIFY(!writeScenario(file, u"by user\nat 2s kill leader\nwait 1ms\n"_s));
-        const auto played = playScenario(file, VirtualTime::ofMs(2500));
-        QVERIFY(played.ok());
-        m_window.reset();
-        m_run = std::make_unique<Run>(played->settings);
-        build();
-        m_window->appendBatch(played->batch);
-        undo = entryOf(u"Ctrl+Z"_s);
-        QVERIFY(undo->isEnabled());
-        QVERIFY2(undo->text().contains(u"kill leader"_s), qPrintable(undo->text()));
-        undo->trigger();
-        QCOMPARE(m_sink.commands.size(), std::size_t{1});
-        QVERIFY(m_sink.commands.front().starts_with("restart "));
-        QVERIFY(!undo->isEnabled());
-    }
-
-    void undoConfirmsBeforeKillingServer() {
-        const QTemporaryDir folder;
-        const QString file = folder.filePath(u"heal.scenario"_s);
-        QVERIFY(!writeScenario(file, u"by user\nat 2s kill 1\nat 2100ms restart 1\nwait 1ms\n"_s));
-        const auto played = playScenario(file, VirtualTime::ofMs(2500));
-        QVERIFY(played.ok());
-        m_window.reset();
-        m_run = std::make_unique<Run>(played->settings);
-        WindowInfo servers;
-        servers.clusterName = u"dev"_s;
-        servers.capabilities = capabilitiesOf(LocalBackendOptions{});
-        build(servers);
-        m_window->appendBatch(played->batch);
-        entryOf(u"Ctrl+Z"_s)->trigger();
-        QVERIFY(m_sink.commands.empty());
-        const auto* question = m_window->findChild<QMessageBox*>(u"crashAgain"_s);
-        for (QAbstractButton* button : question->buttons())
-            if (question->buttonRole(button) == QMessageBox::DestructiveRole) button->click();
-        QCOMPARE(m_sink.commands, std::vector<std::string>{"kill 1"});
-        entryOf(u"Ctrl+Z"_s)->trigger();  // a restart needs no confirmation
-        QCOMPARE(m_sink.commands.back(), std::string("restart 1"));
-    }
-
     void viewsHistoryAndReturnsToLive() {
         auto* goToLive = m_window->findChild<QAbstractButton*>(u"sentencePresent"_s);
         QVERIFY(!goToLive->isVisible());
@@ -860,7 +804,7 @@ private slots:
             ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
-        for (const QString& keys : {u"Space"_s, u"F10"_s, u"F11"_s, u"F7"_s, u"F9"_s, u"Ctrl+Up"_s})
+        for (const QString& keys : {u"Space"_s, u"F10"_s, u"F11"_s, u"F7"_s, u"Ctrl+Up"_s})
             QVERIFY2(!entryOf(keys)->isEnabled(), qPrintable(keys));
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());

@@ -240,11 +240,11 @@ private:
     }
 
     void typeKey(QWidget& widget) {
-        constexpr Qt::Key Keys[] = {Qt::Key_Left,  Qt::Key_Right, Qt::Key_Up,     Qt::Key_Down, Qt::Key_Return,
-                                    Qt::Key_Space, Qt::Key_Tab,   Qt::Key_Escape, Qt::Key_Home, Qt::Key_End,
-                                    Qt::Key_K,     Qt::Key_H,     Qt::Key_X,      Qt::Key_F,    Qt::Key_Delete,
-                                    Qt::Key_Plus,  Qt::Key_Minus, Qt::Key_S,      Qt::Key_Z,    Qt::Key_F10,
-                                    Qt::Key_F6,    Qt::Key_F7,    Qt::Key_F9,     Qt::Key_F11,  Qt::Key_PageUp};
+        constexpr Qt::Key Keys[] = {Qt::Key_Left,  Qt::Key_Right, Qt::Key_Up,     Qt::Key_Down,  Qt::Key_Return,
+                                    Qt::Key_Space, Qt::Key_Tab,   Qt::Key_Escape, Qt::Key_Home,  Qt::Key_End,
+                                    Qt::Key_K,     Qt::Key_H,     Qt::Key_X,      Qt::Key_F,     Qt::Key_Delete,
+                                    Qt::Key_Plus,  Qt::Key_Minus, Qt::Key_S,      Qt::Key_Z,     Qt::Key_F10,
+                                    Qt::Key_F6,    Qt::Key_F7,    Qt::Key_F11,    Qt::Key_PageUp};
         const Qt::Key key = Keys[m_rng.uniformBelow(std::size(Keys))];
         QTest::keyClick(&widget, key, pickModifiers());
     }

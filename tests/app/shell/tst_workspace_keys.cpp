@@ -56,9 +56,8 @@ public:
     /// Returns the state that menu shortcuts can change.
     auto state() {
         const SpeedSettings& speed = m_live.speedSetting();
-        return std::tuple(m_commands, speed.paused, speed.factor, speed.autoSlowMotion, m_live.isRecording(),
-                          m_run.index.isLive(), m_run.viewState.isSequenceDiagramShown(),
-                          window.frame().panelColumn().openPanels());
+        return std::tuple(m_commands, speed.paused, speed.factor, speed.autoSlowMotion, m_run.index.isLive(),
+                          m_run.viewState.isSequenceDiagramShown(), window.frame().panelColumn().openPanels());
     }
 
 private:
@@ -107,7 +106,7 @@ private slots:
     /// effect.
     void shortcutsAffectOnlyVisibleRun_data() {
         QTest::addColumn<QString>("keys");
-        for (const char* keys : {"Space", "F6", "F9", "F10", "F11", "Ctrl+T", "Ctrl+Up", "Ctrl+Shift+W", "Ctrl+Shift+L",
+        for (const char* keys : {"Space", "F6", "F10", "F11", "Ctrl+T", "Ctrl+Up", "Ctrl+Shift+W", "Ctrl+Shift+L",
                                  "Ctrl+Shift+R", "Ctrl+Shift+H", "Alt+Left"})
             QTest::newRow(keys) << QString::fromLatin1(keys);
     }

@@ -217,10 +217,9 @@ void CommandConsole::flushLog() {
 
 bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride && m_line->text().isEmpty()) {
-        // When the input is empty, leave the undo and redo shortcuts to the main window, where they undo and redo
-        // faults.
+        // When the input is empty, leave the undo shortcut to the main window, where it undoes a move in a challenge.
         const auto* key = static_cast<QKeyEvent*>(event);
-        return key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo);
+        return key->matches(QKeySequence::Undo);
     }
     if (event->type() == QEvent::KeyPress && !m_completer->popup()->isVisible()) {
         if (handleKey(static_cast<QKeyEvent*>(event)->key())) return true;

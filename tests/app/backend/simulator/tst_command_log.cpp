@@ -126,10 +126,8 @@ private slots:
     void omitsRejectedCommand() {
         LiveRun live{SimulatorRun(testConfig())};
         live.pass(3000);
-        live.run.commandLog().setRecording(true);
         QVERIFY(!live.run.execute(command::parse("thaw 1").value(), trace::CommandSource::User, false));
         QVERIFY(live.text().find("thaw") == std::string::npos);
-        QVERIFY(live.text().find("recording") == std::string::npos);
         verifyReplay(live);
     }
 
@@ -207,18 +205,6 @@ private slots:
                  narrations[0].message.text.c_str());
         QVERIFY(live.run.simulator().isAlive(NodeId{2}));
         QCOMPARE(live.run.simulator().now().ms(), 10'000);
-    }
-
-    void marksStartOfRecording() {
-        LiveRun live{SimulatorRun(testConfig())};
-        live.pass(2000);
-        live.executeAsUser("freeze 1");
-        live.pass(2000);
-        live.run.commandLog().setRecording(true);
-        live.executeAsUser("thaw 1");
-        QVERIFY(live.text().find("freeze 1\n# recording starts here\nat 4s\nthaw 1\n") != std::string::npos);
-        live.run.commandLog().setRecording(false);
-        QVERIFY(live.text().find("recording") == std::string::npos);
     }
 
     /// The question and the narration are saved in both languages, even if the run is saved a second time.

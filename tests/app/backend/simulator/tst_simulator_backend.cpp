@@ -651,7 +651,6 @@ private slots:
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
         live.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
-        live.handle.call(&RunRecorder::setRecording, true);
         live.executeAsUser("hold all<->all");
         live.handle.call(&TimeControl::stepEvent);
         live.executeAsUser("hold timers all");
@@ -661,7 +660,6 @@ private slots:
         live.handle.stop();
         QCoreApplication::sendPostedEvents();
         QCOMPARE(live.runs.size(), 1);
-        QVERIFY(live.runs[0].contains(QStringLiteral("# recording starts here")));
 
         const auto saved = scenario::parse(live.runs[0].toStdString(), "saved");
         QVERIFY2(saved.ok(), saved.ok() ? "" : saved.error().message().c_str());

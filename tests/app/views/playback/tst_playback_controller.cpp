@@ -64,7 +64,7 @@ private slots:
         b.live.setSpeed({1.0, {}, 120, 1.0});
         QCOMPARE(b.speed->text(), u"real time"_s);
         QVERIFY2(b.speed->toolTip().contains(u"120 events/s"_s), qPrintable(b.speed->toolTip()));
-        for (QAction* action : b.playback.actions() + QList<QAction*>{b.playback.recordAction()})
+        for (QAction* action : b.playback.actions())
             QVERIFY2(!action->isEnabled(), qPrintable(action->text()));
         QVERIFY(b.pause->isVisible() && !b.pause->isEnabled() && !b.step->isEnabled());
         QCOMPARE(b.pause->geometry(), place);
@@ -441,17 +441,6 @@ private slots:
         QVERIFY(goal.kind == StopCondition::Kind::Committed);
         QVERIFY(goal.zxid == Zxid::of(Epoch{2}, 7));
         QVERIFY(goal.runAtFullSpeed);
-    }
-
-    void startsAndSavesRecording() {
-        Fixture b;
-        QSignalSpy asked(&b.playback, &PlaybackController::recordingRequested);
-        b.playback.recordAction()->trigger();
-        QVERIFY(b.live.isRecording());
-        b.playback.recordAction()->trigger();
-        QCOMPARE(asked.size(), 2);
-        QVERIFY(asked.first().first().toBool());
-        QVERIFY(!asked.last().first().toBool());
     }
 
     /// The speed appears only on the speed button, with the details in its tooltip.
