@@ -69,7 +69,7 @@ qs_module(remote USES engine/base engine/zookeeper/tree engine/trace/command eng
           backend/remote model/znodes)
 
 set(precompiled qt_widgets)
-qs_module(views/common USES engine/trace/* ui/style model/*)
+qs_module(views/common USES engine/base engine/trace/* ui/style model/*)
 qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
 qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*
           LINKS PkgConfig::libdeflate)
@@ -79,12 +79,12 @@ qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/
           views/znodes/actions)
 qs_module(views/clients USES common ui/widgets model/* views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
-qs_module(views/faults USES engine/base ui/* model/* views/messages)
+qs_module(views/faults USES engine/base ui/* model/* views/common views/messages)
 qs_module(views/playback USES engine/base engine/trace/command common ui/* model/* views/common)
 qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
 qs_module(views/history/sequence USES engine/trace/record common ui/* model/* views/common)
-qs_module(views/history/timeline USES engine/trace/record engine/trace/command ui/* model/*)
+qs_module(views/history/timeline USES engine/trace/record engine/trace/command ui/* model/* views/common)
 qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
 qs_module(views/run/pane USES ui/* model/* views/topology views/playback views/history/sequence views/history/txn_log)

@@ -97,7 +97,7 @@ qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/recor
 qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)
 qs_module(simulation/model_check USES base zookeeper/tree trace/record protocols/zab protocols/paxos server/storage
           simulation/scenario)
-qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/record trace/stream invariants
+qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
 qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/recording trace_reader trace/text
           invariants simulation/scenario simulation/compare simulation/model_check simulation/fuzz

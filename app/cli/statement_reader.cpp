@@ -33,18 +33,19 @@ bool isReaderCommand(const QByteArray& line) {
 }  // namespace
 
 QString commandHelp() {
-    return QStringLiteral(
-        "kill NODES, stop NODES, restart NODES, add-server [observer], remove-server NODE, "
-        "freeze NODES, thaw NODES, poweroff NODES, slow NODES TIME|ok, skew NODES TIME, "
-        "drift NODES N, cut LINK, heal LINK, heal all, hold [KIND] LINK, release [KIND] LINK, release all, "
-        "deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, hold timers NODES, release timers NODES, "
-        "delay LINK TIME|ok, clog LINK TIME, reset LINK, drop client NAME, drop response client NAME, cut client NAME "
-        "[at NODES], "
-        "heal client NAME, delay client NAME TIME|ok, expire client NAME, "
-        "disk NODES full|failing|slow N|hold|sync|crash N|poweroff N|lying|wipe|rot|ok, fire TIMER NODES, "
-        "client NAME at NODES, client NAME: REQUEST, status, help. "
-        "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, majority, "
-        "all, or a comma-separated list of these. LINK is SET->SET or SET<->SET");
+    QString faults;
+    for (const std::string& usage : command::faultUsages())
+        faults += QString::fromStdString(usage) + u", "_s;
+    return u"kill NODES, stop NODES, restart NODES, poweroff NODES, add-server [observer], remove-server NODE, "_s +
+           faults +
+           QStringLiteral(
+               "heal all, release all, deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, reset LINK, "
+               "drop client NAME, drop response client NAME, expire client NAME, "
+               "disk NODES sync|crash N|poweroff N|wipe|rot, fire TIMER NODES, "
+               "client NAME at NODES, client NAME: REQUEST, status, help. "
+               "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, "
+               "majority, "
+               "all, or a comma-separated list of these. LINK is SET->SET or SET<->SET");
 }
 
 StatementReader::StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher)

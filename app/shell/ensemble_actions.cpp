@@ -44,7 +44,7 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
             m_faultTrigger, &FaultTrigger::holdBestCandidateVotes);
         for (QAction* action : {atAck, votes})
             action->setVisible(m_info.capabilities.hasTimeControl);
-        addCommand(tr("F&reeze leader"), {}, command::Freeze{{NodeSelector::leader()}});
+        addCommand(tr("F&reeze leader"), {}, command::inject(FaultKind::Frozen, {NodeSelector::leader()}));
     }
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
                command::Restart{{NodeSelector::all()}});
@@ -79,8 +79,8 @@ void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {
         {Qt::Key_Right, tr("Pause, then step to the next message"), [this] { m_playback.step(); }},
         {Qt::Key_W, tr("Write the next value"), m_writeNext},
         {Qt::Key_K, tr("Crash the leader"), submit(command::Kill{{NodeSelector::leader()}})},
-        {Qt::Key_F, tr("Freeze the leader"), submit(command::Freeze{{NodeSelector::leader()}})},
-        {Qt::Key_T, tr("Thaw all nodes"), submit(command::Thaw{{NodeSelector::all()}})},
+        {Qt::Key_F, tr("Freeze the leader"), submit(command::inject(FaultKind::Frozen, {NodeSelector::leader()}))},
+        {Qt::Key_T, tr("Thaw all nodes"), submit(command::clear(FaultKind::Frozen, {NodeSelector::all()}))},
         {Qt::Key_R, tr("Restart all crashed nodes"), submit(command::Restart{{NodeSelector::all()}})},
         {Qt::Key_H, tr("Heal all links"), submit(command::HealAll{})},
         {Qt::Key_L, tr("Crash the leader at its next ACK"), [this] { m_faultTrigger->killLeaderAtNextAck(); }},

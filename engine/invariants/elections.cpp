@@ -5,6 +5,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
+#include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/membership_tracker.h"
 
 namespace qs::invariants {
@@ -39,8 +40,10 @@ public:
             onVote(r, node, *vote, tables);
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             onRole(r, node, *role);
-        } else {
-            trackFaults(r, node);
+        } else if (trace::as<trace::FaultChanged>(r) || trace::as<trace::NodeKilled>(r)) {
+            m_faults.apply(r, tables);
+            if (trace::as<trace::NodeKilled>(r)) node = {};
+            if (!isTimely(r.node)) node.leaderDeadline = VirtualTime::never();
         }
     }
 
@@ -63,11 +66,6 @@ private:
         bool hasVoted = false;  ///< the node has voted in this election
         /// Deadline for the elected node to start leading, or never() if there is none.
         VirtualTime leaderDeadline = VirtualTime::never();
-        bool frozen = false;
-        bool slow = false;
-        bool wrongClock = false;
-        bool timersHeld = false;
-        bool isTimely() const { return !frozen && !slow && !wrongClock && !timersHeld; }
     };
 
     static ReceivedVote toReceivedVote(const trace::SentVote& v) { return {v.voteFor, v.epoch, v.round, v.senderRole}; }
@@ -119,8 +117,8 @@ private:
         } else if (e.role == Role::Leading && e.phase == Phase::Discovery) {
             onWon(r, node);
         } else if (follows && e.phase == Phase::Discovery) {
-            recordEvaluation(node.isTimely());
-            if (node.isTimely()) node.leaderDeadline = r.at + m_limits.initTimeout();
+            recordEvaluation(isTimely(r.node));
+            if (isTimely(r.node)) node.leaderDeadline = r.at + m_limits.initTimeout();
         }
     }
 
@@ -157,26 +155,13 @@ private:
         reportViolation(r, makeText<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
     }
 
-    /// Tracks the faults that exempt a node from initLimit: a freeze, a slowdown, clock drift and suspended timers. A
-    /// crash clears the node's votes and ends a freeze, but does not clear the other faults.
-    void trackFaults(const trace::Record& r, Node& node) {
-        if (trace::as<trace::NodeFrozen>(r)) node.frozen = true;
-        if (trace::as<trace::NodeThawed>(r)) node.frozen = false;
-        if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) node.slow = slowed->cost.us > 0;
-        if (const auto* clock = trace::as<trace::ClockChanged>(r)) node.wrongClock = clock->perMille != 1000;
-        if (const auto* held = trace::as<trace::TimersHeld>(r)) node.timersHeld = held->on;
-        if (!node.isTimely()) node.leaderDeadline = VirtualTime::never();
-        if (!trace::as<trace::NodeKilled>(r)) return;
-        Node next;
-        next.slow = node.slow;
-        next.wrongClock = node.wrongClock;
-        next.timersHeld = node.timersHeld;
-        node = next;
-    }
+    /// Returns false if a fault exempts the node from initLimit.
+    bool isTimely(NodeId node) const { return m_faults.impactOn(node) < FaultImpact::Mistimes; }
 
     trace::MembershipTracker m_membership;
     TimeLimits m_limits;
     std::map<NodeId, Node> m_nodes;
+    trace::ActiveFaults m_faults;
     std::map<std::uint64_t, ReceivedVote> m_inFlight;  ///< keyed by the sequence number of the MessageSent record
 };
 

@@ -2,11 +2,8 @@
 // records. The liveness checker considers only this core. Source: verification.md Z-23.
 #pragma once
 
-#include <map>
-#include <set>
-
+#include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/membership_tracker.h"
-#include "engine/trace/record/tables.h"
 
 namespace qs::invariants {
 
@@ -25,34 +22,17 @@ public:
     /// its nodes use. They are healthy, reach each other without delay, and receive no messages from any other node.
     NodeSet nodes() const;
     /// Returns true if the node runs at full speed with a working disk, clock and timers.
-    bool isHealthy(NodeId node) const { return of(node).isHealthy(); }
+    bool isHealthy(NodeId node) const { return m_alive.contains(node) && m_faults.impactOn(node) == FaultImpact::None; }
 
 private:
-    struct Node {
-        bool alive = false;
-        bool frozen = false;
-        bool badDisk = false;
-        bool slow = false;
-        bool wrongClock = false;
-        bool timersHeld = false;
-        bool isHealthy() const { return alive && !frozen && !badDisk && !slow && !wrongClock && !timersHeld; }
-        bool isSilent() const { return !alive || frozen; }
-    };
-    using Link = std::pair<NodeId, NodeId>;
-
     bool onCommand(const trace::CommandIssued& command, const trace::Tables& tables);
-    bool onNode(const trace::Record& record);
-    bool onLink(const trace::Record& record);
     bool isLinkHealthy(NodeId a, NodeId b) const;
     NodeSet reachableFrom(NodeId node) const;
     bool isClosed(NodeSet core) const;
-    const Node& of(NodeId node) const;
 
     trace::MembershipTracker m_membership;
-    std::map<NodeId, Node> m_nodes;
-    std::set<Link> m_cut;
-    std::set<Link> m_delayed;
-    std::map<Link, int> m_holds;
+    NodeSet m_alive;
+    trace::ActiveFaults m_faults;
     VirtualTime m_quietSince;
 };
 

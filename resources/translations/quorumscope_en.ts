@@ -27,13 +27,6 @@
             <numerusform>%1 (%n more links cut)</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Disk syncs on node %1 are %n× slower</source>
-        <translation>
-            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
-            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>BackendButton</name>

@@ -269,60 +269,6 @@
         </translation>
     </message>
     <message>
-        <source>Disk on node %1 is full: the next write crashes the node</source>
-        <translation>节点 %1 的磁盘已满：节点将在下次写盘时崩溃</translation>
-    </message>
-    <message>
-        <source>The next disk sync on node %1 will fail</source>
-        <translation>节点 %1 的下一次刷盘将失败</translation>
-    </message>
-    <message>
-        <source>Disk on node %1 reports success without syncing</source>
-        <translation>节点 %1 的磁盘报告刷盘成功，但数据实际未落盘</translation>
-    </message>
-    <message numerus="yes">
-        <source>Disk syncs on node %1 are %n× slower</source>
-        <translation>
-            <numerusform>节点 %1 的刷盘耗时为正常的 %n 倍</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Disk syncs on node %1 are held until released</source>
-        <translation>节点 %1 的刷盘已被暂扣，需手动放行</translation>
-    </message>
-    <message>
-        <source>Node %1 is out of file descriptors and will crash on open()</source>
-        <translation>节点 %1 的文件描述符已耗尽：打开文件时将崩溃</translation>
-    </message>
-    <message>
-        <source>Disk on node %1 returns short (partial) writes</source>
-        <translation>节点 %1 的磁盘出现短写：每次只写入部分数据</translation>
-    </message>
-    <message>
-        <source>Disk on node %1 is healthy</source>
-        <translation>节点 %1 的磁盘正常</translation>
-    </message>
-    <message>
-        <source>All traffic</source>
-        <translation>全部消息</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 is held</source>
-        <translation>从 %2 发往 %3 的 %1 已被暂扣</translation>
-    </message>
-    <message>
-        <source>Messages from %1 to %2 are delayed by %3</source>
-        <translation>从 %1 到 %2 的消息延迟 %3</translation>
-    </message>
-    <message>
-        <source>Messages from %1 to %2 are delayed by %3 on average (exponential)</source>
-        <translation>从 %1 到 %2 的消息平均延迟 %3（指数分布）</translation>
-    </message>
-    <message>
-        <source>Messages from %1 to %2 are delayed by %3 on average (long tail)</source>
-        <translation>从 %1 到 %2 的消息平均延迟 %3（长尾分布）</translation>
-    </message>
-    <message>
         <source>Partition %1</source>
         <translation>网络分区 %1</translation>
     </message>
@@ -339,42 +285,6 @@
         <translation>清除</translation>
     </message>
     <message>
-        <source>Link from %1 to %2 is stalled: %3 left</source>
-        <translation>从 %1 到 %2 的链路阻塞：剩余 %3</translation>
-    </message>
-    <message>
-        <source>Timers on node %1 are held</source>
-        <translation>节点 %1 的定时器已暂停</translation>
-    </message>
-    <message>
-        <source>Node %1 takes %2 per event</source>
-        <translation>节点 %1 处理每个事件耗时 %2</translation>
-    </message>
-    <message>
-        <source>Wall clock on node %1 is %2 ahead</source>
-        <translation>节点 %1 的系统时钟快 %2</translation>
-    </message>
-    <message>
-        <source>Wall clock on node %1 is %2 behind</source>
-        <translation>节点 %1 的系统时钟慢 %2</translation>
-    </message>
-    <message>
-        <source>Reset</source>
-        <translation>校准</translation>
-    </message>
-    <message>
-        <source>Clocks on node %1 run at %2% of normal speed</source>
-        <translation>节点 %1 的时钟速率为正常值的 %2%</translation>
-    </message>
-    <message>
-        <source>Client %1 is cut off from %2</source>
-        <translation>客户端 %1 与%2 之间的链路已切断</translation>
-    </message>
-    <message>
-        <source>Messages to and from client %1 are delayed by %2</source>
-        <translation>客户端 %1 收发的消息延迟 %2</translation>
-    </message>
-    <message>
         <source>Node %1 crashed</source>
         <translation>节点 %1 已崩溃</translation>
     </message>
@@ -383,20 +293,12 @@
         <translation>重启</translation>
     </message>
     <message>
-        <source>Node %1 is frozen</source>
-        <translation>节点 %1 已冻结</translation>
-    </message>
-    <message>
         <source>Thaw</source>
         <translation>解冻</translation>
     </message>
     <message>
         <source>Client %1 is frozen</source>
         <translation>客户端 %1 已冻结</translation>
-    </message>
-    <message>
-        <source>Repair</source>
-        <translation>修复</translation>
     </message>
     <message>
         <source>Manual delivery: all messages and timers are held</source>
@@ -1203,22 +1105,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>该节点须先与 Leader 完成同步，才能接受写入。</translation>
     </message>
     <message>
-        <source>Node %1 is frozen</source>
-        <translation>节点 %1 已冻结</translation>
-    </message>
-    <message>
-        <source>Its process is paused and does not respond.</source>
-        <translation>进程已暂停，不再响应其他节点。</translation>
-    </message>
-    <message>
-        <source>Node %1 resumed</source>
-        <translation>节点 %1 已恢复运行</translation>
-    </message>
-    <message>
-        <source>Its state may be out of date, so it can serve stale reads.</source>
-        <translation>该节点的状态可能已过时，客户端可能读到旧数据。</translation>
-    </message>
-    <message>
         <source>Messages are held</source>
         <translation>消息被暂扣</translation>
     </message>
@@ -1293,56 +1179,12 @@ The current branch is kept, with everything that the clients have done.</source>
         </translation>
     </message>
     <message>
-        <source>A link is slow</source>
-        <translation>链路变慢</translation>
-    </message>
-    <message>
-        <source>Messages on %1 are delayed.</source>
-        <translation>%1 上的消息被延迟。</translation>
-    </message>
-    <message>
         <source>Replicas still converge, but reads can be stale for longer.</source>
         <translation>副本仍会收敛，但读到旧数据的时间可能更长。</translation>
     </message>
     <message>
-        <source>Delays can cause timeouts, but never break agreement or ordering.</source>
-        <translation>延迟可能导致超时，但不会破坏共识，也不会打乱消息顺序。</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s timers are paused</source>
-        <translation>节点 %1 的定时器已暂停</translation>
-    </message>
-    <message>
-        <source>Timers fire only on command.</source>
-        <translation>定时器只能通过命令触发。</translation>
-    </message>
-    <message>
         <source>Meanwhile, it does not retransmit or run anti-entropy.</source>
         <translation>在此期间，该节点不会重传消息，也不会执行反熵同步。</translation>
-    </message>
-    <message>
-        <source>Safety does not depend on timers, but elections and session expiry may stall.</source>
-        <translation>安全性不依赖定时器，但选举和会话超时检测可能停滞。</translation>
-    </message>
-    <message>
-        <source>Node %1 is slow</source>
-        <translation>节点 %1 变慢</translation>
-    </message>
-    <message>
-        <source>It takes longer to process each event.</source>
-        <translation>该节点处理每个事件的耗时增加。</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s clock is skewed</source>
-        <translation>节点 %1 的时钟发生偏移</translation>
-    </message>
-    <message>
-        <source>Skew affects its sessions, TTLs and timeouts.</source>
-        <translation>时钟偏移会影响该节点上的会话、TTL 和超时。</translation>
-    </message>
-    <message>
-        <source>Agreement and ordering do not depend on clocks.</source>
-        <translation>共识和顺序均不依赖时钟。</translation>
     </message>
     <message>
         <source>Its writes get skewed timestamps.</source>
@@ -1381,46 +1223,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>%1 上仍有其他故障在阻塞或延迟消息。</translation>
     </message>
     <message>
-        <source>Link delay removed</source>
-        <translation>链路延迟已清除</translation>
-    </message>
-    <message>
-        <source>Latency on %1 is back to normal.</source>
-        <translation>%1 的延迟已恢复正常。</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s timers resumed</source>
-        <translation>节点 %1 的定时器已恢复</translation>
-    </message>
-    <message>
-        <source>Timers fire on schedule again.</source>
-        <translation>定时器已恢复正常触发。</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s clock is back in sync</source>
-        <translation>节点 %1 的时钟已恢复正常</translation>
-    </message>
-    <message>
-        <source>It has no offset or drift.</source>
-        <translation>时钟不再有偏移或漂移。</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s disk recovered</source>
-        <translation>节点 %1 的磁盘已恢复正常</translation>
-    </message>
-    <message>
-        <source>Lost data is not restored.</source>
-        <translation>已丢失的数据不会因此恢复。</translation>
-    </message>
-    <message>
-        <source>Node %1 is no longer slow</source>
-        <translation>节点 %1 已恢复正常速度</translation>
-    </message>
-    <message>
-        <source>It processes events at normal speed.</source>
-        <translation>事件处理耗时已恢复正常。</translation>
-    </message>
-    <message>
         <source>A write is acknowledged once enough servers have it on disk.</source>
         <translation>写入在足够多的服务器上落盘后，即可得到确认。</translation>
     </message>
@@ -1431,62 +1233,6 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Every quorum includes a slow disk, so every decision is delayed.</source>
         <translation>任意多数派都包含磁盘较慢的节点，因此每次达成共识都会变慢。</translation>
-    </message>
-    <message>
-        <source>A node exits when it hits a disk error.</source>
-        <translation>节点遇到磁盘错误时会自行退出。</translation>
-    </message>
-    <message>
-        <source>It never acknowledges data that is not durable.</source>
-        <translation>数据持久化之前，节点绝不会发送确认。</translation>
-    </message>
-    <message>
-        <source>It ACKs only after a disk sync.</source>
-        <translation>该节点须等数据落盘后才能发送 ACK。</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s disk is full</source>
-        <translation>节点 %1 的磁盘已满</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s disk is failing</source>
-        <translation>节点 %1 的磁盘即将发生故障</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s disk ignores fsync</source>
-        <translation>节点 %1 的磁盘忽略 fsync</translation>
-    </message>
-    <message>
-        <source>It reports unsynced data as durable.</source>
-        <translation>数据尚未落盘，磁盘却报告成功。</translation>
-    </message>
-    <message>
-        <source>This is outside the fault model. A power failure can lose acknowledged writes.</source>
-        <translation>这超出了故障模型：断电可能导致已确认的写入丢失。</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s disk is slow</source>
-        <translation>节点 %1 的磁盘变慢</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s disk is stalled</source>
-        <translation>节点 %1 的磁盘 I/O 已挂起</translation>
-    </message>
-    <message>
-        <source>Node %1 is out of file handles</source>
-        <translation>节点 %1 的文件句柄已耗尽</translation>
-    </message>
-    <message>
-        <source>Node %1&apos;s disk has partial writes</source>
-        <translation>节点 %1 的磁盘写入不完整</translation>
-    </message>
-    <message>
-        <source>Each write() stores only half of the data.</source>
-        <translation>每次 write 调用只写入一半数据。</translation>
-    </message>
-    <message>
-        <source>Checksums detect incomplete writes.</source>
-        <translation>校验和可以检测出不完整的写入。</translation>
     </message>
     <message>
         <source>Node %1&apos;s disk is corrupted</source>
@@ -2733,38 +2479,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>已冻结</translation>
     </message>
     <message>
-        <source>node %1 frozen</source>
-        <translation>节点 %1 已冻结</translation>
-    </message>
-    <message>
-        <source>link %1→%2 cut</source>
-        <translation>链路 %1→%2 断开</translation>
-    </message>
-    <message>
-        <source>link %1→%2 held</source>
-        <translation>链路 %1→%2 消息被暂扣</translation>
-    </message>
-    <message>
-        <source>link %1→%2 delayed</source>
-        <translation>链路 %1→%2 延迟</translation>
-    </message>
-    <message>
-        <source>link %1→%2 stalled</source>
-        <translation>链路 %1→%2 阻塞</translation>
-    </message>
-    <message>
-        <source>node %1 slow</source>
-        <translation>节点 %1 变慢</translation>
-    </message>
-    <message>
-        <source>node %1 disk fault</source>
-        <translation>节点 %1 磁盘故障</translation>
-    </message>
-    <message>
-        <source>node %1 clock skew</source>
-        <translation>节点 %1 时钟偏差</translation>
-    </message>
-    <message>
         <source>node %1</source>
         <translation>节点 %1</translation>
     </message>
@@ -2787,10 +2501,6 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>down</source>
         <translation>停机</translation>
-    </message>
-    <message>
-        <source>node %1 down</source>
-        <translation>节点 %1 停机</translation>
     </message>
 </context>
 <context>
@@ -7038,6 +6748,53 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>FaultArgument</name>
+    <message>
+        <source>%1 ahead</source>
+        <translation>快 %1</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>慢 %1</translation>
+    </message>
+    <message>
+        <source>%1 on average (long tail)</source>
+        <translation>%1（平均值，长尾分布）</translation>
+    </message>
+    <message>
+        <source>%1 on average (exponential)</source>
+        <translation>%1（平均值，指数分布）</translation>
+    </message>
+    <message>
+        <source>All traffic</source>
+        <translation>全部消息</translation>
+    </message>
+    <message>
+        <source>-%1 ms</source>
+        <translation>-%1 ms</translation>
+    </message>
+    <message>
+        <source>+%1 ms</source>
+        <translation>+%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>全部</translation>
+    </message>
+</context>
+<context>
     <name>FaultPalette</name>
     <message>
         <source>Nodes</source>
@@ -7072,18 +6829,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>减速类型</translation>
     </message>
     <message>
-        <source>delay messages on a link</source>
-        <translation>延迟链路上的消息</translation>
-    </message>
-    <message>
-        <source>stall a link temporarily</source>
-        <translation>暂时阻塞链路</translation>
-    </message>
-    <message>
-        <source>slow down a node</source>
-        <translation>降低节点的处理速度</translation>
-    </message>
-    <message>
         <source>Distribution</source>
         <translation>分布</translation>
     </message>
@@ -7104,32 +6849,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>磁盘故障</translation>
     </message>
     <message>
-        <source>full</source>
-        <translation>磁盘已满</translation>
-    </message>
-    <message>
-        <source>next sync fails</source>
-        <translation>下次刷盘失败</translation>
-    </message>
-    <message>
-        <source>slow syncs</source>
-        <translation>刷盘缓慢</translation>
-    </message>
-    <message>
-        <source>hold syncs</source>
-        <translation>暂扣刷盘</translation>
-    </message>
-    <message>
         <source>complete the held sync</source>
         <translation>放行被暂扣的刷盘操作</translation>
-    </message>
-    <message>
-        <source>short writes</source>
-        <translation>短写（每次只写一半）</translation>
-    </message>
-    <message>
-        <source>out of descriptors</source>
-        <translation>文件描述符耗尽</translation>
     </message>
     <message>
         <source>healthy</source>
@@ -7138,14 +6859,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Clock fault</source>
         <translation>时钟故障</translation>
-    </message>
-    <message>
-        <source>skew (wrong time)</source>
-        <translation>偏移（时间不准）</translation>
-    </message>
-    <message>
-        <source>drift (wrong rate)</source>
-        <translation>漂移（速率不准）</translation>
     </message>
     <message>
         <source>Cut</source>
@@ -7258,22 +6971,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Mode</source>
         <translation>方式</translation>
-    </message>
-    <message>
-        <source>De&amp;lay</source>
-        <translation>延迟(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Slowdown factor</source>
-        <translation>耗时倍数</translation>
-    </message>
-    <message>
-        <source>&amp;Ahead by</source>
-        <translation>偏移量(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Rate (per mille)</source>
-        <translation>速率（‰）</translation>
     </message>
     <message>
         <source>No&amp;des</source>
@@ -10990,24 +10687,8 @@ token (czxid) %4</source>
         <translation>消息数</translation>
     </message>
     <message>
-        <source>a clock rate (per mille)</source>
-        <translation>时钟速率（千分比）</translation>
-    </message>
-    <message>
-        <source>a factor from 2 to 1000</source>
-        <translation>倍数（2 至 1000）</translation>
-    </message>
-    <message>
-        <source>a number from 0 to 1000000</source>
-        <translation>介于 0 和 1000000 之间的数字</translation>
-    </message>
-    <message>
         <source>a number from 0 to 1048576</source>
         <translation>介于 0 和 1048576 之间的数字</translation>
-    </message>
-    <message>
-        <source>a number from 500 to 2000</source>
-        <translation>介于 500 和 2000 之间的数字</translation>
     </message>
     <message>
         <source>a path</source>
@@ -11088,10 +10769,6 @@ token (czxid) %4</source>
     <message>
         <source>open, send or close</source>
         <translation>open、send 或 close</translation>
-    </message>
-    <message>
-        <source>full, nofiles, failing, short, lying, ok, slow, hold, sync, crash, poweroff, rot, garbage, misdirected, vanish, tail, wipe or swap</source>
-        <translation>full、nofiles、failing、short、lying、ok、slow、hold、sync、crash、poweroff、rot、garbage、misdirected、vanish、tail、wipe 或 swap</translation>
     </message>
     <message>
         <source>create, set, delete, get, exists, ls, sync, close, multi, setacl, getacl, auth, addwatch or removewatches</source>
@@ -11512,10 +11189,6 @@ token (czxid) %4</source>
     <message>
         <source>a link requires two different nodes</source>
         <translation>链路需要两个不同的节点</translation>
-    </message>
-    <message>
-        <source>no such fault</source>
-        <translation>该故障不存在</translation>
     </message>
     <message>
         <source>already cut</source>
@@ -12302,10 +11975,6 @@ token (czxid) %4</source>
         <translation>%1、%2</translation>
     </message>
     <message>
-        <source>kill, stop, restart, freeze, thaw, poweroff, slow, skew, drift, cut, heal, hold, release, deliver, drop, duplicate, delay, clog, reset, disk, fire, add-server, remove-server, propose, conn, client, name or recipe</source>
-        <translation>kill、stop、restart、freeze、thaw、poweroff、slow、skew、drift、cut、heal、hold、release、deliver、drop、duplicate、delay、clog、reset、disk、fire、add-server、remove-server、propose、conn、client、name 或 recipe</translation>
-    </message>
-    <message>
         <source>the next write of client %1 will be committed, and its response will be dropped</source>
         <translation>客户端 %1 的下一次写入将被提交，其响应将被丢弃</translation>
     </message>
@@ -12436,6 +12105,42 @@ token (czxid) %4</source>
     <message>
         <source>closing client connections: this server has fallen behind and installs a snapshot</source>
         <translation>正在关闭客户端连接：本服务器已落后，需要安装快照</translation>
+    </message>
+    <message>
+        <source>kill, stop, restart, poweroff, %1, deliver, drop, duplicate, reset, fire, add-server, remove-server, propose, conn, client, name or recipe</source>
+        <translation>kill, stop, restart, poweroff, %1, deliver, drop, duplicate, reset, fire, add-server, remove-server, propose, conn, client, name 或 recipe</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <translation>%1 到 %2 之间的数字</translation>
+    </message>
+    <message>
+        <source>%1, sync, crash, poweroff, rot, garbage, misdirected, vanish, tail, wipe or swap</source>
+        <translation>%1, sync, crash, poweroff, rot, garbage, misdirected, vanish, tail, wipe 或 swap</translation>
+    </message>
+    <message>
+        <source>injected the fault on %1</source>
+        <translation>已在 %1 上注入故障</translation>
+    </message>
+    <message>
+        <source>cleared the fault on %1</source>
+        <translation>已清除 %1 上的故障</translation>
+    </message>
+    <message>
+        <source>does not have this fault</source>
+        <translation>没有此故障</translation>
+    </message>
+    <message>
+        <source>injected</source>
+        <translation>已注入</translation>
+    </message>
+    <message>
+        <source>cleared</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>the fault is not active</source>
+        <translation>该故障未生效</translation>
     </message>
 </context>
 <context>
@@ -16198,16 +15903,8 @@ token (czxid) %4</source>
         <translation>节点 %1</translation>
     </message>
     <message>
-        <source>healed</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
         <source>links cut</source>
         <translation>多条链路断开</translation>
-    </message>
-    <message>
-        <source>link cut</source>
-        <translation>链路断开</translation>
     </message>
     <message>
         <source>partition %1</source>
@@ -16218,44 +15915,12 @@ token (czxid) %4</source>
         <translation>%1 已崩溃</translation>
     </message>
     <message>
-        <source>%1 restarted</source>
-        <translation>%1 重启</translation>
-    </message>
-    <message>
         <source>%1 frozen</source>
         <translation>%1 已冻结</translation>
     </message>
     <message>
-        <source>%1 thawed</source>
-        <translation>%1 已解冻</translation>
-    </message>
-    <message>
-        <source>%1 slow</source>
-        <translation>%1 变慢</translation>
-    </message>
-    <message>
         <source>cleared</source>
         <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>disk fault: %1</source>
-        <translation>%1 磁盘故障</translation>
-    </message>
-    <message>
-        <source>clock skew: %1</source>
-        <translation>%1 时钟偏差</translation>
-    </message>
-    <message>
-        <source>messages held</source>
-        <translation>消息被暂扣</translation>
-    </message>
-    <message>
-        <source>released</source>
-        <translation>已放行</translation>
-    </message>
-    <message>
-        <source>slow link</source>
-        <translation>链路变慢</translation>
     </message>
     <message>
         <source>connection reset</source>
@@ -16698,66 +16363,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 of %2 ACKs</source>
         <translation>已收到 %1/%2 个 ACK</translation>
-    </message>
-    <message>
-        <source>disk full</source>
-        <translation>磁盘已满</translation>
-    </message>
-    <message>
-        <source>disk failing</source>
-        <translation>磁盘故障</translation>
-    </message>
-    <message>
-        <source>syncs skipped</source>
-        <translation>跳过刷盘</translation>
-    </message>
-    <message>
-        <source>disk slow</source>
-        <translation>磁盘缓慢</translation>
-    </message>
-    <message>
-        <source>syncs held</source>
-        <translation>刷盘被暂扣</translation>
-    </message>
-    <message>
-        <source>fd limit hit</source>
-        <translation>文件描述符耗尽</translation>
-    </message>
-    <message>
-        <source>short writes</source>
-        <translation>短写（每次只写一半）</translation>
-    </message>
-    <message>
-        <source>slow: %1 ms/event</source>
-        <translation>处理缓慢：每个事件 %1 ms</translation>
-    </message>
-    <message>
-        <source>wall clock %1</source>
-        <translation>系统时钟 %1</translation>
-    </message>
-    <message>
-        <source>clock rate %1%</source>
-        <translation>时钟速率 %1%</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>%1→%2 held: %3</source>
-        <translation>%1→%2 已暂扣：%3</translation>
-    </message>
-    <message>
-        <source>%1→%2 +%3 ms</source>
-        <translation>%1→%2 +%3 ms</translation>
-    </message>
-    <message>
-        <source>%1→%2 about +%3 ms</source>
-        <translation>%1→%2 约 +%3 ms</translation>
-    </message>
-    <message>
-        <source>%1→%2 stalled, %3 s left</source>
-        <translation>%1→%2 阻塞，剩余 %3 秒</translation>
     </message>
     <message>
         <source>-%1 ms</source>
@@ -17203,10 +16808,6 @@ token (czxid) %4</source>
         <translation>速度恢复正常</translation>
     </message>
     <message>
-        <source>now takes %1 per event</source>
-        <translation>每个事件的处理耗时变为 %1</translation>
-    </message>
-    <message>
         <source>wall clock is correct</source>
         <translation>系统时间准确</translation>
     </message>
@@ -17256,24 +16857,12 @@ token (czxid) %4</source>
         <translation>%2 的 %1</translation>
     </message>
     <message>
-        <source>holding %1 on link %2-&gt;%3</source>
-        <translation>开始暂扣链路 %2-&gt;%3 上的 %1</translation>
-    </message>
-    <message>
-        <source>no longer holding %1 on link %2-&gt;%3</source>
-        <translation>停止暂扣链路 %2-&gt;%3 上的 %1</translation>
-    </message>
-    <message>
         <source>link %1-&gt;%2 no longer delayed</source>
         <translation>链路 %1-&gt;%2 的延迟恢复正常</translation>
     </message>
     <message>
         <source>link %1-&gt;%2 delayed by %3</source>
         <translation>链路 %1-&gt;%2 的延迟增加 %3</translation>
-    </message>
-    <message>
-        <source>link %1-&gt;%2 delayed by %3 on average (%4)</source>
-        <translation>链路 %1-&gt;%2 的延迟平均增加 %3（%4）</translation>
     </message>
     <message>
         <source>link %1-&gt;%2 stalled until %3</source>
@@ -17418,10 +17007,6 @@ token (czxid) %4</source>
     <message>
         <source>disk is ignoring fsync</source>
         <translation>磁盘忽略 fsync</translation>
-    </message>
-    <message>
-        <source>disk is %1 times slower</source>
-        <translation>磁盘耗时变为正常的 %1 倍</translation>
     </message>
     <message>
         <source>disk syncs are held</source>
@@ -17993,6 +17578,462 @@ token (czxid) %4</source>
     <message>
         <source>%1 completed %2: %3 (zxid %4)</source>
         <translation>%1 的 %2 请求返回 %3（zxid %4）</translation>
+    </message>
+    <message>
+        <source>node %1 down</source>
+        <translation>节点 %1 停机</translation>
+    </message>
+    <message>
+        <source>%1 crashed</source>
+        <translation>%1 已崩溃</translation>
+    </message>
+    <message>
+        <source>%1 restarted</source>
+        <translation>%1 重启</translation>
+    </message>
+    <message>
+        <source>Freeze</source>
+        <translation>冻结</translation>
+    </message>
+    <message>
+        <source>Node %1 is frozen</source>
+        <translation>节点 %1 已冻结</translation>
+    </message>
+    <message>
+        <source>Thaw</source>
+        <translation>解冻</translation>
+    </message>
+    <message>
+        <source>node %1 frozen</source>
+        <translation>节点 %1 已冻结</translation>
+    </message>
+    <message>
+        <source>%1 frozen</source>
+        <translation>%1 已冻结</translation>
+    </message>
+    <message>
+        <source>%1 thawed</source>
+        <translation>%1 已解冻</translation>
+    </message>
+    <message>
+        <source>Its process is paused and does not respond.</source>
+        <translation>进程已暂停，不再响应其他节点。</translation>
+    </message>
+    <message>
+        <source>Node %1 resumed</source>
+        <translation>节点 %1 已恢复运行</translation>
+    </message>
+    <message>
+        <source>Its state may be out of date, so it can serve stale reads.</source>
+        <translation>该节点的状态可能已过时，客户端可能读到旧数据。</translation>
+    </message>
+    <message>
+        <source>Client %1 is cut off from %3</source>
+        <translation>客户端 %1 与%3 之间的链路已切断</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Messages to and from client %1 are delayed by %3</source>
+        <translation>客户端 %1 收发的消息延迟 %3</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>node %1 disk fault</source>
+        <translation>节点 %1 磁盘故障</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s disk recovered</source>
+        <translation>节点 %1 的磁盘已恢复正常</translation>
+    </message>
+    <message>
+        <source>Lost data is not restored.</source>
+        <translation>已丢失的数据不会因此恢复。</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>Disk on node %1 is full: the next write crashes the node</source>
+        <translation>节点 %1 的磁盘已满：节点将在下次写盘时崩溃</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s disk is full</source>
+        <translation>节点 %1 的磁盘已满</translation>
+    </message>
+    <message>
+        <source>A node exits when it hits a disk error.</source>
+        <translation>节点遇到磁盘错误时会自行退出。</translation>
+    </message>
+    <message>
+        <source>It never acknowledges data that is not durable.</source>
+        <translation>数据持久化之前，节点绝不会发送确认。</translation>
+    </message>
+    <message>
+        <source>next sync fails</source>
+        <translation>下次刷盘失败</translation>
+    </message>
+    <message>
+        <source>The next disk sync on node %1 will fail</source>
+        <translation>节点 %1 的下一次刷盘将失败</translation>
+    </message>
+    <message>
+        <source>disk failing</source>
+        <translation>磁盘故障</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s disk is failing</source>
+        <translation>节点 %1 的磁盘即将发生故障</translation>
+    </message>
+    <message>
+        <source>Disk on node %1 reports success without syncing</source>
+        <translation>节点 %1 的磁盘报告刷盘成功，但数据实际未落盘</translation>
+    </message>
+    <message>
+        <source>syncs skipped</source>
+        <translation>跳过刷盘</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s disk ignores fsync</source>
+        <translation>节点 %1 的磁盘忽略 fsync</translation>
+    </message>
+    <message>
+        <source>It reports unsynced data as durable.</source>
+        <translation>数据尚未落盘，磁盘却报告成功。</translation>
+    </message>
+    <message>
+        <source>This is outside the fault model. A power failure can lose acknowledged writes.</source>
+        <translation>这超出了故障模型：断电可能导致已确认的写入丢失。</translation>
+    </message>
+    <message>
+        <source>Slowdown factor</source>
+        <translation>耗时倍数</translation>
+    </message>
+    <message>
+        <source>slow syncs</source>
+        <translation>刷盘缓慢</translation>
+    </message>
+    <message>
+        <source>disk is %3 times slower</source>
+        <translation>磁盘耗时变为正常的 %3 倍</translation>
+    </message>
+    <message>
+        <source>Disk syncs on node %1 are %3× slower</source>
+        <translation>节点 %1 的刷盘耗时为正常的 %3 倍</translation>
+    </message>
+    <message>
+        <source>disk slow</source>
+        <translation>磁盘缓慢</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s disk is slow</source>
+        <translation>节点 %1 的磁盘变慢</translation>
+    </message>
+    <message>
+        <source>It ACKs only after a disk sync.</source>
+        <translation>该节点须等数据落盘后才能发送 ACK。</translation>
+    </message>
+    <message>
+        <source>hold syncs</source>
+        <translation>暂扣刷盘</translation>
+    </message>
+    <message>
+        <source>Disk syncs on node %1 are held until released</source>
+        <translation>节点 %1 的刷盘已被暂扣，需手动放行</translation>
+    </message>
+    <message>
+        <source>syncs held</source>
+        <translation>刷盘被暂扣</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s disk is stalled</source>
+        <translation>节点 %1 的磁盘 I/O 已挂起</translation>
+    </message>
+    <message>
+        <source>out of descriptors</source>
+        <translation>文件描述符耗尽</translation>
+    </message>
+    <message>
+        <source>Node %1 is out of file descriptors and will crash on open()</source>
+        <translation>节点 %1 的文件描述符已耗尽：打开文件时将崩溃</translation>
+    </message>
+    <message>
+        <source>fd limit hit</source>
+        <translation>文件描述符耗尽</translation>
+    </message>
+    <message>
+        <source>Node %1 is out of file handles</source>
+        <translation>节点 %1 的文件句柄已耗尽</translation>
+    </message>
+    <message>
+        <source>short writes</source>
+        <translation>短写（每次只写一半）</translation>
+    </message>
+    <message>
+        <source>Disk on node %1 returns short (partial) writes</source>
+        <translation>节点 %1 的磁盘出现短写：每次只写入部分数据</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s disk has partial writes</source>
+        <translation>节点 %1 的磁盘写入不完整</translation>
+    </message>
+    <message>
+        <source>Each write() stores only half of the data.</source>
+        <translation>每次 write 调用只写入一半数据。</translation>
+    </message>
+    <message>
+        <source>Checksums detect incomplete writes.</source>
+        <translation>校验和可以检测出不完整的写入。</translation>
+    </message>
+    <message>
+        <source>Timers on node %1 are held</source>
+        <translation>节点 %1 的定时器已暂停</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>释放</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s timers are paused</source>
+        <translation>节点 %1 的定时器已暂停</translation>
+    </message>
+    <message>
+        <source>Timers fire only on command.</source>
+        <translation>定时器只能通过命令触发。</translation>
+    </message>
+    <message>
+        <source>Safety does not depend on timers, but elections and session expiry may stall.</source>
+        <translation>安全性不依赖定时器，但选举和会话超时检测可能停滞。</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s timers resumed</source>
+        <translation>节点 %1 的定时器已恢复</translation>
+    </message>
+    <message>
+        <source>Timers fire on schedule again.</source>
+        <translation>定时器已恢复正常触发。</translation>
+    </message>
+    <message>
+        <source>De&amp;lay</source>
+        <translation>延迟(&amp;L)</translation>
+    </message>
+    <message>
+        <source>slow down a node</source>
+        <translation>降低节点的处理速度</translation>
+    </message>
+    <message>
+        <source>now takes %3 per event</source>
+        <translation>每个事件的处理耗时变为 %3</translation>
+    </message>
+    <message>
+        <source>Node %1 takes %3 per event</source>
+        <translation>节点 %1 处理每个事件耗时 %3</translation>
+    </message>
+    <message>
+        <source>slow: %3/event</source>
+        <translation>处理缓慢：每个事件 %3</translation>
+    </message>
+    <message>
+        <source>node %1 slow</source>
+        <translation>节点 %1 变慢</translation>
+    </message>
+    <message>
+        <source>%1 slow</source>
+        <translation>%1 变慢</translation>
+    </message>
+    <message>
+        <source>Node %1 is slow</source>
+        <translation>节点 %1 变慢</translation>
+    </message>
+    <message>
+        <source>It takes longer to process each event.</source>
+        <translation>该节点处理每个事件的耗时增加。</translation>
+    </message>
+    <message>
+        <source>Node %1 is no longer slow</source>
+        <translation>节点 %1 已恢复正常速度</translation>
+    </message>
+    <message>
+        <source>It processes events at normal speed.</source>
+        <translation>事件处理耗时已恢复正常。</translation>
+    </message>
+    <message>
+        <source>node %1 clock skew</source>
+        <translation>节点 %1 时钟偏差</translation>
+    </message>
+    <message>
+        <source>clock skew: %1</source>
+        <translation>%1 时钟偏差</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s clock is skewed</source>
+        <translation>节点 %1 的时钟发生偏移</translation>
+    </message>
+    <message>
+        <source>Skew affects its sessions, TTLs and timeouts.</source>
+        <translation>时钟偏移会影响该节点上的会话、TTL 和超时。</translation>
+    </message>
+    <message>
+        <source>Agreement and ordering do not depend on clocks.</source>
+        <translation>共识和顺序均不依赖时钟。</translation>
+    </message>
+    <message>
+        <source>Node %1&apos;s clock is back in sync</source>
+        <translation>节点 %1 的时钟已恢复正常</translation>
+    </message>
+    <message>
+        <source>It has no offset or drift.</source>
+        <translation>时钟不再有偏移或漂移。</translation>
+    </message>
+    <message>
+        <source>&amp;Ahead by</source>
+        <translation>偏移量(&amp;A)</translation>
+    </message>
+    <message>
+        <source>skew (wrong time)</source>
+        <translation>偏移（时间不准）</translation>
+    </message>
+    <message>
+        <source>Wall clock on node %1 is %3</source>
+        <translation>节点 %1 的系统时钟%3</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>校准</translation>
+    </message>
+    <message>
+        <source>wall clock %3</source>
+        <translation>系统时钟 %3</translation>
+    </message>
+    <message>
+        <source>Rate (per mille)</source>
+        <translation>速率（‰）</translation>
+    </message>
+    <message>
+        <source>drift (wrong rate)</source>
+        <translation>漂移（速率不准）</translation>
+    </message>
+    <message>
+        <source>Clocks on node %1 run at %3 of normal speed</source>
+        <translation>节点 %1 的时钟速率为正常值的 %3</translation>
+    </message>
+    <message>
+        <source>clock rate %3</source>
+        <translation>时钟速率 %3</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>切断</translation>
+    </message>
+    <message>
+        <source>link %1→%2 cut</source>
+        <translation>链路 %1→%2 断开</translation>
+    </message>
+    <message>
+        <source>link cut</source>
+        <translation>链路断开</translation>
+    </message>
+    <message>
+        <source>healed</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>holding %3 on link %1-&gt;%2</source>
+        <translation>开始暂扣链路 %1-&gt;%2 上的 %3</translation>
+    </message>
+    <message>
+        <source>no longer holding %3 on link %1-&gt;%2</source>
+        <translation>停止暂扣链路 %1-&gt;%2 上的 %3</translation>
+    </message>
+    <message>
+        <source>%3 from %1 to %2 is held</source>
+        <translation>从 %1 发往 %2 的 %3 已被暂扣</translation>
+    </message>
+    <message>
+        <source>%1→%2 held: %3</source>
+        <translation>%1→%2 已暂扣：%3</translation>
+    </message>
+    <message>
+        <source>link %1→%2 held</source>
+        <translation>链路 %1→%2 消息被暂扣</translation>
+    </message>
+    <message>
+        <source>messages held</source>
+        <translation>消息被暂扣</translation>
+    </message>
+    <message>
+        <source>released</source>
+        <translation>已放行</translation>
+    </message>
+    <message>
+        <source>delay messages on a link</source>
+        <translation>延迟链路上的消息</translation>
+    </message>
+    <message>
+        <source>Messages from %1 to %2 are delayed by %3</source>
+        <translation>从 %1 到 %2 的消息延迟 %3</translation>
+    </message>
+    <message>
+        <source>%1→%2 %3</source>
+        <translation>%1→%2 %3</translation>
+    </message>
+    <message>
+        <source>link %1→%2 delayed</source>
+        <translation>链路 %1→%2 延迟</translation>
+    </message>
+    <message>
+        <source>slow link</source>
+        <translation>链路变慢</translation>
+    </message>
+    <message>
+        <source>A link is slow</source>
+        <translation>链路变慢</translation>
+    </message>
+    <message>
+        <source>Messages on %1 are delayed.</source>
+        <translation>%1 上的消息被延迟。</translation>
+    </message>
+    <message>
+        <source>Delays can cause timeouts, but never break agreement or ordering.</source>
+        <translation>延迟可能导致超时，但不会破坏共识，也不会打乱消息顺序。</translation>
+    </message>
+    <message>
+        <source>Link delay removed</source>
+        <translation>链路延迟已清除</translation>
+    </message>
+    <message>
+        <source>Latency on %1 is back to normal.</source>
+        <translation>%1 的延迟已恢复正常。</translation>
+    </message>
+    <message>
+        <source>stall a link temporarily</source>
+        <translation>暂时阻塞链路</translation>
+    </message>
+    <message>
+        <source>Link from %1 to %2 is stalled: %3 left</source>
+        <translation>从 %1 到 %2 的链路阻塞：剩余 %3</translation>
+    </message>
+    <message>
+        <source>%1→%2 stalled, %3 left</source>
+        <translation>%1→%2 阻塞，剩余 %3</translation>
+    </message>
+    <message>
+        <source>link %1→%2 stalled</source>
+        <translation>链路 %1→%2 阻塞</translation>
+    </message>
+    <message>
+        <source>%1 on average (%2)</source>
+        <translation>%1（平均值，%2）</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 #include <QString>
 
 #include "app/model/state/cluster_state.h"
+#include "engine/base/format.h"
 
 namespace qs::test {
 
@@ -20,12 +21,7 @@ inline QString summaryOf(const app::ClusterState& state) {
                    .arg(node.lastLoggedZxid.value)
                    .arg(node.tree.digest())
                    .arg(node.lastAppliedTxn.index);
-        out += QStringLiteral(" %1 %2 %3")
-                   .arg(node.processingDelay.us)
-                   .arg(node.clockOffset.us)
-                   .arg(node.zab.vote.zxid.value);
-        for (const trace::DiskChanged& fault : node.diskFaults.toEvents())
-            out += QStringLiteral(" d%1 %2").arg(static_cast<int>(fault.state)).arg(fault.factor);
+        out += QStringLiteral(" %1").arg(node.zab.vote.zxid.value);
         for (const auto& [kind, timer] : node.timers)
             out += QStringLiteral(" t%1").arg(timer.dueAt.us);
     }
@@ -35,17 +31,9 @@ inline QString summaryOf(const app::ClusterState& state) {
         out += QStringLiteral("|p%1 %2 %3").arg(p.zxid.value).arg(p.ackedBy.bits()).arg(p.isCommitted);
     for (const auto& [id, client] : state.clients())
         out += QStringLiteral("|s%1 %2 %3").arg(id.value).arg(client.node.value).arg(client.session.value);
-    const auto link = [](const auto& ends) {
-        return QStringLiteral("%1%2").arg(ends.first.value).arg(ends.second.value);
-    };
-    for (const auto& cut : state.cutLinks())
-        out += u'c' + link(cut);
-    for (const auto& [ends, delay] : state.linkDelays())
-        out += u'd' + link(ends) + QString::number(delay.by.us);
-    for (const auto& [ends, until] : state.linkStalls())
-        out += u'g' + link(ends) + QString::number(until.us);
-    for (const trace::HoldChanged& hold : state.messageHolds())
-        out += u'h' + link(std::pair(hold.from, hold.to)) + QString::number(hold.path.index);
+    for (const Fault& fault : state.faults().all())
+        out += QString::fromStdString(fmt::format("|{} {} {} {} {} {}", fault.kind, fault.from, fault.to, fault.amount,
+                                                  fault.detail, fault.text));
     return out;
 }
 

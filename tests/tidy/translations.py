@@ -35,8 +35,8 @@ def lupdate():
 
 
 def engine_strings(root):
-    """Returns the engine's phrases (engine/base/phrases.h), invariant texts and record descriptions as source code
-    that lupdate can scan."""
+    """Returns the engine's phrases (engine/base/phrases.h), invariant texts, fault texts and record descriptions as
+    source code that lupdate can scan."""
     def found(files, pattern):
         for file in sorted(glob.glob(os.path.join(root, "engine", files))):
             with open(file) as text:
@@ -44,7 +44,7 @@ def engine_strings(root):
     texts = [("Phrases", literal) for literal in found("base/phrases_*.def", PHRASE)]
     texts += [("Checks", literal) for pair in found("invariants/*.cpp", CHECK) for literal in pair]
     lines = ['QT_TRANSLATE_NOOP("%s", %s);' % text for text in texts]
-    for plural, literal, comment in found("trace/text/*.cpp", PATTERN):
+    for plural, literal, comment in [*found("base/faults.def", PATTERN), *found("trace/text/*.cpp", PATTERN)]:
         lines.append('QT_TRANSLATE%s_NOOP("Trace", %s);' % ("_N" if plural else "", literal) if literal else comment)
     return "\n".join(lines) + "\n"
 

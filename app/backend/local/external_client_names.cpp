@@ -20,9 +20,9 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
             connection->second.session = opened->session;
             connection->second.isolatedAtOpen = m_isolated;
             if (!m_names.contains(opened->session)) unnamed.push_back(opened->connection);
-        } else if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
-            m_isolated.erase(tables.text(link->client));
-            if (link->cutFrom != 0) m_isolated.insert(tables.text(link->client));
+        } else if (const auto* link = trace::asFault(r, FaultKind::ClientLink)) {
+            m_isolated.erase(tables.text(link->text));
+            if (!link->clientFault().unreachableNodes.empty()) m_isolated.insert(tables.text(link->text));
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
             const tree::TxnPtr& txn = tables.txn(committed->txn);
             if (!txn || !std::holds_alternative<tree::CloseSessionTxn>(txn->body)) continue;

@@ -9,27 +9,24 @@ namespace qs::app {
 
 namespace {
 
-void sendFault(ServerSupervisor& servers, SessionId session, const command::ClientFault& fault) {
+void sendFault(ServerSupervisor& servers, SessionId session, const ClientFault& fault) {
     for (const NodeId id : servers.membership().allMembers().nodes())
         servers.send(id, control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
 }
 
-void recordFault(LocalTraceSource& source, const std::string& name, const command::ClientFault& fault) {
-    source.write({}, {trace::ClientLinkChanged{{}, fault.unreachableNodes.bits(), fault.delay}, nullptr, name});
+void recordFault(LocalTraceSource& source, const std::string& name, const ClientFault& fault) {
+    source.write({}, trace::toEvent(Fault::ofClient(name, fault)));
 }
 
-command::DiskFault diskCommandFor(NodeId id, const trace::DiskChanged& change) {
-    using State = trace::DiskState;
-    using Kind = command::DiskFault::Kind;
-    static const std::map<State, Kind> kinds{
-        {State::Full, Kind::Full},       {State::NoFiles, Kind::NoFileDescriptors}, {State::Short, Kind::ShortWrites},
-        {State::Failing, Kind::Failing}, {State::Lying, Kind::IgnoresFsync},        {State::Slow, Kind::Slow},
-        {State::Held, Kind::Hold}};
-    command::DiskFault out;
-    out.nodes = command::selectNode(id);
-    out.kind = kinds.at(change.state);
-    if (change.state == State::Slow) out.numericArgument = change.factor;
-    return out;
+/// Returns the control commands that put a fault of a link or disk into effect, each with its server.
+std::vector<std::pair<NodeId, control::ControlCommand>> controlCommandsFor(const Fault& fault) {
+    // While a direction is cut, neither server connects to the other, and the receiver does not read from the sender.
+    if (fault.kind == FaultKind::Cut)
+        return {{fault.to, control::CutLink{fault.from, true, fault.on}},
+                {fault.from, control::CutLink{fault.to, false, fault.on}}};
+    if (fault.kind == FaultKind::Delay) return {{fault.to, control::DelayLink{fault.from, fault.asTime()}}};
+    if (fault.type().group() == FaultKind::Disk) return {{fault.from, control::SetDiskFault{fault.kind, fault.amount}}};
+    return {};
 }
 
 }  // namespace
@@ -50,24 +47,30 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
 }
 
 QStringList LocalFaultTarget::activeFaults() const {
-    using command::selectNode;
+    trace::ActiveFaults faults = m_faults;
+    for (const auto& [name, fault] : m_clientFaults)
+        faults.apply(Fault::ofClient(name, fault));
     QStringList out;
-    const auto add = [&out](const command::Command& each) { out << QString::fromStdString(command::format(each)); };
-    for (const auto& [from, to] : m_cuts)
-        add(command::Cut{selectNode(from), selectNode(to)});
-    for (const auto& [link, delay] : m_delays)
-        add(command::Delay{selectNode(link.first), selectNode(link.second), false, delay});
-    for (const auto& [id, faults] : m_disks)
-        for (const trace::DiskChanged& change : faults.toEvents())
-            add(diskCommandFor(id, change));
-    for (const auto& [name, fault] : m_clientFaults) {
-        command::CutClient cut{name, {}};
-        for (const NodeId id : fault.unreachableNodes.nodes())
-            cut.nodes.set.push_back(command::NodeSelector::of(id));
-        if (!cut.nodes.set.empty()) add(cut);
-        if (fault.delay.us != 0) add(command::DelayClient{name, fault.delay});
-    }
+    for (const FaultScope scope : {FaultScope::Link, FaultScope::Node, FaultScope::Client})
+        for (const Fault& fault : faults.all())
+            if (fault.type().scope == scope && fault.kind != FaultKind::Frozen)
+                out << QString::fromStdString(command::format(command::injectionOf(fault)));
     return out;
+}
+
+const trace::ActiveFaults& LocalFaultTarget::faults(FaultScope) {
+    // A server can also be stopped by another program, and a crash ends its freeze.
+    for (const NodeId id : m_servers.membership().allMembers().nodes())
+        m_faults.apply({FaultKind::Frozen, node(id).frozen, id});
+    return m_faults;
+}
+
+void LocalFaultTarget::setFault(const Fault& fault) {
+    if (fault.kind == FaultKind::Frozen) return fault.on ? m_servers.freeze(fault.from) : m_servers.thaw(fault.from);
+    m_faults.apply(fault);
+    m_trace.write(fault.to ? NodeId() : fault.from, trace::toEvent(fault));
+    for (const auto& [server, command] : controlCommandsFor(fault))
+        m_servers.send(server, command);
 }
 
 // --- Servers and disks ---------------------------------------------------------------------------------------------
@@ -82,10 +85,7 @@ Text LocalFaultTarget::addServer(NodeId id, bool isObserver) {
 
 void LocalFaultTarget::advanceMembership() {
     for (const NodeId removed : m_servers.advanceMembership()) {
-        const auto touchesIt = [removed](Link link) { return link.first == removed || link.second == removed; };
-        m_disks.erase(removed);
-        std::erase_if(m_cuts, touchesIt);
-        std::erase_if(m_delays, [&](const auto& each) { return touchesIt(each.first); });
+        m_faults.removeNode(removed);
         m_clients.setServers(m_servers.membership().allMembers().nodes());
     }
 }
@@ -99,29 +99,18 @@ command::NodeRoles LocalFaultTarget::nodeRoles() const {
 
 executor::NodeInfo LocalFaultTarget::node(NodeId id) const {
     const ServerProcess& process = m_servers.process(id);
-    return {process.isAlive(), process.isFrozen(), m_disks.contains(id) && m_disks.at(id).hasAnyFault()};
+    return {process.isAlive(), process.isFrozen(), m_faults.has(FaultKind::Disk, id)};
 }
 
 Text LocalFaultTarget::start(NodeId id) {
     std::vector<control::ControlCommand> faults;
-    for (const auto& [from, to] : m_cuts) {
-        if (from == id) faults.emplace_back(control::CutLink{to, false, true});
-        if (to == id) faults.emplace_back(control::CutLink{from, true, true});
-    }
-    for (const auto& [link, delay] : m_delays)
-        if (link.second == id) faults.emplace_back(control::DelayLink{link.first, delay});
-    for (const trace::DiskChanged& change : m_disks[id].toEvents())
-        faults.emplace_back(control::SetDiskFault{change});
+    for (const Fault& fault : m_faults.all())
+        for (const auto& [server, command] : controlCommandsFor(fault))
+            if (server == id) faults.push_back(command);
     for (const auto& [name, fault] : m_clientFaults)
         for (const SessionId session : fault.sessions)
             faults.emplace_back(control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
     return m_servers.start(id, faults);
-}
-
-void LocalFaultTarget::changeDisk(NodeId id, trace::DiskChanged change) {
-    m_disks[id].apply(change);
-    m_servers.send(id, control::SetDiskFault{change});
-    m_trace.write(id, {change});
 }
 
 /// Wipes the disk. localUnsupportedReason() rejects all other kinds of disk damage.
@@ -133,28 +122,12 @@ Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
-/// Cuts or restores one direction of a link. While a direction is cut, neither server connects to the other, and the
-/// receiver does not read from the sender.
-void LocalFaultTarget::setCut(Link link, bool cut) {
-    m_cuts.insert(link);
-    if (!cut) m_cuts.erase(link);
-    const auto [from, to] = link;
-    m_trace.write({}, {trace::LinkChanged{from, to, cut ? trace::LinkState::Cut : trace::LinkState::Up}});
-    m_servers.send(to, control::CutLink{from, true, cut});
-    m_servers.send(from, control::CutLink{to, false, cut});
-}
-
-void LocalFaultTarget::setDelay(Link link, VirtualTime delay, command::LatencyDistribution) {
-    m_delays[link] = delay;
-    if (delay.us == 0) m_delays.erase(link);
-    m_trace.write({}, {trace::LinkDelayed{link.first, link.second, delay, trace::LatencyDistribution::None}});
-    m_servers.send(link.second, control::DelayLink{link.first, delay});
-}
-
 bool LocalFaultTarget::healOtherFaults() {
-    const bool any = !m_delays.empty() || !m_clientFaults.empty();
-    for (const auto& [link, delay] : std::map(m_delays))
-        setDelay(link, {}, {});
+    bool any = !m_clientFaults.empty();
+    for (const Fault& fault : std::vector(m_faults.all())) {
+        if (fault.to) setFault({fault.kind, false, fault.from, fault.to});
+        any = any || fault.to;
+    }
     for (const auto& [name, fault] : std::map(m_clientFaults))
         setClientFault(name, {});
     return any;
@@ -193,7 +166,8 @@ void LocalFaultTarget::recordAbandonedRequest(const client::ResponseWithClientNa
     NodeSet running;
     for (const NodeId id : m_servers.membership().allMembers().nodes())
         if (node(id).alive && !node(id).frozen) running.insert(id);
-    const trace::AbandonReason outcome = client::abandonReasonOf(response, m_servers.membership(), running, m_cuts);
+    const trace::AbandonReason outcome =
+        client::abandonReasonOf(response, m_servers.membership(), running, m_faults.cutLinks());
     m_trace.write(response.server,
                   {trace::RequestAbandoned{{}, response.requestNumber, outcome}, nullptr, response.client});
 }
@@ -245,9 +219,9 @@ void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& na
     m_clientFaults[name] = fault.mapped();
 }
 
-void LocalFaultTarget::setClientFault(const std::string& name, const command::ClientFault& fault) {
+void LocalFaultTarget::setClientFault(const std::string& name, const ClientFault& fault) {
     recordFault(m_trace, name, fault);
-    ClientFault& active = m_clientFaults[name];
+    SessionFault& active = m_clientFaults[name];
     active = {fault, active.sessions};
     if (const SessionId session = client(name).session) active.sessions.insert(session);
     for (const SessionId session : active.sessions)

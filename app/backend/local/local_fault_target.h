@@ -6,7 +6,6 @@
 #include "app/backend/local/local_clients.h"
 #include "app/backend/local/server_supervisor.h"
 #include "engine/simulation/executor/fault_target.h"
-#include "engine/trace/record/disk_faults.h"
 
 namespace qs::app {
 
@@ -27,7 +26,7 @@ public:
 
 private:
     using Link = executor::Link;
-    struct ClientFault : command::ClientFault {
+    struct SessionFault : ClientFault {
         /// All sessions that the client has had since the fault was injected. Ended sessions are kept, because the
         /// client may try to resume one.
         std::set<SessionId> sessions = {};
@@ -42,17 +41,12 @@ private:
     Text start(NodeId id) override;
     void kill(NodeId id) override { m_servers.kill(id); }
     void stop(NodeId id) override { m_servers.stop(id); }
-    void freeze(NodeId id) override { m_servers.freeze(id); }
-    void thaw(NodeId id) override { m_servers.thaw(id); }
+    const trace::ActiveFaults& faults(FaultScope) override;
+    void setFault(const Fault& fault) override;
     executor::MembershipManager& membership() override { return m_servers.membershipManager(); }
     Text fixedMembershipReason() const override { return m_servers.serverSet().fixedMembershipReason(); }
     Text addServer(NodeId id, bool isObserver) override;
-    void changeDisk(NodeId id, trace::DiskChanged change) override;
     Text damageDisk(NodeId id, const command::DiskFault&) override;
-    const std::set<Link>& cuts() const override { return m_cuts; }
-    bool isDelayed(Link link) const override { return m_delays.contains(link); }
-    void setCut(Link link, bool cut) override;
-    void setDelay(Link link, VirtualTime delay, command::LatencyDistribution) override;
     void resetLink(Link link, std::uint32_t) override { m_servers.send(link.first, control::ResetLink{link.second}); }
     bool healOtherFaults() override;
     executor::ClientInfo client(const std::string& name) const override;
@@ -75,7 +69,7 @@ private:
     }
     void resetClient(const command::ResetClient& reset) override;
     void dropResponse(SessionId session) override;
-    void setClientFault(const std::string& name, const command::ClientFault& fault) override;
+    void setClientFault(const std::string& name, const ClientFault& fault) override;
     void nameClient(ConnectionId connection, const std::string& name) override;
     void expire(SessionId session) override;
 
@@ -83,10 +77,8 @@ private:
     LocalTraceSource& m_trace;
     LocalClients& m_clients;
     ExternalClientNames m_external;
-    std::set<Link> m_cuts;
-    std::map<Link, VirtualTime> m_delays;
-    std::map<NodeId, trace::DiskFaults> m_disks;
-    std::map<std::string, ClientFault> m_clientFaults;
+    trace::ActiveFaults m_faults;  ///< The faults of nodes and links.
+    std::map<std::string, SessionFault> m_clientFaults;
 };
 
 }  // namespace qs::app

@@ -286,13 +286,13 @@ void ServerSupervisor::freeze(NodeId server) {
 
 void ServerSupervisor::recordFrozen(NodeId server) {
     m_responses.stopWaitingFor(server);
-    m_trace.write(server, {trace::NodeFrozen{}});
+    m_trace.write(server, {trace::FaultChanged{FaultKind::Frozen, true, server}});
 }
 
 void ServerSupervisor::thaw(NodeId server) {
     m_servers.at(server).isStoppedExternally = false;
     m_servers.at(server).process->thaw();
-    m_trace.write(server, {trace::NodeThawed{}});
+    m_trace.write(server, {trace::FaultChanged{FaultKind::Frozen, false, server}});
 }
 
 /// Leaves out the servers that freeze() has stopped, because that signal takes effect only after a while.
@@ -302,7 +302,8 @@ void ServerSupervisor::detectStopSignals() {
         const bool isStopped = ProcessCounters::read(s.process->pid()).value_or(ProcessCounters{}).isStopped;
         if (std::exchange(s.isStoppedExternally, isStopped) == isStopped) continue;
         s.process->setFrozen(isStopped);
-        isStopped ? recordFrozen(server) : void(m_trace.write(server, {trace::NodeThawed{}}));
+        isStopped ? recordFrozen(server)
+                  : void(m_trace.write(server, {trace::FaultChanged{FaultKind::Frozen, false, server}}));
     }
 }
 

@@ -1,8 +1,5 @@
 #include "app/backend/local/unsupported_commands.h"
 
-#include <algorithm>
-#include <array>
-
 #include "engine/base/phrases.h"
 #include "engine/trace/command/protocol_keywords.h"
 
@@ -20,23 +17,23 @@ bool isOneOf(const command::Command& command) {
 Text localUnsupportedReason(const command::Command& given, const trace::Coverage& coverage) {
     using namespace command;
     if (const auto foreign = findUnsupportedKeyword(Protocol::Zab, given)) return foreign->error;
-    if (const auto* delay = std::get_if<Delay>(&given))
-        return delay->distribution == LatencyDistribution::None ? Text() : makeText<Phrase::LocalFixedDelaysOnly>();
+    const bool isApache = coverage.disk != trace::Evidence::Recorded;
+    const Phrase noDiskFault = isApache ? Phrase::ApacheUnsupportedDiskFault : Phrase::LocalUnsupportedDiskFault;
+    if (const auto* set = std::get_if<SetFault>(&given)) {
+        const FaultType& type = set->fault.type();
+        if (type.support < (isApache ? FaultSupport::ApacheServers : FaultSupport::OwnServers))
+            return Text(type.group() == FaultKind::Disk ? noDiskFault : Phrase::LocalUnsupported, {});
+        const bool isRandom = set->fault.distribution() != LatencyDistribution::None;
+        return isRandom ? makeText<Phrase::LocalFixedDelaysOnly>() : Text();
+    }
     if (const auto* reset = std::get_if<Reset>(&given))
         return reset->afterMessages == 0 ? Text() : makeText<Phrase::LocalResetIsImmediate>();
     if (const auto* reset = std::get_if<ResetClient>(&given))
         return reset->afterBytes == 0 ? Text() : makeText<Phrase::LocalClientResetIsImmediate>();
-    if (const auto* disk = std::get_if<DiskFault>(&given)) {
-        using What = DiskFault::Kind;
-        if (coverage.disk != trace::Evidence::Recorded && disk->kind != What::Wipe)
-            return makeText<Phrase::ApacheUnsupportedDiskFault>();
-        constexpr std::array Supported{What::Full, What::NoFileDescriptors, What::Failing, What::Slow, What::Ok,
-                                       What::Wipe};
-        return std::ranges::count(Supported, disk->kind) != 0 ? Text() : makeText<Phrase::LocalUnsupportedDiskFault>();
-    }
-    const bool isSupported = isOneOf<Kill, Stop, Restart, AddServer, RemoveServer, DropResponse, Freeze, Thaw, Cut,
-                                     Heal, HealAll, StartClient, ClientRequest, ExpireSession, CutClient, HealClient,
-                                     DelayClient, NameClient, RunRecipe, ClientAction>(given);
+    if (const auto* disk = std::get_if<DiskFault>(&given))
+        return disk->kind == DiskFault::Kind::Wipe ? Text() : Text(noDiskFault, {});
+    const bool isSupported = isOneOf<Kill, Stop, Restart, AddServer, RemoveServer, DropResponse, HealAll, StartClient,
+                                     ClientRequest, ExpireSession, NameClient, RunRecipe, ClientAction>(given);
     return isSupported ? Text() : makeText<Phrase::LocalUnsupported>();
 }
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/backend/net/peer_program.h"
-#include "engine/trace/command/client_fault.h"
+#include "engine/trace/command/client_name_status.h"
 
 namespace qs::app {
 

@@ -58,7 +58,7 @@ void SimulatorClock::observe(std::span<const trace::Record> records) {
     for (const trace::Record& r : records) {
         if (trace::as<trace::NodeStarted>(r) && r.at == VirtualTime{}) m_isFirstElection = m_voters > 0;
         if (trace::establishesLeader(r)) m_hasHadLeader = true;
-        if (trace::as<trace::NodeKilled>(r) || trace::as<trace::LinkChanged>(r)) m_isFirstElection = false;
+        if (trace::as<trace::NodeKilled>(r) || trace::asFault(r, FaultKind::Cut)) m_isFirstElection = false;
     }
     if (m_speed.paused || !m_speed.autoSlowMotion || m_cooldownUs > 0) return;
     // The clock pauses only at the commit of a client write, not at the commit that opens a session.

@@ -29,8 +29,8 @@ void CallList::apply(const trace::Record& record) {
             m_closeCommands[close->connection] = record.seq;
     } else if (trace::as<trace::NodeKilled>(record)) {
         abortPending(record, [&record](const auto& open) { return open.second.node == record.node; });
-    } else if (const auto* link = trace::as<trace::ClientLinkChanged>(record)) {
-        onFault(record, m_index.tables().text(link->client));
+    } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
+        onFault(record, m_index.tables().text(link->text));
     } else if (trace::as<trace::WatchFired>(record) || trace::as<trace::SessionOpened>(record) ||
                trace::as<trace::SessionExpired>(record)) {
         add(record);
@@ -64,7 +64,7 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
     if (open == m_pending.end()) return;
     ClientCallEntry& call = m_calls[open->second.callIndex];
     call.lastApplied = m_index.clientIndex().lastApplied(record.node);
-    const ClientLinkFault fault = faultOf(response.session, record);
+    const ClientFault fault = faultOf(response.session, record);
     if (fault.unreachableNodes.contains(record.node)) {
         open->second.blockedResponseSeq = record.seq;
         open->second.returnedAt = record.at;
@@ -77,7 +77,7 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
 
 /// When a client's link is healed, delivers the responses that the link was blocking.
 void CallList::onFault(const trace::Record& record, const std::string& client) {
-    const ClientLinkFault fault = m_index.intervals().clientFault(client, record.seq);
+    const ClientFault fault = m_index.intervals().clientFault(client, record.seq);
     const bool hasChanged = fault != m_index.intervals().clientFault(client, record.seq - 1);
     if (hasChanged && !isCausedByRename(record, m_index.records())) add(record);
     std::erase_if(m_pending, [&](const auto& each) {
@@ -101,7 +101,7 @@ void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) 
     });
 }
 
-ClientLinkFault CallList::faultOf(SessionId session, const trace::Record& record) const {
+ClientFault CallList::faultOf(SessionId session, const trace::Record& record) const {
     return m_index.intervals().clientFault(m_requests.clientNameOf(session), record.seq);
 }
 

@@ -15,7 +15,7 @@ namespace qs::app {
 
 struct ClientCallEntry {
     /// Sequence number of the record that started this entry. The record is a ClientCall, WatchFired, SessionOpened,
-    /// SessionExpired, ClientDisconnected or ClientLinkChanged.
+    /// SessionExpired, ClientDisconnected or FaultChanged.
     std::uint64_t beginSeq = 0;
     /// Sequence number of the record that ended the call. For a ClientCall, this is its ClientReturn or the record that
     /// closed the connection, or 0 while the call is pending. For a ClientDisconnected, this is the command that reset
@@ -51,7 +51,7 @@ private:
     void onFault(const trace::Record& record, const std::string& client);
     template <class Predicate>
     void abortPending(const trace::Record& record, Predicate shouldAbort);
-    ClientLinkFault faultOf(SessionId session, const trace::Record& record) const;
+    ClientFault faultOf(SessionId session, const trace::Record& record) const;
 
     const TraceIndex& m_index;
     const RequestTracker& m_requests;

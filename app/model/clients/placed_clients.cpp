@@ -39,10 +39,9 @@ NodeId lastNode(const std::string& name, const BuiltInClient& client, const Clus
 }  // namespace
 
 ClientLinkState linkStateOf(const ClusterState& state, const std::string& client, NodeId node) {
-    const auto fault = state.clientFaults().find(client);
-    if (fault == state.clientFaults().end()) return ClientLinkState::Good;
-    if (node && NodeSet{fault->second.cutFrom}.contains(node)) return ClientLinkState::Cut;
-    return fault->second.delay.us != 0 ? ClientLinkState::Delayed : ClientLinkState::Good;
+    const ClientFault fault = state.faults().ofClient(client);
+    if (node && fault.unreachableNodes.contains(node)) return ClientLinkState::Cut;
+    return fault.delay.us != 0 ? ClientLinkState::Delayed : ClientLinkState::Good;
 }
 
 std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests) {

@@ -162,31 +162,7 @@ private:
                 [&](const trace::WatchFired& e) { return forSession(CaptionKind::WatchFired, e.session); },
                 [&](const trace::NodeStarted& e) { return e.incarnation > 1 ? make(CaptionKind::Restarted) : none(); },
                 [&](const trace::NodeKilled&) { return stopped(CaptionKind::Killed); },
-                [&](const trace::NodeFrozen&) { return stopped(CaptionKind::Frozen); },
-                [&](const trace::NodeThawed&) { return make(CaptionKind::Thawed); },
-                [&](const trace::LinkChanged& e) { return link(e); },
-                [&](const trace::HoldChanged& e) {
-                    if (!e.on && !m_before.node(e.to).isAlive)
-                        return none();  // The held messages were lost in the crash.
-                    return onLink(e.on ? CaptionKind::HoldStarted : CaptionKind::HoldEnded, {e.from, e.to});
-                },
-                [&](const trace::LinkDelayed& e) {
-                    return onLink(e.by.us != 0 ? CaptionKind::TimingFault : CaptionKind::FaultCleared, {e.from, e.to});
-                },
-                [&](const trace::LinkClogged& e) {
-                    return onLink(e.until > m_r.at ? CaptionKind::TimingFault : CaptionKind::FaultCleared,
-                                  {e.from, e.to});
-                },
-                [&](const trace::NodeSlowed& e) {
-                    return make(e.cost.us != 0 ? CaptionKind::TimingFault : CaptionKind::FaultCleared);
-                },
-                [&](const trace::ClockChanged& e) {
-                    const bool isAccurate = e.offset.us == 0 && e.perMille == 1000;
-                    return make(isAccurate ? CaptionKind::FaultCleared : CaptionKind::TimingFault);
-                },
-                [&](const trace::DiskChanged& e) {
-                    return make(e.state == trace::DiskState::Ok ? CaptionKind::FaultCleared : CaptionKind::DiskFault);
-                },
+                [&](const trace::FaultChanged& e) { return fault(e); },
                 [&](const trace::DiskFailed&) { return stopped(CaptionKind::DiskCrash); },
                 [&](const trace::DiskLost&) { return make(CaptionKind::DiskAltered); },
                 [&](const trace::DiskDamaged&) { return make(CaptionKind::DiskAltered); },
@@ -216,15 +192,9 @@ private:
                 },
                 [&](const trace::ResourceWritten& e) { return isLate(e) ? make(CaptionKind::RecipeStep) : none(); },
                 [&](const trace::ClientChanged&) { return make(CaptionKind::RecipeStep); },
-                [&](const trace::ClientLinkChanged&) {
-                    return isCausedByRename(m_r, m_context.records) ? none() : make(CaptionKind::RecipeStep);
-                },
                 [](const trace::InFamily<trace::SlotEvents> auto&) { return none(); },
                 [](const trace::InFamily<trace::StoreEvents> auto&) { return none(); },
                 [](const trace::InFamily<UncaptionedEvents> auto&) { return none(); },
-                [&](const trace::TimersHeld& e) {
-                    return make(e.on ? CaptionKind::TimingFault : CaptionKind::FaultCleared);
-                },
                 [&](const trace::MessageDuplicated& e) { return message(CaptionKind::MessageDuplicated, e.sent); },
             },
             m_r.event);
@@ -475,8 +445,25 @@ private:
         return out;
     }
 
-    std::optional<Caption> link(const trace::LinkChanged& e) const {
-        const bool cut = e.state == trace::LinkState::Cut;
+    std::optional<Caption> fault(const trace::FaultChanged& e) const {
+        switch (e.kind) {
+            case FaultKind::Frozen:
+                return e.on ? stopped(CaptionKind::Frozen) : make(CaptionKind::Thawed);
+            case FaultKind::Cut:
+                return link(e);
+            case FaultKind::Hold:
+                if (!e.on && !m_before.node(e.to).isAlive) return none();  // The held messages were lost in the crash.
+                return onLink(e.on ? CaptionKind::HoldStarted : CaptionKind::HoldEnded, {e.from, e.to});
+            case FaultKind::ClientLink:
+                return isCausedByRename(m_r, m_context.records) ? none() : make(CaptionKind::RecipeStep);
+            default:
+                const CaptionKind kind = e.on ? CaptionKind::FaultInjected : CaptionKind::FaultCleared;
+                return e.to ? onLink(kind, {e.from, e.to}) : make(kind);
+        }
+    }
+
+    std::optional<Caption> link(const trace::FaultChanged& e) const {
+        const bool cut = e.on;
         std::set<Link> cuts = m_before.cutLinks();
         if (cut) {
             cuts.insert({e.from, e.to});

@@ -42,9 +42,8 @@ enum class CaptionKind : std::uint8_t {
     HoldEnded,
     MessageLost,
     MessageDuplicated,
-    TimingFault,  ///< A timing fault affects a link or a node's speed, timers or clock.
+    FaultInjected,  ///< Any other fault of the table started. Its row has the text.
     FaultCleared,
-    DiskFault,    ///< A command injected a disk fault.
     DiskCrash,    ///< The process exited because of a disk error.
     DiskAltered,  ///< Durable data was lost, or was corrupted while the replica was down.
     ReadOnly,

@@ -133,7 +133,7 @@ private:
                     break;
                 case CaptionKind::LinksCut:
                 case CaptionKind::HoldStarted:
-                case CaptionKind::TimingFault:
+                case CaptionKind::FaultInjected:
                     if (hasLink(*it)) return it->record.seq;
                     break;
                 default:

@@ -35,7 +35,7 @@ VirtualTime mergeWindow(CaptionKind kind) {
             return VirtualTime::ofMs(25);
         case CaptionKind::HoldStarted:
         case CaptionKind::HoldEnded:
-        case CaptionKind::TimingFault:
+        case CaptionKind::FaultInjected:
         case CaptionKind::FaultCleared:
             return VirtualTime{1};
         default:
@@ -97,9 +97,9 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
         case CaptionKind::PaxosStep:
         case CaptionKind::SlotStep:
             return sameStep(a, b);
-        case CaptionKind::TimingFault:
+        case CaptionKind::FaultInjected:
         case CaptionKind::FaultCleared:
-            return !a.links.empty();
+            return !a.links.empty() && a.event<trace::FaultChanged>().kind == b.event<trace::FaultChanged>().kind;
         case CaptionKind::MembershipStep:
             return false;
         default:

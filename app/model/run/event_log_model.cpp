@@ -43,7 +43,7 @@ EventLogModel::EventLogModel(const RecordStore& records, QObject* parent)
 }
 
 bool EventLogModel::passesFilter(const trace::Record& record) const {
-    const bool movesFault = trace::as<trace::ClientLinkChanged>(record) && isCausedByRename(record, m_records);
+    const bool movesFault = trace::asFault(record, FaultKind::ClientLink) && isCausedByRename(record, m_records);
     if (!m_showAll && (movesFault || !trace::isShownByDefault(record))) return false;
     if (m_filter.isEmpty()) return true;
     return typeText(record).contains(m_filter, Qt::CaseInsensitive) || zxidText(record) == m_filter ||
@@ -71,8 +71,8 @@ bool EventLogModel::collapseIfRepeated(const trace::Record& record) {
         return false;
     }
     if (m_showAll || !m_filter.isEmpty()) return false;
-    const auto* link = trace::as<trace::LinkChanged>(record);
-    if (link && record.cause != 0) return collapseInto(m_links[{record.cause, link->state}], record);
+    const auto* link = trace::asFault(record, FaultKind::Cut);
+    if (link && record.cause != 0) return collapseInto(m_links[{record.cause, link->on}], record);
     const auto* ended = trace::as<trace::ClientDisconnected>(record);
     return ended && !ended->session && collapseInto(m_failedConnects[{record.node, ended->reason.index}], record);
 }

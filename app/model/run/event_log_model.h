@@ -65,7 +65,7 @@ private:
     /// The row of the last failed connection attempt, by node and reason.
     std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> m_failedConnects;
     /// The row of the first link that a command cut or healed, by the command's sequence number and the new state.
-    std::map<std::pair<std::uint64_t, trace::LinkState>, std::uint64_t> m_links;
+    std::map<std::pair<std::uint64_t, bool>, std::uint64_t> m_links;
     /// The number of additional records collapsed into each row, keyed by the row's sequence number.
     std::map<std::uint64_t, int> m_collapsedCounts;
     QTimer m_readTimer;

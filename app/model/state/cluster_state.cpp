@@ -37,6 +37,7 @@ ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace:
 
 void ClusterState::advance(VirtualTime time) {
     m_now = std::max(m_now, time);
+    m_faults.advance(m_now);
     m_zab.advance(m_now);
 }
 
@@ -68,10 +69,6 @@ void ClusterState::changeMembership(const trace::Record& r) {
     }
     if (!r.node || existing.contains(r.node) || m_nodes.erase(r.node) == 0) return;
     const auto touchesIt = [&](const auto& link) { return link.first == r.node || link.second == r.node; };
-    std::erase_if(m_cuts, touchesIt);
-    std::erase_if(m_delays, [&](const auto& each) { return touchesIt(each.first); });
-    std::erase_if(m_clogs, [&](const auto& each) { return touchesIt(each.first); });
-    std::erase_if(m_holds, [&](const ActiveHold& each) { return touchesIt(std::pair(each.from, each.to)); });
     std::erase_if(m_inFlightMessages,
                   [&](const auto& each) { return touchesIt(std::pair(each.second.from, each.second.message.to)); });
     std::erase_if(m_clients, [&](const auto& each) { return each.second.node == r.node; });
@@ -106,11 +103,6 @@ void ClusterState::endProcess(NodeState& node, trace::ExitKind how) {
     dead.standing = node.standing;
     dead.wasShutDown = how == trace::ExitKind::Shutdown;
     dead.hasStarted = node.hasStarted;
-    dead.diskFaults = node.diskFaults;  // Disk faults persist after the process dies.
-    dead.processingDelay = node.processingDelay;
-    dead.clockOffset = node.clockOffset;
-    dead.clockRatePerMille = node.clockRatePerMille;
-    dead.hasManualTimers = node.hasManualTimers;
     dead.versions = node.versions;
     std::erase_if(m_clients, [&](const auto& c) { return c.second.node == dead.id; });
     node = std::move(dead);
@@ -174,134 +166,99 @@ void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
     f.endAt = e.expectedAt;
 }
 
-void ClusterState::onHold(const trace::HoldChanged& e, bool isStaged) {
-    if (e.on) {
-        m_holds.push_back({e, isStaged});
-        return;
-    }
-    std::erase_if(m_holds, [&](const trace::HoldChanged& h) {
-        return h.from == e.from && h.to == e.to && h.anyKind == e.anyKind && h.kind == e.kind && h.zxid == e.zxid &&
-               h.path == e.path;
-    });
-}
-
 // --- Applying records ----------------------------------------------------------------------------------------------
 
 /// The events that do not affect ClusterState.
 using IgnoredEvents =
-    trace::EventFamily<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
-                       trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
-                       trace::ResponseReceived, trace::RequestAbandoned, trace::Notice, trace::DiskFailed,
-                       trace::DiskRead, trace::Authenticated, trace::WatchRestored, trace::MessageDuplicated>;
+    trace::EventFamily<trace::CommandIssued, trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall,
+                       trace::ClientReturn, trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired,
+                       trace::WatchRemoved, trace::ResponseReceived, trace::RequestAbandoned, trace::Notice,
+                       trace::DiskFailed, trace::DiskRead, trace::Authenticated, trace::WatchRestored,
+                       trace::MessageDuplicated>;
 
 void ClusterState::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;
     m_now = r.at;
     m_seq = r.seq;
+    m_faults.apply(r, tables);
+    m_faults.advance(m_now);
     if (trace::MembershipTracker::isRelevant(r)) return changeMembership(r);
     const auto found = m_nodes.find(r.node);
     NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
-    std::visit(
-        overload{
-            [&](const trace::CommandIssued& e) { m_staged = e.source == trace::CommandSource::Scenario ? r.seq : 0; },
-            [&](const trace::NodeStarted&) {
-                node.hasStarted = node.isAlive = true;
-                node.wasShutDown = false;
-                m_paxos.onNodeStarted(node.id);
-            },
-            [&](const trace::NodeKilled& e) { endProcess(node, e.how); },
-            [&](const trace::NodeFrozen&) { node.isFrozen = true; },
-            [&](const trace::NodeThawed&) { node.isFrozen = false; },
-            [&](const trace::LinkChanged& e) {
-                if (e.state == trace::LinkState::Cut) {
-                    m_cuts.insert({e.from, e.to});
-                    m_cutAt = r.at;
-                } else {
-                    m_cuts.erase({e.from, e.to});
-                }
-            },
-            [&](const trace::MessageSent& e) {
-                if (!m_nodes.contains(e.to) || !m_nodes.contains(r.node)) return;  // One end has been deleted.
-                // A message that is held from the start is drawn slightly away from its sender.
-                const bool held = e.expectedAt.isNever();
-                const VirtualTime due = held ? r.at : e.expectedAt;
-                m_inFlightMessages[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};
-            },
-            [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
-            [&](const trace::MessageReleased& e) { release(e, r.at); },
-            [&](const trace::MessageReceived& e) {
-                onMessageReceived(node, r, e);
-                m_inFlightMessages.erase(e.sent);
-            },
-            [&](const trace::MessageDropped& e) { m_inFlightMessages.erase(e.sent); },
-            [&](const trace::TimerSet& e) {
-                node.timers[e.timer] = {r.at, e.due};
-            },
-            [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
-            [&](const trace::ServingStarted&) {
-                if (m_isLeaderless) node.zab.role = trace::Role::Following;
-            },
-            [&](const trace::InFamily<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
-            [&](const trace::InFamily<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
-            [&](const trace::ClientConnected& e) {
-                m_clients[e.connection] = {e.connection, r.node, {}, e.external, 0, {}};
-            },
-            [&](const trace::ClientDisconnected& e) { m_clients.erase(e.connection); },
-            [&](const trace::SessionOpened& e) {
-                const auto it = m_clients.find(e.connection);
-                if (it == m_clients.end()) return;
-                it->second.session = e.session;
-                it->second.timeoutMs = e.timeoutMs;
-                it->second.connectedSince = r.at;
-            },
-            [&](const trace::SessionExpired& e) { m_recipes.markExpired(e.session); },
-            [&](const trace::InFamily<trace::PaxosEvents> auto&) {
-                if (!m_slotLog) m_paxos.apply(r);
-            },
-            [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
-            [&](const trace::Proposed& e) {
-                noteWrite(e.txn);
-                m_zab.apply(r, node, tables, *m_histories);
-                m_zab.markJointQuorums(r.node, m_membership.configurationOf(r.node));
-            },
-            [&](const trace::Committed& e) {
-                if (m_slotLog) noteWrite(e.txn);  // Multi-Paxos has no transaction before the slot is chosen.
-                m_zab.apply(r, node, tables, *m_histories);
-            },
-            [&](const trace::VersionStored& e) {
-                noteWrite(e.txn);
-                replaceVersion(node, e.txn, e.replaced, true);
-            },
-            [&](const trace::TombstonePurged& e) { replaceVersion(node, e.txn, {}, false); },
-            [](const trace::InFamily<trace::SlotEvents> auto&) {},
-            [](const trace::InFamily<trace::StoreEvents> auto&) {},
-            [&](const trace::ClientLinkChanged& e) {
-                m_clientFaults.erase(tables.text(e.client));
-                if (e.cutFrom != 0 || e.delay.us != 0) m_clientFaults.emplace(tables.text(e.client), e);
-            },
-            [&](const trace::DiskLost&) { loseDisk(node); },
-            [&](const trace::DiskChanged& e) { node.diskFaults.apply(e); },
-            [&](const trace::HoldChanged& e) { onHold(e, r.cause != 0 && r.cause == m_staged); },
-            [&](const trace::LinkDelayed& e) {
-                m_delays.erase({e.from, e.to});
-                if (e.by.us != 0) m_delays.emplace(std::pair{e.from, e.to}, e);
-            },
-            [&](const trace::LinkClogged& e) {
-                m_clogs.insert_or_assign(std::pair{e.from, e.to}, e.until);
-            },
-            [&](const trace::NodeSlowed& e) { node.processingDelay = e.cost; },
-            [&](const trace::ClockChanged& e) {
-                node.clockOffset = e.offset;
-                node.clockRatePerMille = e.perMille;
-            },
-            [&](const trace::DiskDamaged& e) {
-                if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
-            },
-            [&](const trace::TimersHeld& e) { node.hasManualTimers = e.on; },
-            [](const trace::InFamily<trace::MembershipEvents> auto&) {},
-            [](const trace::InFamily<IgnoredEvents> auto&) {},
-        },
-        r.event);
+    std::visit(overload{
+                   [&](const trace::NodeStarted&) {
+                       node.hasStarted = node.isAlive = true;
+                       node.wasShutDown = false;
+                       m_paxos.onNodeStarted(node.id);
+                   },
+                   [&](const trace::NodeKilled& e) { endProcess(node, e.how); },
+                   [&](const trace::FaultChanged& e) {
+                       if (e.kind == FaultKind::Frozen) node.isFrozen = e.on;
+                       if (e.kind == FaultKind::Cut && e.on) m_cutAt = r.at;
+                   },
+                   [&](const trace::MessageSent& e) {
+                       if (!m_nodes.contains(e.to) || !m_nodes.contains(r.node)) return;  // One end has been deleted.
+                       // A message that is held from the start is drawn slightly away from its sender.
+                       const bool held = e.expectedAt.isNever();
+                       const VirtualTime due = held ? r.at : e.expectedAt;
+                       m_inFlightMessages[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};
+                   },
+                   [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
+                   [&](const trace::MessageReleased& e) { release(e, r.at); },
+                   [&](const trace::MessageReceived& e) {
+                       onMessageReceived(node, r, e);
+                       m_inFlightMessages.erase(e.sent);
+                   },
+                   [&](const trace::MessageDropped& e) { m_inFlightMessages.erase(e.sent); },
+                   [&](const trace::TimerSet& e) {
+                       node.timers[e.timer] = {r.at, e.due};
+                   },
+                   [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
+                   [&](const trace::ServingStarted&) {
+                       if (m_isLeaderless) node.zab.role = trace::Role::Following;
+                   },
+                   [&](const trace::InFamily<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
+                   [&](const trace::InFamily<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
+                   [&](const trace::ClientConnected& e) {
+                       m_clients[e.connection] = {e.connection, r.node, {}, e.external, 0, {}};
+                   },
+                   [&](const trace::ClientDisconnected& e) { m_clients.erase(e.connection); },
+                   [&](const trace::SessionOpened& e) {
+                       const auto it = m_clients.find(e.connection);
+                       if (it == m_clients.end()) return;
+                       it->second.session = e.session;
+                       it->second.timeoutMs = e.timeoutMs;
+                       it->second.connectedSince = r.at;
+                   },
+                   [&](const trace::SessionExpired& e) { m_recipes.markExpired(e.session); },
+                   [&](const trace::InFamily<trace::PaxosEvents> auto&) {
+                       if (!m_slotLog) m_paxos.apply(r);
+                   },
+                   [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
+                   [&](const trace::Proposed& e) {
+                       noteWrite(e.txn);
+                       m_zab.apply(r, node, tables, *m_histories);
+                       m_zab.markJointQuorums(r.node, m_membership.configurationOf(r.node));
+                   },
+                   [&](const trace::Committed& e) {
+                       if (m_slotLog) noteWrite(e.txn);  // Multi-Paxos has no transaction before the slot is chosen.
+                       m_zab.apply(r, node, tables, *m_histories);
+                   },
+                   [&](const trace::VersionStored& e) {
+                       noteWrite(e.txn);
+                       replaceVersion(node, e.txn, e.replaced, true);
+                   },
+                   [&](const trace::TombstonePurged& e) { replaceVersion(node, e.txn, {}, false); },
+                   [](const trace::InFamily<trace::SlotEvents> auto&) {},
+                   [](const trace::InFamily<trace::StoreEvents> auto&) {},
+                   [&](const trace::DiskLost&) { loseDisk(node); },
+                   [&](const trace::DiskDamaged& e) {
+                       if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
+                   },
+                   [](const trace::InFamily<trace::MembershipEvents> auto&) {},
+                   [](const trace::InFamily<IgnoredEvents> auto&) {},
+               },
+               r.event);
     node.update(r, tables);
     if (m_slotLog) m_slotLog->apply(r);
 }

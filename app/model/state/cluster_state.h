@@ -15,7 +15,7 @@
 #include "app/model/store/data_tree_cache.h"
 #include "app/model/store/projection.h"
 #include "engine/base/persistent_map.h"
-#include "engine/trace/record/disk_faults.h"
+#include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/ensemble_settings.h"
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -45,11 +45,6 @@ struct NodeState : trace::LogPosition {
     bool isAlive = false;
     bool isFrozen = false;
     ZabNodeState zab;  ///< The ZAB state. It keeps its default value if the node runs another protocol.
-    trace::DiskFaults diskFaults;
-    VirtualTime processingDelay;             ///< The injected processing time per event, or 0 at normal speed.
-    VirtualTime clockOffset;                 ///< How far the node's wall clock is ahead. May be negative.
-    std::uint32_t clockRatePerMille = 1000;  ///< The clock rate, where 1000 is real time.
-    bool hasManualTimers = false;            ///< Whether timers fire only on command.
     /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
     PersistentMap<std::string, std::vector<StoredVersion>> versions;
     std::map<trace::TimerKind, TimerState> timers;
@@ -72,12 +67,11 @@ struct InFlightMessage {
     double progressAt(VirtualTime now) const;
 };
 
-/// An active rule that holds back messages on a link until they are released.
-struct ActiveHold : trace::HoldChanged {
-    /// Whether a scenario is holding the messages only to show them one at a time. If so, the GUI does not display a
-    /// fault.
-    bool isForPresentation = false;
-};
+/// Returns whether a scenario holds the messages only to show them one at a time. The GUI does not display that as a
+/// fault.
+inline bool isForPresentation(const trace::ActiveFault& fault) {
+    return fault.kind == FaultKind::Hold && fault.isFromScenario;
+}
 
 struct ClientConnectionState {
     ConnectionId connection;
@@ -112,15 +106,10 @@ public:
     /// Returns the nodes that exist. See trace::MembershipTracker::servers().
     const Membership& membership() const { return m_membership.servers(); }
     const trace::MembershipTracker& membershipTracker() const { return m_membership; }
-    const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_cuts; }
+    const trace::ActiveFaults& faults() const { return m_faults; }
+    const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_faults.cutLinks(); }
     /// Returns the time of the most recent link cut, even if it has since been healed.
     VirtualTime lastCutTime() const { return m_cutAt; }
-    const std::vector<ActiveHold>& messageHolds() const { return m_holds; }
-    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& linkDelays() const { return m_delays; }
-    /// Returns the time at which each link's stall ends, which may be in the past.
-    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& linkStalls() const { return m_clogs; }
-    /// Returns the faults on client links, by client name.
-    const std::map<std::string, trace::ClientLinkChanged>& clientFaults() const { return m_clientFaults; }
     const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return m_inFlightMessages; }
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return m_clients; }
     /// Returns the path of the znode that the most recent write changes, or an empty string. The write may be
@@ -157,7 +146,6 @@ private:
     void onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e);
     void hold(std::uint64_t sent, VirtualTime at);
     void release(const trace::MessageReleased& e, VirtualTime at);
-    void onHold(const trace::HoldChanged& e, bool isStaged);
 
     const trace::Tables* m_tables;
     DataTreeCache* m_histories;
@@ -166,13 +154,8 @@ private:
     trace::MembershipTracker m_membership;
     std::map<NodeId, NodeState> m_nodes;
     NodeState m_nullNode;  ///< A placeholder for records that have no node.
-    std::set<std::pair<NodeId, NodeId>> m_cuts;
+    trace::ActiveFaults m_faults;
     VirtualTime m_cutAt;
-    std::vector<ActiveHold> m_holds;
-    std::uint64_t m_staged = 0;  ///< Sequence number of the last command if a scenario issued it, otherwise 0.
-    std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed> m_delays;
-    std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;
-    std::map<std::string, trace::ClientLinkChanged> m_clientFaults;
     std::map<std::uint64_t, InFlightMessage> m_inFlightMessages;
     std::map<ConnectionId, ClientConnectionState> m_clients;
     std::string m_lastWrittenPath;

@@ -35,6 +35,7 @@ IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membe
 }
 
 void IntervalIndex::apply(const trace::Record& r) {
+    m_active.apply(r, m_records.tables());
     if (trace::as<trace::ServerAdded>(r)) m_nodes.try_emplace(r.node, 1);
     if (trace::as<trace::ServerRemoved>(r)) {
         for (const auto& [location, history] : m_byLocation)
@@ -42,7 +43,7 @@ void IntervalIndex::apply(const trace::Record& r) {
                 setFault(r, kind, from, to, false);
     }
     if (const auto node = m_nodes.find(r.node); node != m_nodes.end()) applyToNode(r, node->second);
-    applyToLinks(r);
+    if (const auto* fault = trace::as<trace::FaultChanged>(r)) applyFault(r, *fault);
 }
 
 void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& spans) {
@@ -56,9 +57,8 @@ void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& s
         next = {.seq = next.seq, .startTime = next.startTime, .epoch = {}};
         set(FaultKind::Frozen, false);
         set(FaultKind::Dead, true);
-    } else if (trace::as<trace::NodeFrozen>(r) || trace::as<trace::NodeThawed>(r)) {
-        next.isFrozen = trace::as<trace::NodeFrozen>(r) != nullptr;
-        set(FaultKind::Frozen, next.isFrozen);
+    } else if (const auto* freeze = trace::asFault(r, FaultKind::Frozen)) {
+        next.isFrozen = freeze->on;
     } else if (trace::as<trace::ServingStarted>(r)) {
         next.isServing = true;
         if (next.role == trace::Role::Leading) m_leaderStarts.push_back(r.at);
@@ -68,12 +68,6 @@ void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& s
         next.role = role->role;
         next.phase = role->phase;
         next.epoch = role->epoch;
-    } else if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) {
-        set(FaultKind::Slow, slowed->cost.us != 0);
-    } else if (const auto* disk = trace::as<trace::DiskChanged>(r)) {
-        set(FaultKind::Disk, disk->state != trace::DiskState::Ok);
-    } else if (const auto* clock = trace::as<trace::ClockChanged>(r)) {
-        set(FaultKind::Clock, clock->offset.us != 0 || clock->perMille != 1000);
     }
     if (next == spans.back()) return;
     next.seq = r.seq;
@@ -81,23 +75,14 @@ void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& s
     spans.push_back(next);
 }
 
-void IntervalIndex::applyToLinks(const trace::Record& r) {
-    if (const auto* link = trace::as<trace::LinkChanged>(r)) {
-        setFault(r, FaultKind::Cut, link->from, link->to, link->state == trace::LinkState::Cut);
-    } else if (const auto* delayed = trace::as<trace::LinkDelayed>(r)) {
-        setFault(r, FaultKind::Delay, delayed->from, delayed->to, delayed->by.us != 0);
-    } else if (const auto* hold = trace::as<trace::HoldChanged>(r)) {
-        int& holds = m_holds[{hold->from, hold->to}];
-        holds = std::max(0, holds + (hold->on ? 1 : -1));
-        setFault(r, FaultKind::Hold, hold->from, hold->to, holds > 0);
-    } else if (const auto* clog = trace::as<trace::LinkClogged>(r)) {
-        // A new stall replaces the previous one.
-        setFault(r, FaultKind::Clog, clog->from, clog->to, false);
-        setFault(r, FaultKind::Clog, clog->from, clog->to, clog->until > r.at, clog->until);
-    } else if (const auto* client = trace::as<trace::ClientLinkChanged>(r)) {
-        const ClientLinkFault fault{NodeSet{client->cutFrom}, client->delay};
-        m_clients[m_records.tables().text(client->client)].push_back({r.seq, r.at, fault});
-    }
+void IntervalIndex::applyFault(const trace::Record& r, const trace::FaultChanged& e) {
+    const Fault fault = trace::toFault(e, m_records.tables());
+    if (e.kind == FaultKind::ClientLink) return m_clients[fault.text].push_back({r.seq, r.at, e.clientFault()});
+    const FaultKind group = fault.type().group();
+    if (*typeOf(group).texts.marker == 0) return;
+    // A fault with a known end replaces the previous one.
+    if (!fault.endTime().isNever()) setFault(r, group, e.from, e.to, false);
+    setFault(r, group, e.from, e.to, m_active.has(group, e.from, e.to), fault.endTime());
 }
 
 void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
@@ -151,11 +136,11 @@ VirtualTime IntervalIndex::lastLeaderStartTime(VirtualTime t) const {
     return later == m_leaderStarts.begin() ? VirtualTime::never() : *std::prev(later);
 }
 
-ClientLinkFault IntervalIndex::clientFault(const std::string& client, std::uint64_t seq) const {
+ClientFault IntervalIndex::clientFault(const std::string& client, std::uint64_t seq) const {
     const auto changes = m_clients.find(client);
     if (changes == m_clients.end()) return {};
     const auto later = std::ranges::upper_bound(changes->second, seq, {}, &ClientChange::seq);
-    return later == changes->second.begin() ? ClientLinkFault{} : std::prev(later)->fault;
+    return later == changes->second.begin() ? ClientFault{} : std::prev(later)->fault;
 }
 
 VirtualTime IntervalIndex::clientLinkCutTime(const std::string& client, NodeId node, VirtualTime t) const {

@@ -12,14 +12,13 @@
 #include "app/model/store/record_store.h"
 #include "engine/base/membership.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/record/active_faults.h"
 
 namespace qs::app {
 
-enum class FaultKind : std::uint8_t { Cut, Hold, Delay, Clog, Dead, Frozen, Slow, Disk, Clock };
-
 /// An interval during which a node or link fault was active.
 struct FaultSpan {
-    FaultKind kind;
+    FaultKind kind;              ///< A fault that is not a part of a group.
     NodeId from;                 ///< The faulty node, or the sender of the faulty link.
     NodeId to;                   ///< The receiver of the faulty link, or null for a node fault.
     std::uint64_t beginSeq = 0;  ///< Sequence number of the record that started the fault.
@@ -48,14 +47,6 @@ struct NodeSpan {
     bool operator==(const NodeSpan&) const = default;
 };
 
-/// The faults between a client and the nodes.
-struct ClientLinkFault {
-    NodeSet unreachableNodes;
-    VirtualTime delay;
-    bool isActive() const { return !unreachableNodes.empty() || delay.us != 0; }
-    bool operator==(const ClientLinkFault&) const = default;
-};
-
 class IntervalIndex final : public Projection {
 public:
     IntervalIndex(const RecordStore& records, const Membership& membership);
@@ -82,7 +73,7 @@ public:
 
     /// Returns the client's link faults just after record `seq`. `client` is the name that the client had at that
     /// point.
-    ClientLinkFault clientFault(const std::string& client, std::uint64_t seq) const;
+    ClientFault clientFault(const std::string& client, std::uint64_t seq) const;
     /// Returns when the client's link to `node` was cut, or never() if it is not cut at `t`.
     VirtualTime clientLinkCutTime(const std::string& client, NodeId node, VirtualTime t) const;
 
@@ -90,24 +81,23 @@ private:
     struct ClientChange {
         std::uint64_t seq = 0;
         VirtualTime at;
-        ClientLinkFault fault;
+        ClientFault fault;
     };
 
     void applyToNode(const trace::Record& r, std::vector<NodeSpan>& spans);
-    void applyToLinks(const trace::Record& r);
+    void applyFault(const trace::Record& r, const trace::FaultChanged& e);
     /// Begins or ends a fault. `until` is the end of a new fault, if it is known in advance.
     void setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
                   VirtualTime until = VirtualTime::never());
 
     const RecordStore& m_records;
+    trace::ActiveFaults m_active;
     std::vector<FaultSpan> m_faults;
     /// Ascending indices into m_faults, keyed by fault kind and location. Only the last fault in each list can be
     /// active.
     std::map<std::tuple<FaultKind, NodeId, NodeId>, std::vector<std::size_t>> m_byLocation;
     /// Indices into m_faults, keyed by the sequence number of the record that changed the fault.
     std::multimap<std::uint64_t, std::size_t> m_changedBy;
-    /// The number of active rules that hold messages on each link.
-    std::map<std::pair<NodeId, NodeId>, int> m_holds;
     std::map<NodeId, std::vector<NodeSpan>> m_nodes;
     std::vector<VirtualTime> m_leaderStarts;
     std::map<std::string, std::vector<ClientChange>> m_clients;

@@ -35,6 +35,9 @@ QString toQString(const T& value) {
     return toQString(std::string_view(toString(value)));
 }
 
+/// Returns a number of milliseconds without a unit. It has one decimal unless it is whole.
+QString millisecondsText(VirtualTime span);
+
 /// Returns the text in the UI language if a translation exists.
 QString translated(const BilingualText& bilingual);
 /// Translates the text's phrase and substitutes its arguments.

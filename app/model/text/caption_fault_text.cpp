@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/model/store/text.h"
+#include "app/model/text/fault_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/slot_text.h"
@@ -32,19 +33,18 @@ public:
                                        : tr("It must sync with a leader before it accepts writes."),
                         status()};
             case CaptionKind::Frozen:
-                return {tr("Node %1 is frozen").arg(node()), tr("Its process is paused and does not respond."),
-                        status()};
             case CaptionKind::Thawed:
-                return {tr("Node %1 resumed").arg(node()),
-                        tr("Its state may be out of date, so it can serve stale reads."), status()};
+            case CaptionKind::FaultInjected:
+            case CaptionKind::FaultCleared:
+                return tableFault();
             case CaptionKind::LinksCut:
                 return linksCut();
             case CaptionKind::LinksHealed:
                 return linksHealed();
             case CaptionKind::HoldStarted:
                 return {tr("Messages are held"),
-                        (m_c.event<trace::HoldChanged>().anyKind ? tr("Messages on %1 are held until released.")
-                                                                 : tr("Some messages on %1 are held until released."))
+                        (!fault().messageKind() ? tr("Messages on %1 are held until released.")
+                                                : tr("Some messages on %1 are held until released."))
                             .arg(linkText()),
                         orderingNote()};
             case CaptionKind::HoldEnded:
@@ -53,12 +53,6 @@ public:
             case CaptionKind::MessageLost:
             case CaptionKind::MessageDuplicated:
                 return messageFault();
-            case CaptionKind::TimingFault:
-                return slowed();
-            case CaptionKind::FaultCleared:
-                return faultCleared();
-            case CaptionKind::DiskFault:
-                return diskFault();
             case CaptionKind::DiskCrash:
                 return {tr("Node %1 crashed on a disk error").arg(node()),
                         m_c.event<trace::DiskFailed>().unreadable ? tr("It cannot recover its state from disk.")
@@ -81,6 +75,8 @@ public:
 
 private:
     QString node() const { return nodeDisplayName(m_c.node, m_index.tables()); }
+    const trace::ActiveFaults& faults() const { return m_index.shownState().faults(); }
+    Fault fault() const { return trace::toFault(m_c.event<trace::FaultChanged>(), m_index.tables()); }
     QString status() const { return ensembleStatusText(m_index); }
     bool isLeaderless() const { return m_index.shownState().isLeaderless(); }
     /// Whether the protocol relies on FIFO connections. Multi-Paxos tolerates any order.
@@ -142,26 +138,25 @@ private:
         return {title.arg(node()), what, status()};
     }
 
-    CaptionText slowed() const {
-        if (!m_c.links.empty())
-            return {tr("A link is slow"), tr("Messages on %1 are delayed.").arg(linkText()),
-                    isLeaderless() ? tr("Replicas still converge, but reads can be stale for longer.")
-                                   : tr("Delays can cause timeouts, but never break agreement or ordering.")};
-        if (trace::as<trace::TimersHeld>(m_c.record))
-            return {tr("Node %1's timers are paused").arg(node()), tr("Timers fire only on command."),
-                    isLeaderless()
-                        ? tr("Meanwhile, it does not retransmit or run anti-entropy.")
-                        : tr("Safety does not depend on timers, but elections and session expiry may stall.")};
-        if (trace::as<trace::ClockChanged>(m_c.record)) return clockSkewed();
-        return {tr("Node %1 is slow").arg(node()), tr("It takes longer to process each event."), slowNodeImpact()};
-    }
-
-    CaptionText clockSkewed() const {
-        const QString title = tr("Node %1's clock is skewed").arg(node());
-        if (!isLeaderless())
-            return {title, tr("Skew affects its sessions, TTLs and timeouts."),
-                    tr("Agreement and ordering do not depend on clocks.")};
-        return {title, tr("Its writes get skewed timestamps."),
+    /// Returns the caption of the fault's row, adapted to the protocol and to the other active faults.
+    CaptionText tableFault() const {
+        const Fault changed = fault();
+        if (!changed.on && !remainingFaults().empty()) return partlyCleared();
+        const FaultCaption& row = changed.on ? changed.type().caption : changed.type().clearedCaption;
+        const QString subject = m_c.links.empty() ? node() : linkText();
+        CaptionText out{faultTableText(row.title, subject), faultTableText(row.description, subject),
+                        faultTableText(row.explanation, subject)};
+        if (changed.kind == FaultKind::Frozen) out.explanation = status();
+        if (!changed.on) return out;
+        if (changed.kind == FaultKind::Slow) out.explanation = slowNodeImpact();
+        if (changed.kind == FaultKind::DiskSlow || changed.kind == FaultKind::DiskHeld)
+            out.explanation = slowDiskImpact();
+        if (!isLeaderless()) return out;
+        if (!m_c.links.empty()) out.explanation = tr("Replicas still converge, but reads can be stale for longer.");
+        if (changed.kind == FaultKind::Timers)
+            out.explanation = tr("Meanwhile, it does not retransmit or run anti-entropy.");
+        if (changed.kind != FaultKind::Clock) return out;
+        return {out.title, tr("Its writes get skewed timestamps."),
                 m_index.shownState().storeRules().keepsSiblings
                     ? tr("Concurrent writes are kept as siblings, regardless of timestamps.")
                     : tr("With last-writer-wins, an earlier write can overwrite a later one.")};
@@ -171,7 +166,7 @@ private:
     QString slowNodeImpact() const {
         if (isLeaderless()) return tr("This delays its clients and any request that needs its response.");
         if (m_index.leader() == m_c.node) return tr("It is the leader, so every write is delayed.");
-        if (!hasQuorumOf([](const NodeState& node) { return node.processingDelay.us == 0; }))
+        if (!hasQuorumOf([this](NodeId node) { return !faults().has(FaultKind::Slow, node); }))
             return tr("Every quorum includes a slow node, so every decision is delayed.");
         return tr("Its clients are delayed, but commits are not.");
     }
@@ -184,19 +179,6 @@ private:
                 {}};
     }
 
-    CaptionText faultCleared() const {
-        if (!remainingFaults().empty()) return partlyCleared();
-        if (!m_c.links.empty())
-            return {tr("Link delay removed"), tr("Latency on %1 is back to normal.").arg(linkText()), {}};
-        if (trace::as<trace::TimersHeld>(m_c.record))
-            return {tr("Node %1's timers resumed").arg(node()), tr("Timers fire on schedule again."), {}};
-        if (trace::as<trace::ClockChanged>(m_c.record))
-            return {tr("Node %1's clock is back in sync").arg(node()), tr("It has no offset or drift."), {}};
-        if (trace::as<trace::DiskChanged>(m_c.record))
-            return {tr("Node %1's disk recovered").arg(node()), tr("Lost data is not restored."), {}};
-        return {tr("Node %1 is no longer slow").arg(node()), tr("It processes events at normal speed."), {}};
-    }
-
     /// Returns whether the nodes that satisfy the predicate form a quorum. For Paxos, only acceptors count.
     template <class Predicate>
     bool hasQuorumOf(Predicate predicate) const {
@@ -204,60 +186,18 @@ private:
         const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
         NodeSet matching;
         for (const auto& [id, node] : m_index.nodes())
-            if ((node.isVoter || isPaxos) && predicate(node)) matching.insert(id);
+            if ((node.isVoter || isPaxos) && predicate(id)) matching.insert(id);
         return isPaxos ? paxos.isQuorum(matching) : m_index.membership().isQuorum(matching);
     }
 
     /// Describes how the slow or stalled disk affects the rest of the ensemble.
     QString slowDiskImpact() const {
         if (isLeaderless()) return tr("A write is acknowledged once enough servers have it on disk.");
-        const auto isQuick = [](const NodeState& node) {
-            return !node.diskFaults.has(trace::DiskState::Slow) && !node.diskFaults.has(trace::DiskState::Held);
+        const auto isQuick = [this](NodeId node) {
+            return !faults().has(FaultKind::DiskSlow, node) && !faults().has(FaultKind::DiskHeld, node);
         };
         return hasQuorumOf(isQuick) ? tr("Commits are not delayed.")
                                     : tr("Every quorum includes a slow disk, so every decision is delayed.");
-    }
-
-    CaptionText diskFault() const {
-        QString title;
-        QString what = tr("A node exits when it hits a disk error.");
-        QString why = tr("It never acknowledges data that is not durable.");
-        const QString late = tr("It ACKs only after a disk sync.");
-        switch (m_c.event<trace::DiskChanged>().state) {
-            case trace::DiskState::Full:
-                title = tr("Node %1's disk is full");
-                break;
-            case trace::DiskState::Failing:
-                title = tr("Node %1's disk is failing");
-                break;
-            case trace::DiskState::Lying:
-                title = tr("Node %1's disk ignores fsync");
-                what = tr("It reports unsynced data as durable.");
-                why = tr("This is outside the fault model. A power failure can lose acknowledged writes.");
-                break;
-            case trace::DiskState::Slow:
-                title = tr("Node %1's disk is slow");
-                what = late;
-                why = slowDiskImpact();
-                break;
-            case trace::DiskState::Held:
-                title = tr("Node %1's disk is stalled");
-                what = late;
-                why = slowDiskImpact();
-                break;
-            case trace::DiskState::NoFiles:
-                title = tr("Node %1 is out of file handles");
-                break;
-            case trace::DiskState::Short:
-                title = tr("Node %1's disk has partial writes");
-                what = tr("Each write() stores only half of the data.");
-                why = tr("Checksums detect incomplete writes.");
-                break;
-            case trace::DiskState::Ok:
-                title = tr("Node %1's disk recovered");
-                break;
-        }
-        return {title.arg(node()), what, why};
     }
 
     CaptionText diskAltered() const {
@@ -343,12 +283,8 @@ private:
 std::vector<Link> faultyLinks(const Caption& caption, const ClusterState& state) {
     std::vector<Link> out;
     std::ranges::copy_if(caption.links, std::back_inserter(out), [&](const Link& link) {
-        const auto clog = state.linkStalls().find(link);
-        return state.cutLinks().contains(link) || state.linkDelays().contains(link) ||
-               (clog != state.linkStalls().end() && clog->second > state.now()) ||
-               std::ranges::any_of(state.messageHolds(), [&](const trace::HoldChanged& hold) {
-                   return hold.from == link.first && hold.to == link.second;
-               });
+        return std::ranges::any_of(state.faults().all(),
+                                   [&](const Fault& each) { return Link(each.from, each.to) == link; });
     });
     return out;
 }

@@ -271,7 +271,7 @@ private:
 
     QString crashDetails() const {
         if (m_rules.acceptors.contains(m_c.node)) {
-            if (m_index.shownState().node(m_c.node).diskFaults.has(trace::DiskState::Lying))
+            if (m_index.shownState().faults().has(FaultKind::DiskLying, m_c.node))
                 return tr("Its disk ignores fsync, so a power failure can lose promises and votes.");
             return m_rules.variant == ProtocolVariant::VolatilePromises
                        ? tr("Because of the injected bug, it forgets its promises.")

@@ -84,8 +84,8 @@ public:
                 tr("It is unaware of what happened while it was frozen.")};
     }
 
-    static CaptionText format(const trace::ClientLinkChanged& e, const QString& client, const TraceIndex& index) {
-        if (const NodeSet cut{e.cutFrom}; !cut.empty()) {
+    static CaptionText format(const ClientFault& e, const QString& client, const TraceIndex& index) {
+        if (const NodeSet cut = e.unreachableNodes; !cut.empty()) {
             const bool isIsolated = index.membership().allMembers().without(cut).empty();
             return {
                 (isIsolated ? tr("%1 is isolated", "a client") : tr("%1 is partly isolated", "a client")).arg(client),
@@ -124,8 +124,10 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
         return RecipeCaptions::format(*written, nameOf(*written));
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))
         return RecipeCaptions::format(*learned, nameOf(*learned), toQString(tables.text(learned->cachedValue)));
-    if (const auto* link = trace::as<trace::ClientLinkChanged>(caption.record))
-        return RecipeCaptions::format(*link, capitalizedClientName(nameOf(*link).toStdString()), index);
+    if (const auto* link = trace::asFault(caption.record, FaultKind::ClientLink))
+        return RecipeCaptions::format(
+            link->clientFault(),
+            capitalizedClientName(requests.currentName(tables.text(link->text), caption.record.seq)), index);
     const auto& changed = caption.event<trace::ClientChanged>();
     return RecipeCaptions::format(changed, capitalizedClientName(nameOf(changed).toStdString()),
                                   index.shownState().isLeaderless());

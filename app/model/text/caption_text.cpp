@@ -87,9 +87,8 @@ public:
             case CaptionKind::HoldEnded:
             case CaptionKind::MessageLost:
             case CaptionKind::MessageDuplicated:
-            case CaptionKind::TimingFault:
+            case CaptionKind::FaultInjected:
             case CaptionKind::FaultCleared:
-            case CaptionKind::DiskFault:
             case CaptionKind::DiskCrash:
             case CaptionKind::DiskAltered:
             case CaptionKind::ReadOnly:

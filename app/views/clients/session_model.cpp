@@ -56,10 +56,10 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
 /// Adds the most recently expired session of each isolated client that has no entry in `sessions`.
 void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
     const RequestTracker& requests = m_clientState.requests;
-    for (const auto& [then, fault] : m_index.shownState().clientFaults()) {
-        const std::string client = requests.currentName(then, m_index.shownState().seq());
+    for (const Fault& cut : m_index.shownState().faults().of(FaultKind::ClientCut)) {
+        const std::string client = requests.currentName(cut.text, m_index.shownState().seq());
         const auto belongsToClient = [&](SessionId session) { return requests.clientNameOf(session) == client; };
-        if (fault.cutFrom == 0 || std::ranges::any_of(sessions, belongsToClient, &Session::id)) continue;
+        if (std::ranges::any_of(sessions, belongsToClient, &Session::id)) continue;
         std::pair<VirtualTime, SessionId> last;
         for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
             if (at <= m_index.now() && belongsToClient(session)) last = std::max(last, {at, session});

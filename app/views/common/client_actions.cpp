@@ -16,14 +16,8 @@ struct ClientActions {
     Q_DECLARE_TR_FUNCTIONS(ClientActions)
 };
 
-/// Returns the client's link fault, or a default value (no cut, no delay) if the client has none.
-trace::ClientLinkChanged faultOf(const std::string& client, const ClusterState& state) {
-    const auto known = state.clientFaults().find(client);
-    return known == state.clientFaults().end() ? trace::ClientLinkChanged{} : known->second;
-}
-
 ClientMenuItem reconnectAction(const std::string& client, NodeSet cutFrom) {
-    return {Icon::Heal, ClientActions::tr("Reconnect"), command::HealClient{client, {}},
+    return {Icon::Heal, ClientActions::tr("Reconnect"), command::clearOnClient(FaultKind::ClientCut, client),
             ClientActions::tr("cut off from %1").arg(nodeListText(cutFrom))};
 }
 
@@ -34,13 +28,13 @@ std::vector<ClientMenuItem> clientMenuItems(const std::string& client, Connectio
     std::vector<ClientMenuItem> out{{Icon::Partition, ClientActions::tr("Break connection"),
                                      resetConnectionCommand(client, external), ClientActions::tr("will reconnect")}};
     if (!command::isValidClientName(client)) return out;
-    const trace::ClientLinkChanged fault = faultOf(client, state);
-    out.push_back(fault.cutFrom != 0 ? reconnectAction(client, NodeSet{fault.cutFrom})
-                                     : isolateClientMenuItem(client, state));
+    const ClientFault fault = state.faults().ofClient(client);
+    out.push_back(!fault.unreachableNodes.empty() ? reconnectAction(client, fault.unreachableNodes)
+                                                  : isolateClientMenuItem(client, state));
     const bool isDelayed = fault.delay.us != 0;
     const VirtualTime delay = isDelayed ? fault.delay : DefaultDelay;
     out.push_back({Icon::Slow, isDelayed ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
-                   command::DelayClient{client, isDelayed ? VirtualTime{} : DefaultDelay},
+                   command::injectOnClient(FaultKind::ClientDelay, client).withAmount(isDelayed ? 0 : DefaultDelay.us),
                    ClientActions::tr("by %1").arg(toQString(formatDuration(delay)))});
     out.push_back({Icon::Clock, ClientActions::tr("Expire session"), command::ExpireSession{client, {}},
                    ClientActions::tr("releases locks")});
@@ -48,21 +42,24 @@ std::vector<ClientMenuItem> clientMenuItems(const std::string& client, Connectio
 }
 
 bool isClientIsolated(const std::string& client, const ClusterState& state) {
-    const NodeSet cutFrom{faultOf(client, state).cutFrom};
+    const NodeSet cutFrom = state.faults().ofClient(client).unreachableNodes;
     return std::ranges::all_of(state.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
 }
 
 ClientMenuItem isolateClientMenuItem(const std::string& client, const ClusterState& state) {
-    if (isClientIsolated(client, state)) return reconnectAction(client, NodeSet{faultOf(client, state).cutFrom});
-    return {Icon::Partition, ClientActions::tr("Isolate from all servers"), command::CutClient{client, {}},
+    if (isClientIsolated(client, state))
+        return reconnectAction(client, state.faults().ofClient(client).unreachableNodes);
+    return {Icon::Partition, ClientActions::tr("Isolate from all servers"),
+            command::injectOnClient(FaultKind::ClientCut, client),
             ClientActions::tr("will expire", "the session of a client")};
 }
 
 ClientMenuItem cutClientMenuItem(const std::string& client, NodeId node, const ClusterState& state) {
-    const NodeSet cutFrom{faultOf(client, state).cutFrom};
+    const NodeSet cutFrom = state.faults().ofClient(client).unreachableNodes;
     if (!cutFrom.empty() && !isClientIsolated(client, state)) return reconnectAction(client, cutFrom);
     return {Icon::Partition, ClientActions::tr("Cut off from node %1").arg(node.value),
-            command::CutClient{client, command::selectNode(node)}, ClientActions::tr("fails over")};
+            command::injectOnClient(FaultKind::ClientCut, client, command::selectNode(node)),
+            ClientActions::tr("fails over")};
 }
 
 }  // namespace qs::app

@@ -16,16 +16,19 @@ namespace {
 /// first fault appears.
 constexpr int LinesPerFault = 3;
 
-/// Returns true if the type of the fault's recovery command is one of `Commands`.
-template <class... Commands>
-bool isClearedBy(const ActiveFault& fault) {
-    return (std::holds_alternative<Commands>(fault.recoveryCommand) || ...);
+bool isCrash(const ActiveFault& fault) {
+    return std::holds_alternative<command::Restart>(fault.recoveryCommand);
 }
 
-/// Returns true if `heal all` clears the fault.
+bool isFreeze(const ActiveFault& fault) {
+    return command::clears(fault.recoveryCommand, FaultKind::Frozen);
+}
+
+/// Returns true for the faults of links and timers.
 bool isClearedByHealAll(const ActiveFault& fault) {
-    return isClearedBy<command::Heal, command::Release, command::Delay, command::Clog, command::ReleaseTimers,
-                       command::ReleaseAll>(fault);
+    const auto* set = std::get_if<command::SetFault>(&fault.recoveryCommand);
+    return set ? set->fault.type().scope == FaultScope::Link || set->fault.kind == FaultKind::Timers
+               : std::holds_alternative<command::ReleaseAll>(fault.recoveryCommand);
 }
 
 }  // namespace
@@ -33,12 +36,11 @@ bool isClearedByHealAll(const ActiveFault& fault) {
 std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults) {
     const command::NodeSelection all{command::NodeSelector::all()};
     std::vector<command::Command> out;
-    if (std::ranges::any_of(faults, isClearedBy<command::Restart>)) out.emplace_back(command::Restart{all});
-    if (std::ranges::any_of(faults, isClearedBy<command::Thaw>)) out.emplace_back(command::Thaw{all});
+    if (std::ranges::any_of(faults, isCrash)) out.emplace_back(command::Restart{all});
+    if (std::ranges::any_of(faults, isFreeze)) out.emplace_back(command::clear(FaultKind::Frozen, all));
     if (std::ranges::any_of(faults, isClearedByHealAll)) out.emplace_back(command::HealAll{});
     for (const ActiveFault& fault : faults) {
-        if (!isClearedBy<command::Restart, command::Thaw>(fault) && !isClearedByHealAll(fault))
-            out.push_back(fault.recoveryCommand);
+        if (!isCrash(fault) && !isFreeze(fault) && !isClearedByHealAll(fault)) out.push_back(fault.recoveryCommand);
     }
     return out;
 }
@@ -132,7 +134,7 @@ void ActiveFaultList::setFaults(const QList<ActiveFault>& faults) {
     // own row.
     const bool several = faults.size() > 1;
     m_healAll->setVisible(several && std::ranges::any_of(faults, isClearedByHealAll));
-    m_restartAll->setVisible(several && std::ranges::any_of(faults, isClearedBy<command::Restart>));
+    m_restartAll->setVisible(several && std::ranges::any_of(faults, isCrash));
 }
 
 }  // namespace qs::app

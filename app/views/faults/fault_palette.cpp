@@ -12,9 +12,11 @@
 #include <QToolButton>
 
 #include "app/model/store/text.h"
+#include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/disconnect_children.h"
+#include "app/views/common/fault_icon.h"
 #include "app/views/faults/network_shapes.h"
 #include "engine/base/result.h"
 
@@ -51,30 +53,7 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
       m_from(makeNodeComboBox(u"faultFrom"_s, tr("From"), u"leader"_s)),
       m_to(makeNodeComboBox(u"faultTo"_s, tr("To"), u"followers"_s)),
       m_bothWays(named(new QCheckBox(tr("&Both ways"), this), u"faultBothWays"_s)),
-      m_crashKind(makeComboBox(u"faultEnd"_s, tr("Crash type"),
-                               {{tr("process crash"), "kill"}, {tr("power loss (silent)"), "poweroff"}})),
-      m_slowKind(makeComboBox(u"faultSlow"_s, tr("Slowdown type"),
-                              {{tr("delay messages on a link"), "delay"},
-                               {tr("stall a link temporarily"), "clog"},
-                               {tr("slow down a node"), "slow"}})),
-      m_time(named(new QLineEdit(u"200ms"_s, this), u"faultTime"_s)),
-      m_distribution(
-          makeComboBox(u"faultSpread"_s, tr("Distribution"),
-                       {{tr("constant"), ""}, {tr("exponential"), " exp"}, {tr("long tail (Pareto)"), " pareto"}})),
-      m_disk(makeComboBox(u"faultDisk"_s, tr("Disk fault"),
-                          {{tr("full"), "full"},
-                           {tr("next sync fails"), "failing"},
-                           {tr("slow syncs"), "slow"},
-                           {tr("hold syncs"), "hold"},
-                           {tr("complete the held sync"), "sync"},
-                           {tr("short writes"), "short"},
-                           {tr("out of descriptors"), "nofiles"},
-                           {tr("healthy"), "ok"}})),
-      m_factor(named(new QSpinBox(this), u"faultFactor"_s)),
-      m_clock(makeComboBox(u"faultClock"_s, tr("Clock fault"),
-                           {{tr("skew (wrong time)"), "skew"}, {tr("drift (wrong rate)"), "drift"}})),
-      m_skew(named(new QLineEdit(u"-3s"_s, this), u"faultAhead"_s)),
-      m_perMille(named(new QSpinBox(this), u"faultPerMille"_s)),
+      m_distribution(named(new QComboBox(this), u"faultSpread"_s)),
       m_preview(named(wrappingLabel(this), u"faultText"_s)),
       m_apply(named(new QPushButton(this), u"faultApply"_s)) {
     setObjectName(u"faultPalette"_s);
@@ -86,7 +65,7 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
     vbox(this, NoMargins, {makeTools(), m_form, m_preview, m_apply, makeShapeButtons()})->setSpacing(8);
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
     connect(&m_view, &ViewState::selectionChanged, this, &FaultPalette::syncSelection);
-    selectTool(FaultTool::Cut);
+    selectTool(FaultCategory::Cut);
     refreshShapes();
 }
 
@@ -102,23 +81,22 @@ QWidget* FaultPalette::makeTools() {
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(8);
     const QList<QToolButton*> tools{
-        addTool(FaultTool::Cut, Icon::Partition, tr("Cut"),
-                tr("Cut a link. Messages are queued until the link heals.")),
-        addTool(FaultTool::Crash, Icon::Fault, tr("Crash"), tr("Crash a node")),
-        addTool(FaultTool::Freeze, Icon::Freeze, tr("Freeze"), tr("Freeze a node. Its connections stay open.")),
-        addTool(FaultTool::Slow, Icon::Slow, tr("Slow"), tr("Delay messages or slow down a node")),
-        addTool(FaultTool::Disk, Icon::Disk, tr("Disk"), tr("Inject a disk fault")),
-        addTool(FaultTool::Clock, Icon::Clock, tr("Clock"), tr("Inject clock skew or drift")),
+        addTool(FaultCategory::Cut, tr("Cut"), tr("Cut a link. Messages are queued until the link heals.")),
+        addTool(FaultCategory::Crash, tr("Crash"), tr("Crash a node")),
+        addTool(FaultCategory::Freeze, tr("Freeze"), tr("Freeze a node. Its connections stay open.")),
+        addTool(FaultCategory::Slow, tr("Slow"), tr("Delay messages or slow down a node")),
+        addTool(FaultCategory::Disk, tr("Disk"), tr("Inject a disk fault")),
+        addTool(FaultCategory::Clock, tr("Clock"), tr("Inject clock skew or drift")),
     };
     for (int i = 0; i < tools.size(); ++i)
         grid->addWidget(tools[i], i / ToolsPerRow, i % ToolsPerRow);
-    connect(m_tools, &QButtonGroup::idClicked, this, [this](int id) { selectTool(static_cast<FaultTool>(id)); });
+    connect(m_tools, &QButtonGroup::idClicked, this, [this](int id) { selectTool(static_cast<FaultCategory>(id)); });
     return row;
 }
 
-QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& name, const QString& toolTipText) {
+QToolButton* FaultPalette::addTool(FaultCategory tool, const QString& name, const QString& toolTipText) {
     auto* button = makeToolButton(u"faultTool"_s, name, toolTipText, this);
-    button->setIcon(lineIcon(icon));
+    button->setIcon(lineIcon(iconOf(tool)));
     button->setIconSize({20, 20});
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     button->setCheckable(true);
@@ -128,7 +106,7 @@ QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& nam
     return button;
 }
 
-void FaultPalette::selectTool(FaultTool tool) {
+void FaultPalette::selectTool(FaultCategory tool) {
     m_tool = tool;
     m_tools->button(static_cast<int>(tool))->setChecked(true);
     updateVisibleRows();
@@ -174,75 +152,102 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     return box;
 }
 
-QComboBox* FaultPalette::makeComboBox(const QString& name, const QString& accessible,
-                                      std::initializer_list<std::pair<QString, const char*>> choices) {
-    auto* box = named(new QComboBox(this), name);
-    box->setAccessibleName(accessible);
+/// Link faults come first in each tool.
+std::vector<FaultPalette::Choice> FaultPalette::makeChoices() {
+    std::vector<Choice> out{{tr("process crash"), FaultCategory::Crash, "kill"},
+                            {tr("power loss (silent)"), FaultCategory::Crash, "poweroff"}};
+    for (const FaultScope scope : {FaultScope::Link, FaultScope::Node})
+        for (const FaultType& type : allFaultTypes())
+            if (type.scope == scope && *type.texts.choice != 0)
+                out.push_back(
+                    {faultTableText(type.texts.choice), type.category, type.syntax.keyword, type.syntax.word, &type});
+    out.push_back({tr("complete the held sync"), FaultCategory::Disk, "disk", "sync"});
+    out.push_back({tr("healthy"), FaultCategory::Disk, "disk", "ok"});
+    return out;
+}
+
+const FaultPalette::Choice& FaultPalette::currentChoice() const {
+    return m_choices.at(m_choiceLists.at(m_tool)->currentData().toUInt());
+}
+
+void FaultPalette::addRow(const QString& label, QWidget* field) {
+    if (field->accessibleName().isEmpty()) field->setAccessibleName(QString(label).remove(u'&'));
+    m_form->addRow(label, field);
+}
+
+void FaultPalette::addChoices(FaultCategory tool, const QString& name, const QString& label,
+                              const QString& accessibleName) {
+    QComboBox* box = m_choiceLists[tool] = named(new QComboBox(this), name);
+    box->setAccessibleName(accessibleName);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    for (const auto& [label, word] : choices)
-        box->addItem(label, fromLatin1(word));
-    connect(box, &QComboBox::currentIndexChanged, this, [this] {
-        updateVisibleRows();
-        refresh();
-    });
-    return box;
+    for (uint i = 0; i < m_choices.size(); ++i)
+        if (m_choices[i].tool == tool) box->addItem(m_choices[i].label, i);
+    connect(box, &QComboBox::currentIndexChanged, this, [this] { selectTool(m_tool); });
+    addRow(label, box);
+}
+
+void FaultPalette::addEditor(const FaultType& type) {
+    using enum FaultParameter::Type;
+    const FaultParameter& parameter = type.parameter;
+    if (parameter.type == None || m_editors.contains(parameter.label)) return;
+    QWidget*& editor = m_editors[parameter.label];
+    if (parameter.type == Number || parameter.type == PerMille) {
+        auto* box = new QSpinBox(this);
+        box->setRange(static_cast<int>(parameter.min), static_cast<int>(parameter.max));
+        box->setValue(toQString(parameter.example).toInt());
+        connect(box, &QSpinBox::valueChanged, this, &FaultPalette::refresh);
+        editor = box;
+    } else {
+        auto* line = new QLineEdit(toQString(parameter.example), this);
+        line->setToolTip(parameter.type == Offset ? tr("3s sets the clock ahead, -3s sets it back, 0ms resets it")
+                                                  : tr("For example 40us, 200ms or 3s"));
+        connect(line, &QLineEdit::textChanged, this, &FaultPalette::refresh);
+        connect(line, &QLineEdit::returnPressed, this, &FaultPalette::apply);
+        editor = line;
+    }
+    addRow(faultTableText(parameter.label), named(editor, u"faultArgument-"_s + toQString(type.name)));
 }
 
 void FaultPalette::makeForm() {
+    addChoices(FaultCategory::Cut, u"faultCut"_s, tr("Type"), {});
+    addChoices(FaultCategory::Freeze, u"faultFreeze"_s, tr("Type"), {});
+    addChoices(FaultCategory::Slow, u"faultSlow"_s, tr("Type"), tr("Slowdown type"));
+    addRow(tr("No&des"), m_nodes);
+    addRow(tr("Fro&m"), m_from);
+    addRow(tr("To"), m_to);
     m_bothWays->setChecked(true);
-    m_time->setToolTip(tr("For example 40us, 200ms or 3s"));
-    m_skew->setToolTip(tr("3s sets the clock ahead, -3s sets it back, 0ms resets it"));
-    m_factor->setRange(2, 1000);
-    m_factor->setValue(10);
-    m_perMille->setRange(500, 2000);
-    m_perMille->setValue(1100);
-    const auto row = [this](const QString& label, QWidget* field) {
-        if (field->accessibleName().isEmpty()) field->setAccessibleName(QString(label).remove(u'&'));
-        m_form->addRow(label, field);
-    };
-    row(tr("Type"), m_slowKind);
-    row(tr("No&des"), m_nodes);
-    row(tr("Fro&m"), m_from);
-    row(tr("To"), m_to);
-    m_form->addRow(QString(), m_bothWays);
-    row(tr("Mode"), m_crashKind);
-    row(tr("De&lay"), m_time);
-    row(tr("Distribution"), m_distribution);
-    row(tr("Disk"), m_disk);
-    row(tr("Slowdown factor"), m_factor);
-    row(tr("Clock"), m_clock);
-    row(tr("&Ahead by"), m_skew);
-    row(tr("Rate (per mille)"), m_perMille);
     connect(m_bothWays, &QCheckBox::toggled, this, &FaultPalette::refresh);
-    for (QLineEdit* line : {m_time, m_skew}) {
-        connect(line, &QLineEdit::textChanged, this, &FaultPalette::refresh);
-        connect(line, &QLineEdit::returnPressed, this, &FaultPalette::apply);
-    }
-    for (QSpinBox* box : {m_factor, m_perMille})
-        connect(box, &QSpinBox::valueChanged, this, &FaultPalette::refresh);
+    m_form->addRow(QString(), m_bothWays);
+    addChoices(FaultCategory::Crash, u"faultEnd"_s, tr("Mode"), tr("Crash type"));
+    addChoices(FaultCategory::Disk, u"faultDisk"_s, tr("Disk"), tr("Disk fault"));
+    addChoices(FaultCategory::Clock, u"faultClock"_s, tr("Clock"), tr("Clock fault"));
+    for (const Choice& choice : m_choices)
+        if (choice.type) addEditor(*choice.type);
+    m_distribution->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_distribution->addItem(tr("constant"), QString());
+    m_distribution->addItem(tr("exponential"), u"exp"_s);
+    m_distribution->addItem(tr("long tail (Pareto)"), u"pareto"_s);
+    connect(m_distribution, &QComboBox::currentIndexChanged, this, &FaultPalette::refresh);
+    addRow(tr("Distribution"), m_distribution);
+    // The Tab key follows the rows.
+    for (int row = 1; row < m_form->rowCount(); ++row)
+        setTabOrder(m_form->itemAt(row - 1, QFormLayout::FieldRole)->widget(),
+                    m_form->itemAt(row, QFormLayout::FieldRole)->widget());
+    setTabOrder(m_distribution, m_apply);
 }
 
 /// Shows only the arguments of the selected tool.
 void FaultPalette::updateVisibleRows() {
-    if (!m_tools->button(0)) return;
-    const QString slow = m_slowKind->currentData().toString();
-    const bool isSlowTool = m_tool == FaultTool::Slow;
-    const bool link = m_tool == FaultTool::Cut || (isSlowTool && slow != u"slow");
-    const auto set = [this](QWidget* field, bool shown) { m_form->setRowVisible(field, shown); };
-    set(m_slowKind, isSlowTool);
-    set(m_nodes, !link);
-    set(m_from, link);
-    set(m_to, link);
-    set(m_bothWays, link);
-    set(m_crashKind, m_tool == FaultTool::Crash);
-    set(m_time, isSlowTool);
-    set(m_distribution, isSlowTool && slow == u"delay");
-    set(m_disk, m_tool == FaultTool::Disk);
-    set(m_factor, m_tool == FaultTool::Disk && m_disk->currentData().toString() == u"slow");
-    set(m_clock, m_tool == FaultTool::Clock);
-    const bool skew = m_clock->currentData().toString() == u"skew";
-    set(m_skew, m_tool == FaultTool::Clock && skew);
-    set(m_perMille, m_tool == FaultTool::Clock && !skew);
+    const FaultType* type = currentChoice().type;
+    const bool isLink = type && type->scope == FaultScope::Link;
+    for (const auto& [tool, box] : m_choiceLists)
+        m_form->setRowVisible(box, tool == m_tool && box->count() > 1);
+    m_form->setRowVisible(m_nodes, !isLink);
+    for (QWidget* field : std::initializer_list<QWidget*>{m_from, m_to, m_bothWays})
+        m_form->setRowVisible(field, isLink);
+    for (const auto& [label, editor] : m_editors)
+        m_form->setRowVisible(editor, type && label == type->parameter.label);
+    m_form->setRowVisible(m_distribution, type && type->parameter.type == FaultParameter::Type::Latency);
 }
 
 /// Uses the selected replica as the target node and as the source of the link. Skips fields that the user is editing.
@@ -257,32 +262,19 @@ void FaultPalette::syncSelection() {
 }
 
 std::string FaultPalette::commandLine() const {
-    const auto text = [](const QComboBox* box) { return nodeSelectorOf(box).toStdString(); };
-    const auto word = [](const QComboBox* box) { return box->currentData().toString().toStdString(); };
-    const std::string nodes = text(m_nodes);
-    const std::string link = text(m_from) + (m_bothWays->isChecked() ? "<->" : "->") + text(m_to);
-    const std::string time = m_time->text().trimmed().toStdString();
-    switch (m_tool) {
-        case FaultTool::Cut:
-            return "cut " + link;
-        case FaultTool::Crash:
-            return word(m_crashKind) + " " + nodes;
-        case FaultTool::Freeze:
-            return "freeze " + nodes;
-        case FaultTool::Slow: {
-            const std::string what = word(m_slowKind);
-            return what + " " + (what == "slow" ? nodes : link) + " " + time +
-                   (what == "delay" ? word(m_distribution) : "");
-        }
-        case FaultTool::Disk: {
-            const std::string what = word(m_disk);
-            return "disk " + nodes + " " + what + (what == "slow" ? " " + std::to_string(m_factor->value()) : "");
-        }
-        case FaultTool::Clock:
-            if (word(m_clock) == "skew") return "skew " + nodes + " " + m_skew->text().trimmed().toStdString();
-            return "drift " + nodes + " " + std::to_string(m_perMille->value());
+    const Choice& choice = currentChoice();
+    const QString link = nodeSelectorOf(m_from) + (m_bothWays->isChecked() ? u"<->"_s : u"->"_s) + nodeSelectorOf(m_to);
+    const bool isLink = choice.type && choice.type->scope == FaultScope::Link;
+    QStringList words{toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes), toQString(choice.word)};
+    if (const auto editor = m_editors.find(choice.type ? choice.type->parameter.label : "");
+        editor != m_editors.end()) {
+        const auto* box = qobject_cast<QSpinBox*>(editor->second);
+        words << (box ? QString::number(box->value()) : editor->second->property("text").toString().trimmed());
+        if (choice.type->parameter.type == FaultParameter::Type::Latency)
+            words << m_distribution->currentData().toString();
     }
-    return {};
+    words.removeAll(QString());
+    return words.join(u' ').toStdString();
 }
 
 void FaultPalette::refresh() {

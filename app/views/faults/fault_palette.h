@@ -7,7 +7,6 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
-#include "app/ui/style/icons.h"
 
 class QButtonGroup;
 class QCheckBox;
@@ -15,14 +14,10 @@ class QComboBox;
 class QFormLayout;
 class QGridLayout;
 class QLabel;
-class QLineEdit;
 class QPushButton;
-class QSpinBox;
 class QToolButton;
 
 namespace qs::app {
-
-enum class FaultTool { Cut, Crash, Freeze, Slow, Disk, Clock };
 
 class FaultPalette : public QWidget {
     Q_OBJECT
@@ -30,16 +25,30 @@ public:
     FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent = nullptr);
     ~FaultPalette() override;
 
-    void selectTool(FaultTool tool);
+    void selectTool(FaultCategory tool);
     /// Enables or disables the selected tool and the shape buttons, based on the state at the displayed time.
     void refreshNow();
 
 private:
+    /// A command that a tool offers: `KEYWORD TARGET [WORD] [ARGUMENT]`.
+    struct Choice {
+        QString label;
+        FaultCategory tool{};
+        std::string_view keyword;
+        std::string_view word = {};
+        const FaultType* type = nullptr;  ///< Null if the command applies to nodes and has no argument.
+    };
+
+    static std::vector<Choice> makeChoices();
     QWidget* makeTools();
-    QToolButton* addTool(FaultTool tool, Icon icon, const QString& name, const QString& toolTipText);
+    QToolButton* addTool(FaultCategory tool, const QString& name, const QString& toolTipText);
     QComboBox* makeNodeComboBox(const QString& name, const QString& accessible, const QString& first);
-    QComboBox* makeComboBox(const QString& name, const QString& accessible,
-                            std::initializer_list<std::pair<QString, const char*>> choices);
+    /// Adds a list of the tool's commands to the form.
+    void addChoices(FaultCategory tool, const QString& name, const QString& label, const QString& accessibleName);
+    /// Adds an editor for the fault's argument to the form, unless it shares one with another fault.
+    void addEditor(const FaultType& type);
+    void addRow(const QString& label, QWidget* field);
+    const Choice& currentChoice() const;
     void makeForm();
     QGridLayout* makeShapeButtons();
     void updateVisibleRows();
@@ -52,22 +61,18 @@ private:
     const TraceIndex& m_index;
     const ViewState& m_view;
     CommandSink& m_sink;
-    FaultTool m_tool = FaultTool::Cut;
+    FaultCategory m_tool = FaultCategory::Cut;
     QButtonGroup* m_tools;
     QFormLayout* m_form;
     QComboBox* m_nodes;
     QComboBox* m_from;
     QComboBox* m_to;
     QCheckBox* m_bothWays;
-    QComboBox* m_crashKind;     ///< Selects between a process crash and a power loss in the Crash tool.
-    QComboBox* m_slowKind;      ///< Selects whether the Slow tool delays a link, stalls a link or slows down a replica.
-    QLineEdit* m_time;          ///< The added delay or the stall duration for the Slow tool.
-    QComboBox* m_distribution;  ///< The delay distribution for the Slow tool.
-    QComboBox* m_disk;
-    QSpinBox* m_factor;  ///< The factor by which the Disk tool slows down disk syncs.
-    QComboBox* m_clock;
-    QLineEdit* m_skew;  ///< The offset that the Clock tool adds to a node's wall clock.
-    QSpinBox* m_perMille;
+    QComboBox* m_distribution;
+    const std::vector<Choice> m_choices = makeChoices();
+    std::map<FaultCategory, QComboBox*> m_choiceLists;  ///< The item data are indices into m_choices.
+    /// The editors of the arguments, by FaultParameter::label. Each is a QLineEdit or a QSpinBox.
+    std::map<std::string_view, QWidget*> m_editors;
     QLabel* m_preview;
     QPushButton* m_apply;
     QList<QToolButton*> m_shapes;

@@ -12,8 +12,8 @@ class Shapes {
 
 using command::NodeSelector;
 
-command::Cut cutBetween(const command::NodeSelection& a, const command::NodeSelection& b) {
-    return {a, b, true};
+command::SetFault cutBetween(const command::NodeSelection& a, const command::NodeSelection& b) {
+    return command::inject(FaultKind::Cut, a, b, true);
 }
 
 std::vector<NodeId> nodesOf(const TraceIndex& index) {
@@ -98,7 +98,7 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, c
     if (shape == NetworkShape::IsolatedLeader && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
     NetworkShapePlan out;
     const command::NodeSelection all{NodeSelector::all()};
-    if (!index.cutLinks().empty()) out.commands.emplace_back(command::Heal{all, all, true});
+    if (!index.cutLinks().empty()) out.commands.emplace_back(command::clear(FaultKind::Cut, all, all, true));
     const auto add = [&](std::vector<command::Command> cuts) {
         out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
     };

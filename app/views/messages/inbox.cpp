@@ -25,17 +25,16 @@ bool carriesTxnAbout(const trace::MessageSent& message, const std::string& patte
     return message.txn() && tree::affectsPath(index.tables().txn(message.txn())->body, pattern);
 }
 
-bool holdMatches(const trace::HoldChanged& hold, const InboxItem& item, const TraceIndex& index) {
-    const std::string& path = index.tables().text(hold.path);
-    return hold.from == item.sender && hold.to == item.node && (hold.anyKind || hold.kind == item.message.kind) &&
-           (hold.zxid == Zxid{} || hold.zxid == item.message.zxid()) &&
-           (path.empty() || carriesTxnAbout(item.message, path, index));
+bool holdMatches(const Fault& hold, const InboxItem& item, const TraceIndex& index) {
+    return hold.from == item.sender && hold.to == item.node &&
+           hold.messageKind().value_or(item.message.kind) == item.message.kind &&
+           hold.zxid().value_or(item.message.zxid()) == item.message.zxid() &&
+           (hold.text.empty() || carriesTxnAbout(item.message, hold.text, index));
 }
 
-const trace::HoldChanged* holdOf(const InboxItem& item, const TraceIndex& index) {
-    const auto& holds = index.shownState().messageHolds();
-    const auto it = std::find_if(holds.begin(), holds.end(),
-                                 [&](const trace::HoldChanged& h) { return holdMatches(h, item, index); });
+const Fault* holdOf(const InboxItem& item, const TraceIndex& index) {
+    const auto holds = index.shownState().faults().of(FaultKind::Hold);
+    const auto it = std::ranges::find_if(holds, [&](const Fault& hold) { return holdMatches(hold, item, index); });
     return it == holds.end() ? nullptr : &*it;
 }
 
@@ -153,7 +152,8 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
         InboxItem item;
         item.node = node;
         item.timerKind = kind;
-        item.state = self.hasManualTimers ? InboxItem::State::TimerHeld : InboxItem::State::TimerRunning;
+        item.state = index.shownState().faults().has(FaultKind::Timers, node) ? InboxItem::State::TimerHeld
+                                                                              : InboxItem::State::TimerRunning;
         item.dueTime = timer.dueAt;
         out.push_back(item);
     }
@@ -186,25 +186,26 @@ InboxAction deliverAction(const InboxItem& item, const TraceIndex& index) {
 
 InboxAction holdAction(const InboxItem& item) {
     using enum InboxItem::State;
-    if (item.state == TimerRunning) return {command::HoldTimers{command::selectNode(item.node)}};
+    if (item.state == TimerRunning) return {command::inject(FaultKind::Timers, command::selectNode(item.node))};
     if (item.state == TimerHeld) return {{}, Inbox::tr("The timers on this node are already held.")};
     if (item.state == ArrivedAtFrozenNode)
         return {{}, Inbox::tr("The message has already arrived and cannot be held.")};
     if (item.state != InFlight && item.state != QueuedInFlight)
         return {{}, Inbox::tr("The message is already blocked.")};
-    return {command::Hold{selectorByContent(item)}};
+    return {command::hold(selectorByContent(item))};
 }
 
 InboxAction releaseAction(const InboxItem& item, const TraceIndex& index) {
     using enum InboxItem::State;
-    if (item.state == TimerHeld) return {command::ReleaseTimers{command::selectNode(item.node)}};
+    if (item.state == TimerHeld) return {command::clear(FaultKind::Timers, command::selectNode(item.node))};
     if (item.state == OnCutLink)
-        return {command::Heal{command::selectNode(item.sender), command::selectNode(item.node), false}};
-    const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
+        return {
+            command::clear(FaultKind::Cut, command::selectNode(item.sender), command::selectNode(item.node), false)};
+    const Fault* hold = item.isTimer() ? nullptr : holdOf(item, index);
     if (!hold && item.state == QueuedBehindHeld)
         return {{}, Inbox::tr("This message is not held. It is queued behind another message.")};
     if (!hold) return {{}, Inbox::tr("This item is not held.")};
-    return {command::Release{selectorOf(*hold, index.tables())}};
+    return {command::recoveryFrom(*hold)};
 }
 
 bool isLossOutsideFaultModel(const InboxItem& item) {
@@ -300,28 +301,15 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
 
 // --- Manual mode ---------------------------------------------------------------------------------------------------
 
-command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables) {
-    command::MessageSelector out;
-    out.from = command::selectNode(hold.from);
-    out.to = command::selectNode(hold.to);
-    if (!hold.anyKind) out.kind = hold.kind;
-    if (hold.zxid != Zxid{}) out.zxid = hold.zxid;
-    out.path = tables.text(hold.path);
-    return out;
-}
-
-bool holdsAllMessages(const trace::HoldChanged& hold) {
-    return hold.anyKind && hold.zxid == Zxid{} && hold.path.index == 0;
+bool holdsAllMessages(const Fault& fault) {
+    return fault.kind == FaultKind::Hold && !fault.messageKind() && !fault.zxid() && fault.text.empty();
 }
 
 bool isManualDelivery(const TraceIndex& index) {
-    std::set<std::pair<NodeId, NodeId>> held;
-    for (const trace::HoldChanged& h : index.shownState().messageHolds()) {
-        if (holdsAllMessages(h)) held.insert({h.from, h.to});
-    }
+    const trace::ActiveFaults& faults = index.shownState().faults();
     const std::size_t nodes = index.nodes().size();
-    return held.size() == nodes * (nodes - 1) && std::all_of(index.nodes().begin(), index.nodes().end(),
-                                                             [](const auto& n) { return n.second.hasManualTimers; });
+    return std::cmp_equal(std::ranges::count_if(faults.all(), holdsAllMessages), nodes * (nodes - 1)) &&
+           faults.of(FaultKind::Timers).size() == nodes;
 }
 
 }  // namespace qs::app

@@ -63,11 +63,9 @@ QString inboxRouteText(const InboxItem& item, const TraceIndex& index);
 /// Describes the item's state, such as "0.006 s left".
 QString inboxStateText(const InboxItem& item, VirtualTime now);
 
-/// Returns the selector that matches the messages intercepted by a `hold` command.
-command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables);
-/// Returns true if a `hold` command intercepts all messages on its link, rather than only one message kind, zxid or
-/// path.
-bool holdsAllMessages(const trace::HoldChanged& hold);
+/// Returns true if the fault is a hold that intercepts all messages on its link, rather than only one message kind,
+/// zxid or path.
+bool holdsAllMessages(const Fault& fault);
 /// Returns true if all messages and timers are held.
 bool isManualDelivery(const TraceIndex& index);
 

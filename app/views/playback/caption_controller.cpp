@@ -32,14 +32,13 @@ constexpr int SameActionMs = 500;  ///< Responses to commands that were submitte
 std::optional<command::Recipe> recipeOf(const Caption& caption, const TraceIndex& index) {
     const RecipeTracker& recipes = index.shownState().recipes();
     const RecipeClient* client = caption.sessions.empty() ? nullptr : recipes.clientOf(*caption.sessions.begin());
-    std::visit(
-        [&](const auto& event) {
-            if constexpr (requires { event.client.index; }) {
-                const auto found = recipes.clients().find(index.tables().text(event.client));
-                if (found != recipes.clients().end()) client = &found->second;
-            }
-        },
-        caption.record.event);
+    const auto nameIn = []<class E>(const E& event) {
+        if constexpr (requires { event.client.index; }) return event.client;
+        if constexpr (std::is_same_v<E, trace::FaultChanged>) return event.text;
+        return trace::TextRef();
+    };
+    const auto named = recipes.clients().find(index.tables().text(std::visit(nameIn, caption.record.event)));
+    if (named != recipes.clients().end()) client = &named->second;
     return client && client->session ? std::optional(client->recipe) : std::nullopt;
 }
 

@@ -75,9 +75,10 @@ void FaultTrigger::holdBestCandidateVotes() {
     const bool hasSlots = m_index.liveState().slotLog() != nullptr;
     votes.kind = hasSlots ? MessageKind::PreVote : MessageKind::Notification;
     const NodeId leader = m_index.liveState().leader();
-    std::vector<command::Command> now{command::Hold{votes}};
+    std::vector<command::Command> now{command::hold(votes)};
     // The simulator has no connections between Multi-Paxos nodes, so it cannot reset them.
-    if (leader && hasSlots) now.push_back(command::Cut{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
+    if (leader && hasSlots)
+        now.push_back(command::inject(FaultKind::Cut, {NodeSelector::of(leader)}, {NodeSelector::all()}, true));
     if (leader && !hasSlots) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
     m_sink.submitAll(now);
     emit m_live.noticePosted(
@@ -85,8 +86,8 @@ void FaultTrigger::holdBestCandidateVotes() {
             ? tr("Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.")
                   .arg(toQString(leader), toQString(best))
             : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(toQString(best)));
-    arm(stopAtNextEvent<trace::EpochProposed>(), {command::Release{votes}},
-        tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), {command::Release{votes}});
+    arm(stopAtNextEvent<trace::EpochProposed>(), {command::release(votes)},
+        tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), {command::release(votes)});
 }
 
 void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::function<void(NodeId)>& write) {
@@ -102,10 +103,10 @@ void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::
     proposals.path = path;
     const QString message =
         tr("Node %1, the leader, will be isolated when it proposes the write.").arg(toQString(leader));
-    m_sink.submit(command::Hold{proposals});
+    m_sink.submit(command::hold(proposals));
     arm({.kind = StopCondition::Kind::BlockedProposal, .node = leader},
-        {command::Cut{proposals.from, proposals.to, true}, command::Release{proposals}}, message,
-        {command::Release{proposals}});
+        {command::inject(FaultKind::Cut, proposals.from, proposals.to, true), command::release(proposals)}, message,
+        {command::release(proposals)});
     write(leader);
 }
 

@@ -31,9 +31,9 @@ std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterSt
     const command::NodeSelection all{command::NodeSelector::all()};
     std::vector<FaultMenuItem> out;
     if (isIsolated(node.id, state)) {
-        out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), command::Heal{it, all, true}});
+        out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), command::clear(FaultKind::Cut, it, all, true)});
     } else {
-        out.push_back({Icon::Partition, FaultActions::tr("Isolate"), command::Cut{it, all, true}});
+        out.push_back({Icon::Partition, FaultActions::tr("Isolate"), command::inject(FaultKind::Cut, it, all, true)});
     }
     if (node.isAlive) {
         out.push_back({Icon::Fault, FaultActions::tr("Crash"), command::Kill{it}});
@@ -41,13 +41,13 @@ std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterSt
         out.push_back({Icon::Resume, FaultActions::tr("Restart"), command::Restart{it}});
     }
     if (node.isFrozen) {
-        out.push_back({Icon::Freeze, FaultActions::tr("Thaw"), command::Thaw{it}});
+        out.push_back({Icon::Freeze, FaultActions::tr("Thaw"), command::clear(FaultKind::Frozen, it)});
     } else {
-        out.push_back({Icon::Freeze, FaultActions::tr("Freeze"), command::Freeze{it}, node.isAlive});
+        out.push_back({Icon::Freeze, FaultActions::tr("Freeze"), command::inject(FaultKind::Frozen, it), node.isAlive});
     }
-    const bool slow = node.processingDelay.us != 0;
+    const bool slow = state.faults().has(FaultKind::Slow, node.id);
     out.push_back({Icon::Slow, slow ? FaultActions::tr("Restore speed") : FaultActions::tr("Slow down"),
-                   command::Slow{it, VirtualTime::ofMs(slow ? 0 : 20)}});
+                   command::inject(FaultKind::Slow, it).withAmount(VirtualTime::ofMs(slow ? 0 : 20).us)});
     return out;
 }
 

@@ -66,21 +66,21 @@ void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Them
     p.drawLine(line);
 }
 
-/// Paints the icon of a link fault: two bars for held messages, a clock for a delay, and a blocked pipe for a stall.
-void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& color) {
+/// Paints the icon of a link fault: two bars for held messages, a clock for a delay, and otherwise a blocked pipe.
+void paintFaultIcon(QPainter& p, FaultKind kind, QPointF c, const QColor& color) {
     p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap));
     p.setBrush(Qt::NoBrush);
     switch (kind) {
-        case LinkFaultKind::Hold:
+        case FaultKind::Hold:
             p.drawLine(c + QPointF(-2, -4), c + QPointF(-2, 4));
             p.drawLine(c + QPointF(2.5, -4), c + QPointF(2.5, 4));
             break;
-        case LinkFaultKind::Delay:
+        case FaultKind::Delay:
             p.drawEllipse(c, 5, 5);
             p.drawLine(c, c + QPointF(0, -3.4));
             p.drawLine(c, c + QPointF(2.4, 0));
             break;
-        case LinkFaultKind::Clog:
+        default:
             p.drawLine(c + QPointF(-5, -4), c + QPointF(5, -4));
             p.drawLine(c + QPointF(-5, 4), c + QPointF(5, 4));
             p.fillRect(QRectF(c.x() - 2.5, c.y() - 4, 5, 8), color);

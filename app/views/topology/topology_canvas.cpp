@@ -146,7 +146,7 @@ void TopologyCanvas::setTime(VirtualTime time) {
     if (time == m_time) return;
     m_time = time;
     // The label of a stalled link shows a countdown, so the scene changes with time.
-    if (!m_index.shownState().linkStalls().empty()) m_isSceneStale = true;
+    if (!m_index.shownState().faults().of(FaultKind::Clog).empty()) m_isSceneStale = true;
     repaintChanges(false);
 }
 

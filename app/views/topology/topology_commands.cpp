@@ -16,8 +16,8 @@ using command::NodeSelector;
 
 namespace {
 
-command::Cut cutOf(DirectedLink link, bool bothWays) {
-    return {command::selectNode(link.first), command::selectNode(link.second), bothWays};
+command::SetFault cutOf(DirectedLink link, bool bothWays) {
+    return command::inject(FaultKind::Cut, command::selectNode(link.first), command::selectNode(link.second), bothWays);
 }
 
 }  // namespace
@@ -38,10 +38,10 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
     add(tr("Restart"), Qt::CTRL | Qt::SHIFT | Qt::Key_K, "restart N",
         [](DirectedLink item) { return command::Restart{command::selectNode(item.first)}; });
     add(tr("Cut"), Qt::CTRL | Qt::Key_X, "cut A->B", [peers](DirectedLink item) {
-        return command::Cut{command::selectNode(item.first), peers(item), !item.second};
+        return command::inject(FaultKind::Cut, command::selectNode(item.first), peers(item), !item.second);
     });
     add(tr("Heal"), Qt::CTRL | Qt::Key_H, "heal A->B", [peers](DirectedLink item) {
-        return command::Heal{command::selectNode(item.first), peers(item), !item.second};
+        return command::clear(FaultKind::Cut, command::selectNode(item.first), peers(item), !item.second);
     });
 }
 
@@ -129,7 +129,8 @@ void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const 
     const auto& cuts = m_index.cutLinks();
     const bool cut = std::any_of(cuts.begin(), cuts.end(),
                                  [&](const auto& link) { return link.first == node.id || link.second == node.id; });
-    addCommand(menu, tr("Heal this node's links"), command::Heal{it, {NodeSelector::all()}, true}, cut);
+    addCommand(menu, tr("Heal this node's links"), command::clear(FaultKind::Cut, it, {NodeSelector::all()}, true),
+               cut);
 }
 
 void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
@@ -143,16 +144,16 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     addCommand(menu, tr("Cut %1 ↔ %2").arg(from, to), cutOf(link, true), !forward || !back);
     menu.addSeparator();
     addCommand(menu, tr("Heal %1 → %2").arg(from, to),
-               command::Heal{command::selectNode(a), command::selectNode(b), false}, forward);
+               command::clear(FaultKind::Cut, command::selectNode(a), command::selectNode(b), false), forward);
     addCommand(menu, tr("Heal %1 ↔ %2").arg(from, to),
-               command::Heal{command::selectNode(a), command::selectNode(b), true}, forward || back);
+               command::clear(FaultKind::Cut, command::selectNode(a), command::selectNode(b), true), forward || back);
     menu.addSeparator();
     command::MessageSelector messages;
     messages.from = command::selectNode(a);
     messages.to = command::selectNode(b);
-    const auto ofLink = [&](const trace::HoldChanged& h) { return h.from == a && h.to == b && h.anyKind; };
-    const bool held =
-        std::any_of(m_index.shownState().messageHolds().begin(), m_index.shownState().messageHolds().end(), ofLink);
+    const trace::ActiveFaults& faults = m_index.shownState().faults();
+    const auto isOfLink = [&](const Fault& hold) { return hold.from == a && hold.to == b && !hold.messageKind(); };
+    const bool held = std::ranges::any_of(faults.of(FaultKind::Hold), isOfLink);
     const auto first = std::ranges::find_if(m_index.inFlightMessages(), [&](const auto& f) {
         return f.second.isBlocked && f.second.from == a && f.second.message.to == b;
     });
@@ -160,17 +161,17 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     command::Deliver deliver{messages};
     // A lesson recognizes a delivery by its message type.
     if (waits && m_index.settings().protocol == Protocol::Paxos) deliver.messages.kind = first->second.message.kind;
-    addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::Hold{messages}, !held);
-    addCommand(menu, tr("Release messages"), command::Release{messages}, held);
+    addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::hold(messages), !held);
+    addCommand(menu, tr("Release messages"), command::release(messages), held);
     addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
-    const bool delayed = m_index.shownState().linkDelays().contains(link);
+    const auto timingFault = [&](FaultKind kind, int ms) {
+        return command::inject(kind, messages.from, messages.to).withAmount(VirtualTime::ofMs(ms).us);
+    };
+    const bool delayed = faults.has(FaultKind::Delay, a, b);
     addCommand(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
-               command::Delay{command::selectNode(a), command::selectNode(b), false,
-                              VirtualTime::ofMs(delayed ? 0 : 200), command::LatencyDistribution::None},
-               true);
-    addCommand(menu, tr("Stall for 2 s"),
-               command::Clog{command::selectNode(a), command::selectNode(b), false, VirtualTime::ofMs(2000)}, true);
+               timingFault(FaultKind::Delay, delayed ? 0 : 200), true);
+    addCommand(menu, tr("Stall for 2 s"), timingFault(FaultKind::Clog, 2000), true);
     addCommand(menu, tr("Break connection"), command::Reset{command::selectNode(a), command::selectNode(b), true},
                true);
 }
@@ -178,18 +179,23 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
 void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeState& node) const {
     using What = command::DiskFault::Kind;
     menu.setToolTipsVisible(true);
-    const auto fault = [&](const QString& text, What what, bool enabled, std::uint32_t number = 0) {
-        addCommand(menu, text, command::DiskFault{command::selectNode(node.id), what, number, {}}, enabled);
+    const command::NodeSelection it = command::selectNode(node.id);
+    const trace::ActiveFaults& faults = m_index.shownState().faults();
+    const auto action = [&](const QString& text, What what, bool enabled) {
+        addCommand(menu, text, command::DiskFault{it, what, 0, {}}, enabled);
     };
-    fault(tr("Power loss on next write"), What::PowerOff, node.isAlive);
-    fault(tr("Full"), What::Full, !node.diskFaults.has(trace::DiskState::Full));
-    fault(tr("Next sync fails"), What::Failing, !node.diskFaults.has(trace::DiskState::Failing));
-    fault(tr("Slow syncs (20× slower)"), What::Slow, !node.diskFaults.has(trace::DiskState::Slow), 20);
-    fault(tr("Repair"), What::Ok, node.diskFaults.hasAnyFault());
+    const auto fault = [&](const QString& text, FaultKind kind, std::int64_t amount = 0) {
+        addCommand(menu, text, command::SetFault{{.kind = kind, .amount = amount}, it}, !faults.has(kind, node.id));
+    };
+    action(tr("Power loss on next write"), What::PowerOff, node.isAlive);
+    fault(tr("Full"), FaultKind::DiskFull);
+    fault(tr("Next sync fails"), FaultKind::DiskFailing);
+    fault(tr("Slow syncs (20× slower)"), FaultKind::DiskSlow, 20);
+    addCommand(menu, tr("Repair"), command::clear(FaultKind::Disk, it), faults.has(FaultKind::Disk, node.id));
     menu.addSection(tr("Outside the fault model"));
-    fault(tr("Silently skip syncs"), What::IgnoresFsync, !node.diskFaults.has(trace::DiskState::Lying));
-    fault(tr("Wipe disk"), What::Wipe, !node.isAlive);
-    fault(tr("Flip a bit in the log"), What::BitRot, !node.isAlive);
+    fault(tr("Silently skip syncs"), FaultKind::DiskLying);
+    action(tr("Wipe disk"), What::Wipe, !node.isAlive);
+    action(tr("Flip a bit in the log"), What::BitRot, !node.isAlive);
 }
 
 }  // namespace qs::app

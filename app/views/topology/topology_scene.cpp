@@ -4,6 +4,7 @@
 
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
+#include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
 #include "app/views/topology/topology_text.h"
@@ -29,7 +30,7 @@ NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
     item.isVoter = n.isVoter;
     item.roleText = roleText(n, index.shownState().storeRules());
     item.detailText = TopologyText::nodeDetailText(n);
-    item.faultDescriptions = TopologyText::nodeFaultLabels(n);
+    item.faultDescriptions = faultBadgeTexts(n.id, {}, index);
     return item;
 }
 
@@ -46,21 +47,17 @@ NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& in
 
 std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
     std::vector<LinkFault> out;
-    for (const ActiveHold& h : index.shownState().messageHolds())
-        if (DirectedLink{h.from, h.to} == link && !h.isForPresentation)
-            out.push_back({LinkFaultKind::Hold, TopologyText::holdLabel(h, index.tables())});
-    if (const auto it = index.shownState().linkDelays().find(link); it != index.shownState().linkDelays().end())
-        out.push_back({LinkFaultKind::Delay, TopologyText::delayLabel(it->second)});
-    if (const auto it = index.shownState().linkStalls().find(link);
-        it != index.shownState().linkStalls().end() && it->second > index.now())
-        out.push_back({LinkFaultKind::Clog, TopologyText::stallLabel(link, it->second - index.now())});
+    for (const trace::ActiveFault& fault : index.shownState().faults().all()) {
+        if (DirectedLink{fault.from, fault.to} != link || isForPresentation(fault)) continue;
+        if (const QString label = faultBadgeText(fault, index); !label.isEmpty()) out.push_back({fault.kind, label});
+    }
     return out;
 }
 
 /// Returns true if a scenario holds messages between the two nodes to present them one at a time.
 bool isScenarioHold(NodeId a, NodeId b, const TraceIndex& index) {
-    return std::ranges::any_of(index.shownState().messageHolds(), [&](const ActiveHold& h) {
-        return h.isForPresentation && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
+    return std::ranges::any_of(index.shownState().faults().all(), [&](const trace::ActiveFault& h) {
+        return isForPresentation(h) && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
     });
 }
 
@@ -104,7 +101,7 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
             LinkItem link{a, b, false, index.isLinkCut(a, b), index.isLinkCut(b, a), faultsOf({a, b}, index)};
             for (LinkFault& fault : faultsOf({b, a}, index))
                 link.faults.push_back(std::move(fault));
-            if (!s.paxos && isScenarioHold(a, b, index)) link.faults.push_back({LinkFaultKind::Hold, {}, true});
+            if (!s.paxos && isScenarioHold(a, b, index)) link.faults.push_back({FaultKind::Hold, {}, true});
             // Paxos links cross each other, so there is space only for a fault's icon. The fault's text appears in the
             // tooltip.
             if (s.paxos)

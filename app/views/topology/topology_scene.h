@@ -52,9 +52,8 @@ struct NodeItem {
     bool operator==(const NodeItem&) const = default;
 };
 
-enum class LinkFaultKind { Hold, Delay, Clog };
 struct LinkFault {
-    LinkFaultKind kind;
+    FaultKind kind;
     QString text;  ///< Describes the direction and effect of the fault, and the remaining time of a stall.
     /// True if a scenario holds messages on the link to present them one at a time. Drawn as a muted icon.
     bool isScenarioHold = false;

@@ -4,6 +4,7 @@
 #include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
+#include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
 #include "app/views/topology/paxos_scene.h"
@@ -12,15 +13,6 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-QString milliseconds(VirtualTime span) {
-    const double ms = static_cast<double>(span.us) / 1000;
-    return QString::number(ms, 'f', span.us % 1000 == 0 ? 0 : 1);
-}
-
-}  // namespace
 
 // --- Labels --------------------------------------------------------------------------------------------------------
 
@@ -67,61 +59,9 @@ QString TopologyText::voteCountLabel(int votes, const Membership& membership) {
     return tr("%1 of %2 votes, %3 required").arg(votes).arg(voters).arg(voters / 2 + 1);
 }
 
-QString TopologyText::diskFaultLabel(trace::DiskState diskFaultLabel) {
-    switch (diskFaultLabel) {
-        case trace::DiskState::Ok:
-            break;
-        case trace::DiskState::Full:
-            return tr("disk full");
-        case trace::DiskState::Failing:
-            return tr("disk failing");
-        case trace::DiskState::Lying:
-            return tr("syncs skipped");
-        case trace::DiskState::Slow:
-            return tr("disk slow");
-        case trace::DiskState::Held:
-            return tr("syncs held");
-        case trace::DiskState::NoFiles:
-            return tr("fd limit hit");
-        case trace::DiskState::Short:
-            return tr("short writes");
-    }
-    return {};
-}
-
-QStringList TopologyText::nodeFaultLabels(const NodeState& n) {
-    QStringList out;
-    for (const trace::DiskChanged& fault : n.diskFaults.toEvents())
-        out << diskFaultLabel(fault.state);
-    if (n.processingDelay.us != 0) out << tr("slow: %1 ms/event").arg(milliseconds(n.processingDelay));
-    if (n.clockOffset.us != 0) out << tr("wall clock %1").arg(formatOffset(n.clockOffset));
-    if (n.clockRatePerMille != 1000) out << tr("clock rate %1%").arg(n.clockRatePerMille / 10.0, 0, 'g', 4);
-    return out;
-}
-
-QString TopologyText::holdLabel(const trace::HoldChanged& h, const trace::Tables& tables) {
-    QString what = h.anyKind ? tr("all") : fromLatin1(toString(h.kind));
-    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + toQString(h.zxid);
-    const std::string& path = tables.text(h.path);
-    if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
-    return tr("%1→%2 held: %3").arg(nodeDisplayName(h.from, tables), nodeDisplayName(h.to, tables), what);
-}
-
-QString TopologyText::delayLabel(const trace::LinkDelayed& d) {
-    const QString text =
-        d.distribution == trace::LatencyDistribution::None ? tr("%1→%2 +%3 ms") : tr("%1→%2 about +%3 ms");
-    return text.arg(d.from.value).arg(d.to.value).arg(milliseconds(d.by));
-}
-
-QString TopologyText::stallLabel(DirectedLink link, VirtualTime left) {
-    return tr("%1→%2 stalled, %3 s left")
-        .arg(link.first.value)
-        .arg(link.second.value)
-        .arg(static_cast<double>(left.us) / 1e6, 0, 'f', 1);
-}
-
 QString TopologyText::formatOffset(VirtualTime span) {
-    return span.us < 0 ? tr("-%1 ms").arg(milliseconds(VirtualTime{-span.us})) : tr("+%1 ms").arg(milliseconds(span));
+    return span.us < 0 ? tr("-%1 ms").arg(millisecondsText(VirtualTime{-span.us}))
+                       : tr("+%1 ms").arg(millisecondsText(span));
 }
 
 QString TopologyText::formatAge(VirtualTime span) {
@@ -271,7 +211,7 @@ QStringList TopologyText::describeState(const NodeState& n, const TraceIndex& in
 
 QString TopologyText::toolTip(const NodeState& n, const TraceIndex& index, VirtualTime now) {
     QStringList lines = describeState(n, index);
-    lines << nodeFaultLabels(n);
+    lines << faultBadgeTexts(n.id, {}, index);
     for (const TimerArc& arc : timerArcs(n, now))
         lines << tr("%1: %2").arg(formatOffset(arc.deadline - now), describeTimer(arc.kind));
     return lines.join(QLatin1Char('\n'));
@@ -284,11 +224,11 @@ QString TopologyText::toolTip(const InFlightMessage& f, const TraceIndex& index,
     if (const QString suffix = u" -> "_s + receiver; content.endsWith(suffix)) content.chop(suffix.size());
     QStringList lines{tr("%1 → %2: %3").arg(nodeDisplayName(f.from, index.tables()), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sentSeq) ? index.records().at(f.sentSeq).at : f.startAt;
-    lines << tr("Sent %1 ms ago.").arg(milliseconds(now - sent));
+    lines << tr("Sent %1 ms ago.").arg(millisecondsText(now - sent));
     lines << (f.isBlocked ? tr("This message is held or its link is cut. Delivery resumes when the fault is cleared.")
               : isManual  ? tr("Waiting for manual delivery.")
                           : tr("Arrives in %1 ms.")
-                               .arg(milliseconds(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
+                               .arg(millisecondsText(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -297,7 +237,8 @@ QString TopologyText::toolTip(const ProposalState& p, const TraceIndex& index) {
     const NodeSet acked = p.ackedBy.intersect(voters);
     const NodeSet durable = p.persistedBy.intersect(voters);
     QStringList lines{tr("Proposal %1: %2").arg(toQString(p.zxid), TxnText::describe(index.tables().txn(p.txn)->body))};
-    lines << tr("Proposed by node %1, %2 ms ago.").arg(p.leader.value).arg(milliseconds(index.now() - p.proposedAt));
+    lines
+        << tr("Proposed by node %1, %2 ms ago.").arg(p.leader.value).arg(millisecondsText(index.now() - p.proposedAt));
     lines << tr("Persisted by: %1").arg(formatNodes(durable));
     lines << tr("Leader has ACKs from: %1").arg(formatNodes(acked));
     if (p.isCommitted) {
@@ -349,18 +290,6 @@ QString TopologyText::partitionToolTip(const QString& age) {
     return tr("Partitioned for %1. No messages pass between the sides.").arg(age);
 }
 
-QStringList TopologyText::linkFaultLabels(DirectedLink link, const TraceIndex& index) {
-    QStringList out;
-    for (const trace::HoldChanged& h : index.shownState().messageHolds())
-        if (DirectedLink{h.from, h.to} == link) out << holdLabel(h, index.tables());
-    if (const auto it = index.shownState().linkDelays().find(link); it != index.shownState().linkDelays().end())
-        out << delayLabel(it->second);
-    if (const auto it = index.shownState().linkStalls().find(link);
-        it != index.shownState().linkStalls().end() && it->second > index.now())
-        out << stallLabel(link, it->second - index.now());
-    return out;
-}
-
 QString TopologyText::toolTip(DirectedLink link, const TraceIndex& index) {
     const auto [from, to] = link;
     const bool isPaxos = index.settings().protocol == Protocol::Paxos || index.shownState().slotLog();
@@ -370,7 +299,7 @@ QString TopologyText::toolTip(DirectedLink link, const TraceIndex& index) {
                                 : tr("Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.");
     const QString text = (index.isLinkCut(from, to) ? cut : open)
                              .arg(nodeDisplayName(from, index.tables()), nodeDisplayName(to, index.tables()));
-    return (QStringList{text} + linkFaultLabels(link, index)).join(u'\n');
+    return (QStringList{text} + faultBadgeTexts(from, to, index)).join(u'\n');
 }
 
 QString TopologyText::describeTopology(const TraceIndex& index, const RequestTracker& requests) {
@@ -380,7 +309,7 @@ QString TopologyText::describeTopology(const TraceIndex& index, const RequestTra
     for (const auto& [from, a] : index.nodes())
         for (const auto& [to, b] : index.nodes()) {
             const DirectedLink link{from, to};
-            if (index.isLinkCut(from, to) || !linkFaultLabels(link, index).empty()) parts << toolTip(link, index);
+            if (index.isLinkCut(from, to) || !faultBadgeTexts(from, to, index).empty()) parts << toolTip(link, index);
         }
     for (const ProposalState& proposal : index.shownState().zab().proposals())
         parts << toolTip(proposal, index);

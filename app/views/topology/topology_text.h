@@ -28,13 +28,6 @@ public:
     /// The counterparts of proposalTitle() and ackCountLabel() for Multi-Paxos.
     static QString slotTitle(std::uint64_t slot, bool isChosen);
     static QString voteCountLabel(int votes, const Membership& membership);
-    /// Describes each of the node's disk, slowdown and clock faults.
-    static QStringList nodeFaultLabels(const NodeState& node);
-    /// Describes each of the link's faults, except cuts.
-    static QStringList linkFaultLabels(DirectedLink link, const TraceIndex& index);
-    static QString holdLabel(const trace::HoldChanged& holdLabel, const trace::Tables& tables);
-    static QString delayLabel(const trace::LinkDelayed& delayLabel);
-    static QString stallLabel(DirectedLink link, VirtualTime left);
     /// Formats a signed duration in milliseconds, such as "+12 ms" or "-0.4 ms".
     static QString formatOffset(VirtualTime span);
     /// Formats a duration in whole seconds, such as "119 s". Durations of two minutes or more use whole minutes, such
@@ -63,7 +56,6 @@ private:
     static QStringList describeState(const NodeState& node, const TraceIndex& index);
     static QString describeLog(const NodeState& node, const trace::Tables& tables);
     static QStringList describeVotes(const NodeState& node, const Membership& membership);
-    static QString diskFaultLabel(trace::DiskState diskFaultLabel);
     static QString describeTimer(TimerKind kind);
     static QString formatNodes(NodeSet set);
 };

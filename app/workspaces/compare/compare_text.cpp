@@ -16,7 +16,7 @@ class CompareText {
     Q_DECLARE_TR_FUNCTIONS(CompareText)
 };
 
-QString millisecondsText(VirtualTime span) {
+QString wholeMillisecondsText(VirtualTime span) {
     return CompareText::tr("%1 ms").arg((span.us + 500) / 1000);
 }
 
@@ -27,7 +27,7 @@ QString secondsText(VirtualTime span) {
 /// Formats a positive duration, choosing a unit small enough that the value does not round to zero.
 QString ageText(VirtualTime span) {
     if (span < VirtualTime::ofMs(1)) return CompareText::tr("less than 1 ms");
-    return span < VirtualTime::ofMs(1000) ? millisecondsText(span) : secondsText(span);
+    return span < VirtualTime::ofMs(1000) ? wholeMillisecondsText(span) : secondsText(span);
 }
 
 /// Servers that failed to respond to requests.
@@ -214,12 +214,13 @@ MetricRow latencyRow(const SystemMetrics& metrics) {
         "Time from request to response, measured since the last fault was injected or cleared. The first value is the "
         "median write latency.");
     if (metrics.writeLatency.count == 0) return out;
-    out.value = CompareText::tr("%1 per write").arg(millisecondsText(metrics.writeLatency.median));
+    out.value = CompareText::tr("%1 per write").arg(wholeMillisecondsText(metrics.writeLatency.median));
     out.details =
         metrics.readLatency.count == 0
-            ? CompareText::tr("p99 %1; no successful reads").arg(millisecondsText(metrics.writeLatency.p99))
+            ? CompareText::tr("p99 %1; no successful reads").arg(wholeMillisecondsText(metrics.writeLatency.p99))
             : CompareText::tr("p99 %1; %2 per read")
-                  .arg(millisecondsText(metrics.writeLatency.p99), millisecondsText(metrics.readLatency.median));
+                  .arg(wholeMillisecondsText(metrics.writeLatency.p99),
+                       wholeMillisecondsText(metrics.readLatency.median));
     return out;
 }
 
@@ -263,10 +264,10 @@ QString writeLatencyClause(const SystemState& system) {
     const SystemMetrics& metrics = system.metrics;
     if (metrics.writeLatency.count == 0) return {};
     QString clause = CompareText::tr("a write to %1 takes %2")
-                         .arg(systemNameInSentence(system.plan), millisecondsText(metrics.writeLatency.median));
+                         .arg(systemNameInSentence(system.plan), wholeMillisecondsText(metrics.writeLatency.median));
     if (metrics.slowServers.empty()) return clause;
     return CompareText::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
-        .arg(clause, millisecondsText(metrics.maxMedianWriteLatency), nodesText(metrics.slowServers));
+        .arg(clause, wholeMillisecondsText(metrics.maxMedianWriteLatency), nodesText(metrics.slowServers));
 }
 
 QString atRiskClause(const SystemState& system) {
@@ -307,7 +308,7 @@ QString lossAfterHealing(const SystemState& system) {
 /// Returns true if all active faults are link delays.
 bool hasOnlyDelayFaults(const ComparisonState& state) {
     return !state.faults.isEmpty() && std::ranges::all_of(state.faults, [](const ActiveFault& fault) {
-        return std::holds_alternative<command::Delay>(fault.recoveryCommand);
+        return command::clears(fault.recoveryCommand, FaultKind::Delay);
     });
 }
 
@@ -474,7 +475,7 @@ QString activeFaultText(const ComparisonState& state) {
         for (const auto& [node, distance] : all)
             if (distance == farthest) far.insert(node);
         return far.size() == std::ssize(all)
-                   ? CompareText::tr("%1 quorum round trip", "a time").arg(millisecondsText(farthest))
+                   ? CompareText::tr("%1 quorum round trip", "a time").arg(wholeMillisecondsText(farthest))
                    : CompareText::tr("Distant: %1", "the nodes").arg(nodesText(far));
     }
     const ActiveFault& first = state.faults.first();

@@ -191,11 +191,12 @@ void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
         m_scene.links, [&ends](const LinkItem& each) { return DirectedLink(each.from, each.to) == ends; });
     const bool isCut = item != m_scene.links.end() && item->isCut();
     const bool isDelayed = item != m_scene.links.end() && item->hasNonCutFault();
-    addFaultAction(menu, isCut ? FaultMenuItem{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
-                               : FaultMenuItem{Icon::Partition, tr("Cut"), command::Cut{one, other, true}});
-    addFaultAction(menu, {Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),
-                          command::Delay{one, other, true, isDelayed ? VirtualTime() : AddedLinkDelay,
-                                         command::LatencyDistribution::None}});
+    addFaultAction(
+        menu, isCut ? FaultMenuItem{Icon::Heal, tr("Heal"), command::clear(FaultKind::Cut, one, other, true)}
+                    : FaultMenuItem{Icon::Partition, tr("Cut"), command::inject(FaultKind::Cut, one, other, true)});
+    addFaultAction(menu,
+                   {Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),
+                    command::inject(FaultKind::Delay, one, other, true).withAmount(isDelayed ? 0 : AddedLinkDelay.us)});
 }
 
 /// Opens the context menu for the node or link under the mouse pointer. A menu opened from the keyboard has one submenu

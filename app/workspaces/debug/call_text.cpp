@@ -104,9 +104,9 @@ const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
 }
 
 std::string CallFormatter::clientNameOf(const ClientCallEntry& call) const {
-    const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.beginSeq));
+    const auto* fault = trace::asFault(m_run.index.records().at(call.beginSeq), FaultKind::ClientLink);
     const RequestTracker& requests = m_run.clients.requests;
-    return fault ? requests.currentName(m_run.index.tables().text(fault->client), call.beginSeq)
+    return fault ? requests.currentName(m_run.index.tables().text(fault->text), call.beginSeq)
                  : requests.clientNameOf(sessionOf(call));
 }
 
@@ -237,8 +237,8 @@ void CallFormatter::formatDisconnect(const ClientCallEntry& call, const trace::C
     }
 }
 
-void CallFormatter::formatFault(const trace::ClientLinkChanged& fault, CallText& out) const {
-    const NodeSet cut{fault.cutFrom};
+void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
+    const NodeSet cut = fault.unreachableNodes;
     const bool isFinished = cut.empty() && fault.delay.us == 0;
     out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
     out.status = isFinished ? CardResponseStatus::Success : CardResponseStatus::Failure;
@@ -273,9 +273,9 @@ CallText CallFormatter::format(const ClientCallEntry& call) {
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
         out.target = node;
         formatDisconnect(call, *disconnected, out);
-    } else if (const auto* fault = trace::as<trace::ClientLinkChanged>(record)) {
+    } else if (const auto* fault = trace::asFault(record, FaultKind::ClientLink)) {
         out.clientName = clientListName(clientNameOf(call));
-        formatFault(*fault, out);
+        formatFault(fault->clientFault(), out);
     }
     return out;
 }

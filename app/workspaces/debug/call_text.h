@@ -44,7 +44,7 @@ private:
     void formatExpiry(const ClientCallEntry& call, const trace::SessionExpired& expired, CallText& out);
     void formatDisconnect(const ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
                           CallText& out) const;
-    void formatFault(const trace::ClientLinkChanged& fault, CallText& out) const;
+    void formatFault(const ClientFault& fault, CallText& out) const;
     QString successText(const ClientCallEntry& call, const trace::ClientCall& clientCall,
                         const trace::ClientReturn& response);
     QString writeResultText(const tree::Txn& txn, const std::string& path) const;

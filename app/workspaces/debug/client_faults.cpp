@@ -117,9 +117,9 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
                 action.command = command::ExpireSession{{}, entry->second.session};
             configureButton(Expire, action, disabledReason(action.command, noSessionReason));
         }
-        if (std::holds_alternative<command::DelayClient>(action.command))
+        if (action.icon == Icon::Slow)
             configureButton(Delay, action, disabledReason(action.command, isUnnamed ? unnamedReason : noClientReason));
-        if (action.icon == Icon::Partition && !std::holds_alternative<command::CutClient>(action.command)) {
+        if (action.icon == Icon::Partition && !command::injects(action.command, FaultKind::ClientCut)) {
             if (isUnnamed) action.command = resetConnectionCommand(client->name, externalConnection);
             configureButton(ResetConnection, action, disabledReason(action.command, disconnectedReason));
         }
@@ -130,7 +130,7 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
     if (m_buttons[DropResponse]->isElided()) m_buttons[DropResponse]->setPlainText(tr("Drop next write response"));
     const NodeId node = client ? client->node : now.nodes().begin()->first;
     const ClientMenuItem cut = cutClientMenuItem(name, node, now);
-    const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
+    const bool isCut = command::clears(cut.command, FaultKind::ClientCut);
     const QString isolatedReason =
         isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
     configureButton(Cut, cut,
@@ -138,7 +138,7 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
                                                 : isCut   ? noClientReason
                                                           : isolatedReason));
     const ClientMenuItem all = isolateClientMenuItem(name, now);
-    const bool heals = std::holds_alternative<command::HealClient>(all.command);
+    const bool heals = command::clears(all.command, FaultKind::ClientCut);
     configureButton(Isolate, all,
                     disabledReason(all.command, isUnnamed ? unnamedReason
                                                 : heals   ? QString()

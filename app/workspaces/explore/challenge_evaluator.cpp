@@ -18,8 +18,9 @@ bool ChallengeEvaluator::update() {
 
 void ChallengeEvaluator::apply(const trace::Record& r) {
     m_coach.onRecord(r, m_index.tables());
-    if (trace::as<trace::NodeKilled>(r) || trace::as<trace::NodeFrozen>(r)) m_down.insert(r.node);
-    if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) m_down.erase(r.node);
+    const auto* freeze = trace::asFault(r, FaultKind::Frozen);
+    if (trace::as<trace::NodeKilled>(r) || (freeze && freeze->on)) m_down.insert(r.node);
+    if (trace::as<trace::NodeStarted>(r) || (freeze && !freeze->on)) m_down.erase(r.node);
     const auto* issued = trace::as<trace::CommandIssued>(r);
     if (issued && issued->source == trace::CommandSource::User) ++m_moveCount;
     if (!m_isValueChosen) m_hadTooManyDown = m_hadTooManyDown || m_down.size() > 1;

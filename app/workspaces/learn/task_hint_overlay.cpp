@@ -26,10 +26,10 @@ constexpr int HintPadding = 14;
 QString menuItemFor(const command::Command& command, const trace::Tables& tables) {
     if (std::holds_alternative<command::Kill>(command)) return TopologyCanvas::tr("Crash");
     if (std::holds_alternative<command::Restart>(command)) return TopologyCanvas::tr("Restart");
-    if (std::holds_alternative<command::Freeze>(command)) return TopologyCanvas::tr("Freeze");
-    if (std::holds_alternative<command::Thaw>(command)) return TopologyCanvas::tr("Thaw");
-    if (std::holds_alternative<command::Cut>(command)) return TopologyCanvas::tr("Isolate");
-    if (std::holds_alternative<command::Heal>(command)) return TopologyCanvas::tr("Reconnect");
+    if (command::injects(command, FaultKind::Frozen)) return TopologyCanvas::tr("Freeze");
+    if (command::clears(command, FaultKind::Frozen)) return TopologyCanvas::tr("Thaw");
+    if (command::injects(command, FaultKind::Cut)) return TopologyCanvas::tr("Isolate");
+    if (command::clears(command, FaultKind::Cut)) return TopologyCanvas::tr("Reconnect");
     if (std::holds_alternative<command::RemoveServer>(command)) return TopologyCanvas::tr("Remove from ensemble");
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
         return request->verb == command::ClientVerb::Get ? QuickWriteController::tr("Read here")
@@ -48,7 +48,7 @@ NodeId nodeFor(const command::Command& command) {
     return std::visit(
         [&](const auto& each) {
             if constexpr (requires { each.nodes.set; }) return first(each.nodes);
-            if constexpr (requires { each.messages; }) return first(each.messages.to);
+            if constexpr (requires { each.messages.to; }) return first(each.messages.to);
             if constexpr (requires { each.from.set; }) return first(each.from);
             return NodeId();
         },

@@ -1,6 +1,5 @@
 #include "engine/server/control/control_command.h"
 
-#include <array>
 #include <sstream>
 
 #include "engine/base/format.h"
@@ -11,12 +10,7 @@ namespace qs::control {
 
 namespace {
 
-using trace::DiskState;
-
-constexpr std::array DiskStates{DiskState::Ok, DiskState::Full, DiskState::NoFiles, DiskState::Failing,
-                                DiskState::Slow};
 constexpr std::int64_t MaxDelayUs = 3'600'000'000;
-constexpr std::int64_t MaxSlowFactor = 1000;
 
 struct CommandReader {
     explicit CommandReader(std::string_view line) : in(std::string(line)) {}
@@ -50,10 +44,11 @@ struct CommandReader {
     }
     SetDiskFault disk() {
         const std::string text = word();
-        for (const DiskState state : DiskStates) {
-            if (trace::toString(state) != text) continue;
-            const bool slow = state == DiskState::Slow;
-            return {{state, slow ? static_cast<std::uint32_t>(number("a slowdown factor", 2, MaxSlowFactor)) : 1}};
+        for (const FaultType& type : allFaultTypes()) {
+            if (type.group() != FaultKind::Disk || type.support == FaultSupport::Simulator || type.syntax.word != text)
+                continue;
+            const bool slow = type.kind == FaultKind::DiskSlow;
+            return {type.kind, slow ? number("a slowdown factor", type.parameter.min, type.parameter.max) : 0};
         }
         fail("a disk state", text);
         return {};
@@ -130,9 +125,8 @@ std::string toLine(const ControlCommand& command) {
                               return fmt::format("client {} {} {}", o.session, o.isCut ? "cut" : "open", o.delay.us);
                           },
                           [](const SetDiskFault& o) {
-                              if (o.diskChange.state == DiskState::Slow)
-                                  return fmt::format("disk {} {}", o.diskChange.state, o.diskChange.factor);
-                              return fmt::format("disk {}", o.diskChange.state);
+                              const std::string line = fmt::format("disk {}", typeOf(o.kind).syntax.word);
+                              return o.kind == FaultKind::DiskSlow ? fmt::format("{} {}", line, o.factor) : line;
                           },
                           [](const SetReadTracing& o) { return std::string(o.isOn ? "trace full" : "trace protocol"); },
                           [](const SetTrigger& o) { return triggerLine(o); },

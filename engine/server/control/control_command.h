@@ -57,12 +57,11 @@ struct SetClientFault {
     VirtualTime delay;   ///< applied to each direction
     bool operator==(const SetClientFault&) const = default;
 };
-/// Adds a disk fault, or clears all disk faults.
+/// See trace::DiskFaults::apply().
 struct SetDiskFault {
-    trace::DiskChanged diskChange{};
-    bool operator==(const SetDiskFault& other) const {
-        return diskChange.state == other.diskChange.state && diskChange.factor == other.diskChange.factor;
-    }
+    FaultKind kind = FaultKind::Disk;
+    std::int64_t factor = 0;
+    bool operator==(const SetDiskFault&) const = default;
 };
 /// Sets whether reads without a watch are traced. Has no effect on a replica that sends no trace.
 struct SetReadTracing {

@@ -375,7 +375,7 @@ std::uint64_t TraceCollector::write(Run& run, Record record) {
         return 0;
     }
     if (const auto* e = trace::as<trace::ConnectionClosed>(record)) return onClosed(node, *e);
-    if (const auto* e = trace::as<trace::LinkChanged>(record)) return onLinkChanged(*e);
+    if (const auto* e = trace::asFault(record, FaultKind::Cut)) return onLinkChanged(*e);
     if (const auto* e = trace::as<trace::MessageSent>(record)) return onSent(node, *e);
     if (const auto* e = trace::as<trace::MessageReceived>(record)) return onReceived(node, *e);
     if (auto* e = std::get_if<trace::MessageReleased>(&record.event)) {
@@ -551,9 +551,9 @@ VirtualTime TraceCollector::arrivalOf(const Lane& lane, std::uint32_t number) co
 }
 
 /// Records that one direction of a link was cut or healed. In-flight messages are held until the link is healed.
-std::uint64_t TraceCollector::onLinkChanged(const trace::LinkChanged& e) {
+std::uint64_t TraceCollector::onLinkChanged(const trace::FaultChanged& e) {
     const std::uint64_t changed = writeEvent({}, Event{e});
-    const bool cut = e.state == trace::LinkState::Cut;
+    const bool cut = e.on;
     const bool isChange = cut ? m_cuts.insert({e.from, e.to}).second : m_cuts.erase({e.from, e.to}) > 0;
     if (!isChange) return changed;
     for (const auto& [lane, messages] : m_messages) {

@@ -174,7 +174,7 @@ private:
     const Arrival* findArrival(const Lane& lane, std::uint32_t number) const;
     VirtualTime arrivalOf(const Lane& lane, std::uint32_t number) const;
     void markInFlight(const Lane& lane, std::uint64_t sent);
-    std::uint64_t onLinkChanged(const trace::LinkChanged& e);
+    std::uint64_t onLinkChanged(const trace::FaultChanged& e);
     std::uint64_t onReceived(NodeId node, trace::MessageReceived e);
     std::uint64_t writeEvent(NodeId node, const trace::Event& event) { return m_journal.write(node, event); }
     void dropInFlight(const Lane& lane, trace::DropReason reason);

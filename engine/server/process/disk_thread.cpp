@@ -73,9 +73,9 @@ void encodeSnapshotTo(const ChunkSink& sink, const multipaxos::DurableState& che
 
 // --- DiskWriter ----------------------------------------------------------------------------------------------------
 
-void DiskWriter::setFault(trace::DiskChanged what) {
+void DiskWriter::setFault(FaultKind kind, std::int64_t factor) {
     trace::DiskFaults faults = m_faults;
-    faults.apply(what);
+    faults.apply(kind, factor);
     m_faults = faults;
 }
 
@@ -83,9 +83,9 @@ void DiskWriter::setFault(trace::DiskChanged what) {
 std::string DiskWriter::injectedError(const storage::FileOp& op) const {
     const trace::DiskFaults faults = m_faults;
     const auto fails = [](int code) { return std::string("injected fault: ") + std::strerror(code); };
-    if (faults.has(trace::DiskState::Full) && storage::needsSpace(op)) return fails(ENOSPC);
-    if (faults.has(trace::DiskState::NoFiles) && storage::createsFile(op)) return fails(EMFILE);
-    if (faults.has(trace::DiskState::Failing) && storage::isSync(op)) return fails(EIO);
+    if (faults.has(FaultKind::DiskFull) && storage::needsSpace(op)) return fails(ENOSPC);
+    if (faults.has(FaultKind::DiskNoFiles) && storage::createsFile(op)) return fails(EMFILE);
+    if (faults.has(FaultKind::DiskFailing) && storage::isSync(op)) return fails(EIO);
     return {};
 }
 

@@ -31,9 +31,8 @@ public:
         std::function<void(const std::string& reason)> onFailed;  ///< the disk has failed; nothing more is written
     };
 
-    /// Adds a simulated disk fault or clears all faults. With Full, operations that need space fail. With NoFiles, no
-    /// file can be created. With Failing, syncs fail. With Slow, each sync takes `factor` times as long.
-    void setFault(trace::DiskChanged what);
+    /// See trace::DiskFaults::apply().
+    void setFault(FaultKind kind, std::int64_t factor);
     /// Log sync and snapshot durations, in milliseconds, since startup or the last resetTimings().
     struct DiskTimings {
         replica::MetricSummary logSyncTimes;

@@ -138,7 +138,7 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    [&](const control::DropClient& o) { m_clients.dropConnection(o.session); },
                    [&](const control::DropResponse& o) { feed(replica::DropResponse{o.session}); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
-                   [&](const control::SetDiskFault& o) { disk().setFault(o.diskChange); },
+                   [&](const control::SetDiskFault& o) { disk().setFault(o.kind, o.factor); },
                    [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
                    [&](const control::SetTrigger& o) {
                        if (m_recorder) m_recorder->setTrigger(o);

@@ -11,9 +11,9 @@ DistanceTracker::DistanceTracker(const Membership& membership, VirtualTime laten
 
 void DistanceTracker::observe(const trace::Batch& batch) {
     for (const trace::Record& r : batch.records) {
-        const auto* delayed = trace::as<trace::LinkDelayed>(r);
+        const auto* delayed = trace::asFault(r, FaultKind::Delay);
         if (!delayed) continue;
-        m_delays[{delayed->from, delayed->to}] = delayed->by;
+        m_delays[{delayed->from, delayed->to}] = VirtualTime{delayed->amount};
         recompute(r.at);
     }
 }

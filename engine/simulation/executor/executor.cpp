@@ -19,6 +19,22 @@ Text unknownClientText(const std::string& name, const FaultTarget& target) {
     return known.empty() ? makeText<Phrase::NoSuchClient>(name) : makeText<Phrase::NoSuchClientAmong>(name, known);
 }
 
+Phrase responseTo(const Fault& fault) {
+    const FaultType& type = fault.type();
+    const Phrase own = fault.on ? type.responses.injected : type.responses.cleared;
+    if (own != Phrase::None) return own;
+    if (type.scope == FaultScope::Node) return fault.on ? Phrase::InjectedOnNodes : Phrase::ClearedOnNodes;
+    return fault.on ? Phrase::FaultInjected : Phrase::FaultCleared;
+}
+
+/// Returns the reason for rejecting a command that changes nothing, or None if such a command is accepted.
+Phrase rejectionOf(const Fault& fault) {
+    const FaultType& type = fault.type();
+    if (fault.on) return type.responses.alreadyActive;
+    if (type.responses.notActive != Phrase::None) return type.responses.notActive;
+    return type.scope == FaultScope::Node ? Phrase::LacksFault : Phrase::FaultNotActive;
+}
+
 }  // namespace
 
 using Response = CommandExecutor::Response;
@@ -95,60 +111,86 @@ Response CommandExecutor::run(const command::Restart& c) {
                            [&](NodeId n) { return m_target.start(n); });
 }
 
-Response CommandExecutor::run(const command::Freeze& c) {
-    const auto running = [&](NodeId n) { return m_target.node(n).alive && !m_target.node(n).frozen; };
-    return forEachNode(c.nodes, running, Phrase::IsDownOrFrozen, Phrase::Froze, [&](NodeId n) { m_target.freeze(n); });
-}
-
-Response CommandExecutor::run(const command::Thaw& c) {
-    const auto frozen = [&](NodeId n) { return m_target.node(n).frozen; };
-    return forEachNode(c.nodes, frozen, Phrase::IsNotFrozen, Phrase::Thawed, [&](NodeId n) { m_target.thaw(n); });
-}
-
+/// Damages the files of nodes that are down. The simulator's subclass handles the other actions.
 Response CommandExecutor::run(const command::DiskFault& c) {
-    using What = command::DiskFault::Kind;
-    using trace::DiskState;
-    const auto change = [&](DiskState state, Phrase done) {
-        const trace::DiskChanged changed{state, state == DiskState::Slow ? c.numericArgument : 1};
-        const auto isEligible = [&](NodeId n) {
-            return state != DiskState::Ok || m_target.node(n).diskFaulty || isFuzzing();
-        };
-        return forEachNode(c.nodes, isEligible, Phrase::HasNoDiskFaults, done,
-                           [&](NodeId n) { m_target.changeDisk(n, changed); });
-    };
     const auto problem = [&](NodeId n) { return m_target.damageRejectionReason(n, c); };
-    switch (c.kind) {
-        case What::Full:
-            return change(DiskState::Full, Phrase::DiskNowFull);
-        case What::NoFileDescriptors:
-            return change(DiskState::NoFiles, Phrase::DiskNowOutOfFiles);
-        case What::ShortWrites:
-            return change(DiskState::Short, Phrase::DiskNowShort);
-        case What::Failing:
-            return change(DiskState::Failing, Phrase::DiskNowFailing);
-        case What::IgnoresFsync:
-            return change(DiskState::Lying, Phrase::DiskNowIgnoresSync);
-        case What::Slow:
-            return change(DiskState::Slow, Phrase::DiskNowSlow);
-        case What::Hold:
-            return change(DiskState::Held, Phrase::DiskNowHeld);
-        case What::Ok:
-            return change(DiskState::Ok, Phrase::DiskNowOk);
-        case What::BitRot:
-        case What::Garbage:
-        case What::Misdirected:
-        case What::MissingFile:
-        case What::Tail:
-        case What::Wipe:
-            return forEachDeadNode(c.nodes, problem, Phrase::NodeNotEligible, Phrase::IsRunningOrHasNoData,
-                                   Phrase::DiskDamaged, [&](NodeId n) { return m_target.damageDisk(n, c); });
-        case What::Sync:
-        case What::Crash:
-        case What::PowerOff:
-        case What::Swap:
-            break;  // The simulator's subclass handles the remaining disk faults.
+    return forEachDeadNode(c.nodes, problem, Phrase::NodeNotEligible, Phrase::IsRunningOrHasNoData, Phrase::DiskDamaged,
+                           [&](NodeId n) { return m_target.damageDisk(n, c); });
+}
+
+// --- Faults of the table -------------------------------------------------------------------------------------------
+
+Response CommandExecutor::run(const command::SetFault& c) {
+    const FaultScope scope = c.fault.type().scope;
+    return scope == FaultScope::Node   ? setNodeFaults(c)
+           : scope == FaultScope::Link ? setLinkFaults(c)
+                                       : setClientFault(c);
+}
+
+bool CommandExecutor::hasEffect(const Fault& fault) {
+    const FaultType& type = fault.type();
+    if (fault.kind == FaultKind::Frozen && !m_target.node(fault.from).alive) return false;
+    const bool isActive = fault.kind == FaultKind::Disk ? m_target.node(fault.from).diskFaulty
+                                                        : m_target.faults(type.scope).find(fault) != nullptr;
+    if (type.responses.alreadyActive != Phrase::None) return isActive != fault.on;
+    return fault.on || isActive || isFuzzing();
+}
+
+Response CommandExecutor::setNodeFaults(const command::SetFault& c) {
+    const auto on = [&c](NodeId node) {
+        Fault out = c.fault;
+        out.from = node;
+        return out;
+    };
+    // A clock is set on all selected nodes, unless that changes none of them.
+    const bool isClock = c.fault.type().partOf == FaultKind::Clock;
+    if (const auto nodes = select(c.from); nodes && isClock && !isFuzzing()) {
+        const std::int64_t amount = c.fault.on ? c.fault.amount : c.fault.type().parameter.neutral;
+        const auto isSet = [&](NodeId n) {
+            return m_target.faults(FaultScope::Node).amountOf(c.fault.kind, n) == amount;
+        };
+        if (std::ranges::all_of(*nodes, isSet)) return reject(makeText<Phrase::AlreadyInEffect>());
     }
-    return reject(makeText<Phrase::NoSuchFault>());
+    return forEachNode(
+        c.from, [&](NodeId n) { return isClock || hasEffect(on(n)); }, rejectionOf(c.fault), responseTo(c.fault),
+        [&](NodeId n) { m_target.setFault(on(n)); });
+}
+
+Response CommandExecutor::setLinkFaults(const command::SetFault& c) {
+    const auto selected = links(c);
+    if (!selected) return selected.error();
+    const auto on = [&c](Link link) {
+        Fault out = c.fault;
+        std::tie(out.from, out.to) = link;
+        return out;
+    };
+    if (std::ranges::none_of(*selected, [&](Link link) { return hasEffect(on(link)); }))
+        return reject(Text(rejectionOf(c.fault), {}));
+    recordCommand();
+    const bool isRepeatable = c.fault.type().responses.alreadyActive == Phrase::None;
+    for (const Link& link : *selected)
+        if (isRepeatable || hasEffect(on(link))) m_target.setFault(on(link));
+    return Text(responseTo(c.fault), {});
+}
+
+/// A fault can be cleared even if its client no longer exists.
+Response CommandExecutor::setClientFault(const command::SetFault& c) {
+    const auto nodes = select(c.to.set.empty() ? command::NodeSelection{command::NodeSelector::all()} : c.to);
+    if (!nodes) return nodes.error();
+    const std::string& name = c.fault.text;
+    const ClientInfo client = m_target.client(name);
+    if (c.fault.on && !client.exists()) return reject(unknownClientText(name, m_target));
+    ClientFault fault = client.fault;
+    if (c.fault.kind == FaultKind::ClientDelay) {
+        fault.delay = c.fault.asTime();
+    } else {
+        for (const NodeId n : *nodes)
+            c.fault.on ? fault.unreachableNodes.insert(n) : fault.unreachableNodes.erase(n);
+    }
+    if (fault == client.fault && rejectionOf(c.fault) != Phrase::None) return reject(Text(rejectionOf(c.fault), {}));
+    recordCommand();
+    m_target.setClientFault(name, fault);
+    return Text(responseTo(c.fault), {});
 }
 
 // --- Membership ----------------------------------------------------------------------------------------------------
@@ -184,36 +226,13 @@ Response CommandExecutor::run(const command::RemoveServer& c) {
 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
-Response CommandExecutor::setCuts(const Result<std::vector<Link>>& selected, bool cut) {
-    if (!selected) return selected.error();
-    const auto changes = [&](Link link) { return m_target.cuts().contains(link) != cut; };
-    if (std::ranges::none_of(*selected, changes))
-        return reject(cut ? makeText<Phrase::AlreadyCut>() : makeText<Phrase::NotCut>());
-    recordCommand();
-    for (const Link& link : *selected)
-        if (changes(link)) m_target.setCut(link, cut);
-    return cut ? makeText<Phrase::LinkCut>() : makeText<Phrase::LinkHealed>();
-}
-
 Response CommandExecutor::run(const command::HealAll&) {
     recordCommand();
-    const std::set<Link> cuts = m_target.cuts();
-    for (const Link& link : cuts)
-        m_target.setCut(link, false);
+    const std::set<Link> cuts = m_target.faults(FaultScope::Link).cutLinks();
+    for (const auto& [from, to] : cuts)
+        m_target.setFault({FaultKind::Cut, false, from, to});
     if (m_target.healOtherFaults() && cuts.empty()) return makeText<Phrase::LinkHealed>();
     return cuts.size() == 1 ? makeText<Phrase::HealedOne>() : makeText<Phrase::HealedMany>(cuts.size());
-}
-
-Response CommandExecutor::run(const command::Delay& c) {
-    const auto selected = links(c);
-    if (!selected) return selected.error();
-    if (c.latency.us == 0 && !isFuzzing() &&
-        std::ranges::none_of(*selected, [&](Link l) { return m_target.isDelayed(l); }))
-        return reject(makeText<Phrase::NotDelayed>());
-    recordCommand();
-    for (const Link& link : *selected)
-        m_target.setDelay(link, c.latency, c.distribution);
-    return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
 }
 
 Response CommandExecutor::run(const command::Reset& c) {
@@ -301,31 +320,6 @@ Response CommandExecutor::run(const command::DropResponse& c) {
     recordCommand();
     m_target.dropResponse(client.session);
     return makeText<Phrase::WillDropResponse>(c.client);
-}
-
-/// Cuts or heals the links between a client and the selected nodes. An empty selection means all nodes. Healing is
-/// allowed even if the client no longer exists, so that a leftover fault can be cleared.
-Response CommandExecutor::setClientCuts(const std::string& name, const command::NodeSelection& selection, bool cut) {
-    const auto nodes = select(selection.set.empty() ? command::NodeSelection{command::NodeSelector::all()} : selection);
-    if (!nodes) return nodes.error();
-    const ClientInfo client = m_target.client(name);
-    if (cut && !client.exists()) return reject(unknownClientText(name, m_target));
-    command::ClientFault fault = client.fault;
-    for (const NodeId n : *nodes)
-        cut ? fault.unreachableNodes.insert(n) : fault.unreachableNodes.erase(n);
-    if (fault == client.fault) return reject(cut ? makeText<Phrase::AlreadyCut>() : makeText<Phrase::NotCut>());
-    recordCommand();
-    m_target.setClientFault(name, fault);
-    return cut ? makeText<Phrase::LinkCut>() : makeText<Phrase::LinkHealed>();
-}
-
-Response CommandExecutor::run(const command::DelayClient& c) {
-    const ClientInfo client = m_target.client(c.client);
-    if (c.latency.us == 0 && client.fault.delay.us == 0) return reject(makeText<Phrase::NotDelayed>());
-    if (c.latency.us != 0 && !client.exists()) return reject(unknownClientText(c.client, m_target));
-    recordCommand();
-    m_target.setClientFault(c.client, {client.fault.unreachableNodes, c.latency});
-    return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
 }
 
 Response CommandExecutor::run(const command::NameClient& c) {

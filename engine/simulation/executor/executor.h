@@ -28,13 +28,9 @@ protected:
     Response run(const command::Restart& c);
     Response run(const command::AddServer& c);
     Response run(const command::RemoveServer& c);
-    Response run(const command::Freeze& c);
-    Response run(const command::Thaw& c);
+    Response run(const command::SetFault& c);
     Response run(const command::DiskFault& c);
-    Response run(const command::Cut& c) { return setCuts(links(c), true); }
-    Response run(const command::Heal& c) { return setCuts(links(c), false); }
     Response run(const command::HealAll&);
-    Response run(const command::Delay& c);
     Response run(const command::Reset& c);
     Response run(const command::StartClient& c);
     Response run(const command::ClientRequest& c);
@@ -42,9 +38,6 @@ protected:
     Response run(const command::ClientAction& c);
     Response run(const command::ResetClient& c);
     Response run(const command::DropResponse& c);
-    Response run(const command::CutClient& c) { return setClientCuts(c.client, c.nodes, true); }
-    Response run(const command::HealClient& c) { return setClientCuts(c.client, c.nodes, false); }
-    Response run(const command::DelayClient& c);
     Response run(const command::NameClient& c);
     Response run(const command::ExpireSession& c);
 
@@ -76,8 +69,11 @@ private:
 
     Response forEachDeadNode(const command::NodeSelection& selection, const NodeErrorFunction& diskProblem,
                              Phrase rejection, Phrase groupIneligible, Phrase done, const NodeErrorFunction& action);
-    Response setCuts(const Result<std::vector<Link>>& selected, bool cut);
-    Response setClientCuts(const std::string& name, const command::NodeSelection& selection, bool cut);
+    /// Returns false if the command's rules make it pointless to apply `fault`.
+    bool hasEffect(const Fault& fault);
+    Response setNodeFaults(const command::SetFault& c);
+    Response setLinkFaults(const command::SetFault& c);
+    Response setClientFault(const command::SetFault& c);
     Text inactiveReason(const std::string& name, const ClientInfo& client) const;
 
     FaultTarget& m_target;

@@ -8,9 +8,8 @@
 
 #include "engine/client/recipes/recipe_clients.h"
 #include "engine/simulation/executor/membership_manager.h"
-#include "engine/trace/command/client_fault.h"
 #include "engine/trace/command/select.h"
-#include "engine/trace/record/record.h"
+#include "engine/trace/record/active_faults.h"
 
 namespace qs::executor {
 
@@ -20,7 +19,7 @@ using Link = std::pair<NodeId, NodeId>;
 struct NodeInfo {
     bool alive = false;
     bool frozen = false;
-    bool diskFaulty = false;
+    bool diskFaulty = false;  ///< Includes a scheduled crash.
 };
 
 /// The state of a named client. A built-in client is run by Quorumscope; an external client is another program.
@@ -33,7 +32,7 @@ struct ClientInfo {
     bool connected = false;
     SessionId session;
     /// The network fault for this client name. It can remain active after the client has exited.
-    command::ClientFault fault;
+    ClientFault fault;
 
     bool exists() const { return startCommand || isExternal; }
 };
@@ -55,8 +54,11 @@ public:
     virtual Text start(NodeId id) = 0;
     virtual void kill(NodeId id) = 0;
     virtual void stop(NodeId id) = 0;
-    virtual void freeze(NodeId id) = 0;
-    virtual void thaw(NodeId id) = 0;
+
+    /// Returns an object with the active faults of all nodes or of all links.
+    virtual const trace::ActiveFaults& faults(FaultScope scope) = 0;
+    /// Injects or clears a fault of a node or link, and writes it to the trace.
+    virtual void setFault(const Fault& fault) = 0;
 
     virtual MembershipManager& membership() = 0;
     /// Returns why this cluster never allows a membership change, or an empty text if it does.
@@ -65,7 +67,6 @@ public:
     /// success.
     virtual Text addServer(NodeId id, bool isObserver) = 0;
 
-    virtual void changeDisk(NodeId id, trace::DiskChanged change) = 0;
     /// Damages the files of a dead node. Returns an error message, or an empty text on success.
     virtual Text damageDisk(NodeId id, const command::DiskFault& damage) = 0;
     /// Whether the target implements startBlockedReason() and damageRejectionReason().
@@ -75,13 +76,8 @@ public:
     /// Returns why the node's files cannot be damaged in this way, or an empty text if they can.
     virtual Text damageRejectionReason(NodeId, const command::DiskFault&) const { return {}; }
 
-    virtual const std::set<Link>& cuts() const = 0;
-    virtual bool isDelayed(Link link) const = 0;
     /// Returns false if the two nodes are known to have no quorum connection.
     virtual bool mayBeConnected(Link) const { return true; }
-    virtual void setCut(Link link, bool cut) = 0;
-    /// Adds latency to the link. A `delay` of zero removes the added latency.
-    virtual void setDelay(Link link, VirtualTime delay, command::LatencyDistribution spread) = 0;
     /// Breaks the quorum connections of the link after `afterMessages` more messages.
     virtual void resetLink(Link link, std::uint32_t afterMessages) = 0;
     /// Removes all network faults except the cuts between nodes. Returns false if there were none.
@@ -105,7 +101,7 @@ public:
     virtual void resetClient(const command::ResetClient& reset) = 0;
     /// Tells every running server to drop the response to the session's next write.
     virtual void dropResponse(SessionId session) = 0;
-    virtual void setClientFault(const std::string& name, const command::ClientFault& fault) = 0;
+    virtual void setClientFault(const std::string& name, const ClientFault& fault) = 0;
     virtual void nameClient(ConnectionId connection, const std::string& name) = 0;
     virtual void expire(SessionId session) = 0;
 };

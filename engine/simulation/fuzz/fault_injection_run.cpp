@@ -1,6 +1,7 @@
 #include "engine/simulation/fuzz/fault_injection_run.h"
 
 #include "engine/base/format.h"
+#include "engine/simulation/fuzz/fault_plan.h"
 
 namespace qs::fuzz {
 
@@ -63,6 +64,7 @@ std::string FaultInjectionRun::drawDiskFault() {
 }
 
 std::string FaultInjectionRun::drawFaultCommand(const std::vector<std::string>& kinds) {
+    if (auto fault = drawTableFault(m_config.membership(), m_rng)) return *fault;
     if (m_usesMessageFaults && m_rng.withProbability(1, 2)) return drawMessageFault(kinds);
     if (m_usesDiskFaults && m_rng.withProbability(1, 3)) return drawDiskFault();
     if (m_usesMachineFaults && m_rng.withProbability(1, 3)) return drawMachineFault();

@@ -1,6 +1,7 @@
 #include "engine/simulation/fuzz/fault_plan.h"
 
 #include "engine/base/format.h"
+#include "engine/trace/command/command.h"
 
 namespace qs::fuzz {
 
@@ -29,6 +30,27 @@ std::string randomLink(const Membership& membership, Rng& rng) {
     return rng.withProbability(1, 2) ? a + "->" + b : b + "->" + a;
 }
 
+/// Returns the command that injects the fault on `target`, with an argument from the fault's fuzzing range.
+std::string drawInjection(const FaultType& type, const std::string& target, Rng& rng) {
+    using enum FaultParameter::Type;
+    std::string out = fmt::format("{} {}", type.syntax.keyword, target);
+    if (!type.syntax.word.empty()) out += fmt::format(" {}", type.syntax.word);
+    if (type.parameter.type == None) return out;
+    const FaultFuzzing& range = type.fuzzing;
+    const bool isRare = range.rarity != 0 && rng.withProbability(1, range.rarity);
+    out += fmt::format(" {}", rng.uniformBetween(range.min, isRare ? range.rareMax : range.max));
+    if (type.parameter.type == Number || type.parameter.type == PerMille) return out;
+    static constexpr const char* Spreads[] = {"", " exp", " pareto"};
+    return out + "ms" + (type.parameter.type == Latency ? Spreads[rng.uniformBelow(3)] : "");
+}
+
+std::string recoveryEverywhere(const FaultType& type) {
+    command::SetFault out = command::recoveryFrom({type.kind});
+    out.from = {command::NodeSelector::all()};
+    if (type.scope == FaultScope::Link) out.to = out.from;
+    return command::format(out);
+}
+
 std::string drawHold(const Membership& membership, Rng& rng) {
     static constexpr const char* FromLeader[] = {"PROPOSAL", "COMMIT", "NEWLEADER", "UPTODATE", "LEADERINFO"};
     static constexpr const char* ToLeader[] = {"ACK", "ACKEPOCH", "FOLLOWERINFO", "REQUEST"};
@@ -41,16 +63,32 @@ std::string drawHold(const Membership& membership, Rng& rng) {
 }
 
 std::string drawDelay(const Membership& membership, Rng& rng) {
-    static constexpr const char* Spreads[] = {"", " exp", " pareto"};
     const std::string link = rng.withProbability(1, 4) ? std::string("all->all") : randomLink(membership, rng);
     if (rng.withProbability(1, 3)) return "delay " + link + " ok";
-    const std::int64_t ms = rng.uniformBetween(1, rng.withProbability(1, 3) ? 400 : 60);
-    return "delay " + link + ' ' + std::to_string(ms) + "ms" + Spreads[rng.uniformBelow(3)];
+    return drawInjection(typeOf(FaultKind::Delay), link, rng);
 }
 
 }  // namespace
 
+std::optional<std::string> drawTableFault(const Membership& membership, Rng& rng, std::span<const FaultType> types) {
+    for (const FaultType& type : types) {
+        if (type.fuzzing.percent == 0 || !rng.withProbability(type.fuzzing.percent, 100)) continue;
+        const bool isLink = type.scope == FaultScope::Link;
+        if (rng.withProbability(2, 3))
+            return drawInjection(type, isLink ? randomLink(membership, rng) : randomNode(membership, rng), rng);
+        return recoveryEverywhere(type);
+    }
+    return std::nullopt;
+}
+
+std::vector<std::string> withTableRecoveries(std::vector<std::string> commands) {
+    for (const FaultType& type : allFaultTypes())
+        if (type.fuzzing.percent != 0) commands.insert(commands.begin(), recoveryEverywhere(type));
+    return commands;
+}
+
 std::string drawFault(const Membership& membership, Rng& rng) {
+    if (auto fault = drawTableFault(membership, rng)) return *fault;
     const std::string a = randomNode(membership, rng);
     const std::string b = randomNode(membership, rng);
     const std::uint64_t roll = rng.uniformBelow(20);
@@ -69,15 +107,15 @@ std::string drawFault(const Membership& membership, Rng& rng) {
 }
 
 std::string drawDiskFault(const Membership& membership, Rng& rng) {
-    const std::string disk =
-        "disk " + (rng.withProbability(1, 3) ? std::string("leader") : randomNode(membership, rng));
+    const std::string node = rng.withProbability(1, 3) ? std::string("leader") : randomNode(membership, rng);
+    const std::string disk = "disk " + node;
     const std::string soon = ' ' + std::to_string(rng.uniformBelow(rng.withProbability(1, 2) ? 12 : 60));
     const std::uint64_t roll = rng.uniformBelow(12);
     if (roll < 2) return disk + " crash" + soon;
     if (roll < 5) return disk + " poweroff" + soon;
     if (roll < 6) return disk + " full";
     if (roll < 7) return disk + " failing";
-    if (roll < 8) return fmt::format("{} slow {}", disk, rng.uniformBetween(2, 60));
+    if (roll < 8) return drawInjection(typeOf(FaultKind::DiskSlow), node, rng);
     if (roll < 9) return "disk all ok";
     return disk + (roll < 10 ? " nofiles" : " short");
 }
@@ -92,7 +130,7 @@ std::string drawMessageFault(const Membership& membership, Rng& rng) {
     if (roll < 7) return "reset " + link;
     if (roll < 8) return fmt::format("reset {} after {}", link, rng.uniformBetween(1, 40));
     if (roll < 9) return "drop NOTIFICATION " + link;
-    return fmt::format("clog {} {}ms", link, rng.uniformBetween(100, 4000));
+    return drawInjection(typeOf(FaultKind::Clog), link, rng);
 }
 
 std::string drawMultiPaxosMessageFault(const Membership& membership, Zxid lastExecuted, Rng& rng) {
@@ -109,17 +147,17 @@ std::string drawMultiPaxosMessageFault(const Membership& membership, Zxid lastEx
     if (roll < 13) return rng.withProbability(1, 2) ? "reset " + link : fmt::format("reset {} after 5", link);
     if (roll < 14) return "duplicate " + link;
     if (roll < 15) return "deliver " + link;
-    return fmt::format("clog {} {}ms", link, rng.uniformBetween(100, 4000));
+    return drawInjection(typeOf(FaultKind::Clog), link, rng);
 }
 
 std::string drawMachineFault(const Membership& membership, Rng& rng) {
     const std::string node = rng.withProbability(1, 3) ? std::string("leader") : randomNode(membership, rng);
     const std::uint64_t roll = rng.uniformBelow(10);
     if (roll < 2) return "poweroff " + node;
-    if (roll < 4) return fmt::format("slow {} {}ms", node, rng.uniformBetween(1, rng.withProbability(1, 4) ? 60 : 10));
+    if (roll < 4) return drawInjection(typeOf(FaultKind::Slow), node, rng);
     if (roll < 6) return "slow all ok";
-    if (roll < 7) return fmt::format("skew {} {}ms", node, rng.uniformBetween(-100000, 100000));
-    if (roll < 8) return fmt::format("drift {} {}", node, rng.uniformBetween(700, 1400));
+    if (roll < 7) return drawInjection(typeOf(FaultKind::Skew), node, rng);
+    if (roll < 8) return drawInjection(typeOf(FaultKind::Drift), node, rng);
     return roll < 9 ? "drift all 1000" : "restart all";
 }
 

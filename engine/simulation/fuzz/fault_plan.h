@@ -3,13 +3,21 @@
 // acknowledged write may be lost.
 #pragma once
 
+#include <optional>
 #include <string>
 
+#include "engine/base/fault.h"
 #include "engine/base/membership.h"
 #include "engine/base/rng.h"
 
 namespace qs::fuzz {
 
+/// Sometimes returns a command for one of the faults whose row has a FaultFuzzing::percent. It draws no random number
+/// for any other row.
+std::optional<std::string> drawTableFault(const Membership& membership, Rng& rng,
+                                          std::span<const FaultType> types = allFaultTypes());
+/// Returns the commands that clear the faults of drawTableFault(), followed by `commands`.
+std::vector<std::string> withTableRecoveries(std::vector<std::string> commands);
 /// Returns a random crash, freeze or link cut as command text. The simulator may reject the command.
 std::string drawFault(const Membership& membership, Rng& rng);
 /// Returns a random disk fault: a crash or power loss between two file operations, a full, failing or slow disk, file

@@ -67,17 +67,17 @@ const std::vector<CoverageGoal>& allCoverageGoals() {
 }
 
 void GoalTracker::observe(const trace::Record& r, const trace::Tables& tables) {
-    if (const auto* link = trace::as<trace::LinkChanged>(r)) onLink(*link);
+    if (const auto* link = trace::asFault(r, FaultKind::Cut)) onLink(*link);
     if (const auto* e = trace::as<trace::SlotProposed>(r); e && e->kind == trace::EntryKind::Gap) hit(43);
     if (!r.node) return;
     Node& node = m_nodes[r.node];
     if (trace::as<trace::NodeStarted>(r)) onStarted(node);
     if (trace::as<trace::NodeKilled>(r)) onKilled(r.node, node);
-    if (trace::as<trace::NodeFrozen>(r)) {
+    if (const auto* freeze = trace::asFault(r, FaultKind::Frozen); freeze && freeze->on) {
         node.frozen = true;
         node.ledWhenFrozen = node.role == Role::Leading;
         node.establishedWhenFrozen = m_established;
-    } else if (trace::as<trace::NodeThawed>(r)) {
+    } else if (freeze) {
         node.frozen = false;
         if (node.ledWhenFrozen && m_established > node.establishedWhenFrozen) hit(4);
     } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
@@ -189,8 +189,8 @@ void GoalTracker::endSync(Node& node) {
     node.epochWritten = false;
 }
 
-void GoalTracker::onLink(const trace::LinkChanged& e) {
-    if (e.state == trace::LinkState::Up) {
+void GoalTracker::onLink(const trace::FaultChanged& e) {
+    if (!e.on) {
         m_cuts.erase({e.from, e.to});
         return;
     }

@@ -64,7 +64,7 @@ private:
     void hit(int number) { ++m_counts[static_cast<std::size_t>(number - 1)]; }
     void onStarted(Node& node);
     void onKilled(NodeId id, Node& node);
-    void onLink(const trace::LinkChanged& e);
+    void onLink(const trace::FaultChanged& e);
     void onReceived(Node& node, const trace::MessageReceived& e);
     void onPersisted(Node& node, const trace::Persisted& e);
     void onDiskRead(Node& node, const trace::DiskRead& e);

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "engine/simulation/fuzz/fault_injection_run.h"
+#include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/fuzz/goal_tracker.h"
 
 namespace qs::fuzz {
@@ -98,7 +99,8 @@ private:
 
     void runRecoveryPhase() {
         if (hasFailed()) return;
-        for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"})
+        for (const std::string& text :
+             withTableRecoveries({"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"}))
             execute(text);
         // Restarting the proposers makes them forget their values.
         const NodeSet& proposers = m_config.paxosSettings.rules.proposers;

@@ -133,8 +133,9 @@ private:
 
     void runRecoveryPhase() {
         if (hasFailed()) return;
-        for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all",
-                                 "recipe names /names each=8", "recipe config /config value=end"})
+        for (const std::string& text :
+             withTableRecoveries({"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all",
+                                  "recipe names /names each=8", "recipe config /config value=end"}))
             execute(text);
         for (const char* client : ClientNames)
             execute(std::string("thaw client ") + client);

@@ -465,8 +465,8 @@ private:
     /// Clears the active faults. Crashed nodes stay down and damaged disks stay damaged. An earlier `reset ... after N`
     /// may still break a connection.
     void clearFaults() {
-        for (const char* text :
-             {"heal all", "disk all ok", "slow all ok", "skew all 0ms", "drift all 1000", "thaw all"})
+        for (const std::string& text : withTableRecoveries(
+                 {"heal all", "disk all ok", "slow all ok", "skew all 0ms", "drift all 1000", "thaw all"}))
             execute(text);
     }
 

@@ -1,4 +1,5 @@
 #include "engine/simulation/fuzz/fault_injection_run.h"
+#include "engine/simulation/fuzz/fault_plan.h"
 
 namespace qs::fuzz {
 
@@ -103,7 +104,8 @@ private:
     /// reports a violation before the run times out.
     void runRecoveryPhase() {
         if (hasFailed()) return;
-        for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})
+        for (const std::string& text : withTableRecoveries(
+                 {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"}))
             execute(text);
         const TimeLimits limits = m_simulator.timeLimits();
         const VirtualTime end = m_simulator.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};

@@ -94,9 +94,8 @@ private:
             perform(deliver->messages);
         } else if (const auto* fire = std::get_if<command::FireTimer>(&c)) {
             performOnEach(fire->nodes, Kind::Fire, fire->timer);
-        } else if (const auto* disk = std::get_if<command::DiskFault>(&c)) {
-            if (disk->kind == What::Sync) return performOnEach(disk->nodes, Kind::Sync);
-            if (disk->kind != What::Hold) failUnsupported();
+        } else if (const auto* disk = std::get_if<command::DiskFault>(&c); disk && disk->kind == What::Sync) {
+            performOnEach(disk->nodes, Kind::Sync);
         } else if (const auto* kill = std::get_if<command::Kill>(&c)) {
             performOnEach(kill->nodes, Kind::Kill);
         } else if (const auto* restart = std::get_if<command::Restart>(&c)) {
@@ -107,7 +106,7 @@ private:
             perform(ModelEvent{Kind::Reset, std::min(a, b), std::max(a, b)});
         } else if (const auto* client = std::get_if<command::StartClient>(&c)) {
             perform(ModelEvent{Kind::Propose, singleNode(client->nodes), {}});
-        } else if (!std::holds_alternative<command::Hold>(c)) {
+        } else if (!command::injects(c, FaultKind::Hold) && !command::injects(c, FaultKind::DiskHeld)) {
             failUnsupported();
         }
     }

@@ -49,62 +49,62 @@ std::optional<bool> isInEffect(const command::Command& wanted, const simulator::
         return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.isAlive(n); });
     if (const auto* c = std::get_if<command::Restart>(&wanted))
         return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.isAlive(n); });
-    if (const auto* c = std::get_if<command::Freeze>(&wanted))
-        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.isFrozen(n); });
-    if (const auto* c = std::get_if<command::Thaw>(&wanted))
-        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.isFrozen(n); });
-    if (const auto* c = std::get_if<command::Cut>(&wanted)) return areCut(*c, simulator, true);
-    if (const auto* c = std::get_if<command::Heal>(&wanted)) return areCut(*c, simulator, false);
+    const auto* c = std::get_if<command::SetFault>(&wanted);
+    if (c && c->fault.kind == FaultKind::Frozen)
+        return holdsForSelection(c->from, simulator, [&](NodeId n) { return simulator.isFrozen(n) == c->fault.on; });
+    if (c && c->fault.kind == FaultKind::Cut) return areCut(*c, simulator, c->fault.on);
     return std::nullopt;
 }
 
 /// Returns the command without the nodes for which it is already in effect.
 command::Command remainingPart(command::Command wanted, const simulator::Simulator& simulator) {
-    std::visit(
-        [&](auto& c) {
-            if constexpr (requires { c.nodes.set; }) {
-                if (c.nodes.firstEligibleOnly) return;
-                std::erase_if(c.nodes.set, [&, one = c](const command::NodeSelector& node) mutable {
-                    one.nodes = {node};
-                    return isInEffect(one, simulator).value_or(false);
-                });
-            }
-        },
-        wanted);
+    const auto nodesOf = [](command::Command& command) -> command::NodeSelection* {
+        if (auto* c = std::get_if<command::Kill>(&command)) return &c->nodes;
+        if (auto* c = std::get_if<command::Restart>(&command)) return &c->nodes;
+        auto* c = std::get_if<command::SetFault>(&command);
+        return c && c->fault.kind == FaultKind::Frozen ? &c->from : nullptr;
+    };
+    command::NodeSelection* nodes = nodesOf(wanted);
+    if (!nodes || nodes->firstEligibleOnly) return wanted;
+    std::erase_if(nodes->set, [&, one = wanted](const command::NodeSelector& node) mutable {
+        *nodesOf(one) = {node};
+        return isInEffect(one, simulator).value_or(false);
+    });
     return wanted;
 }
 
-/// One effect of a fault: the command's variant index, and a node or a directed link.
-using Change = std::tuple<std::size_t, NodeId, NodeId>;
+/// One effect of a fault: the command's variant index, a node or a directed link, and whether the fault starts.
+using Change = std::tuple<std::size_t, NodeId, NodeId, bool>;
 
 std::set<Change> changesOf(const command::Command& command) {
     std::set<Change> out;
-    const auto nodes = [&out](std::size_t kind, const command::NodeSelection& of) {
+    const auto nodes = [&out](std::size_t kind, const command::NodeSelection& of, bool on = true) {
         for (const command::NodeSelector& each : of.set)
-            out.emplace(kind, each.node, NodeId());
+            out.emplace(kind, each.node, NodeId(), on);
     };
     const auto links = [&out, &command](const auto& c) {
         for (const command::NodeSelector& a : c.from.set)
             for (const command::NodeSelector& b : c.to.set) {
                 if (a == b) continue;
-                out.emplace(command.index(), a.node, b.node);
-                if (c.bidirectional) out.emplace(command.index(), b.node, a.node);
+                out.emplace(command.index(), a.node, b.node, c.fault.on);
+                if (c.bidirectional) out.emplace(command.index(), b.node, a.node, c.fault.on);
             }
     };
-    std::visit(overload{
-                   [&](const command::Kill& c) { nodes(command.index(), c.nodes); },
-                   [&](const command::PowerOff& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
-                   [&](const command::Stop& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
-                   [&](const command::AddServer& c) { out.emplace(command.index(), NodeId{c.isObserver}, NodeId()); },
-                   [&](const command::RemoveServer& c) { nodes(command.index(), c.nodes); },
-                   [&](const command::Restart& c) { nodes(command.index(), c.nodes); },
-                   [&](const command::Freeze& c) { nodes(command.index(), c.nodes); },
-                   [&](const command::Thaw& c) { nodes(command.index(), c.nodes); },
-                   [&](const command::Cut& c) { links(c); },
-                   [&](const command::Heal& c) { links(c); },
-                   [](const auto&) {},
-               },
-               command);
+    std::visit(
+        overload{
+            [&](const command::Kill& c) { nodes(command.index(), c.nodes); },
+            [&](const command::PowerOff& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
+            [&](const command::Stop& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
+            [&](const command::AddServer& c) { out.emplace(command.index(), NodeId{c.isObserver}, NodeId(), true); },
+            [&](const command::RemoveServer& c) { nodes(command.index(), c.nodes); },
+            [&](const command::Restart& c) { nodes(command.index(), c.nodes); },
+            [&](const command::SetFault& c) {
+                if (c.fault.kind == FaultKind::Frozen) nodes(command.index(), c.from, c.fault.on);
+                if (c.fault.kind == FaultKind::Cut) links(c);
+            },
+            [](const auto&) {},
+        },
+        command);
     return out;
 }
 
@@ -118,7 +118,7 @@ command::Command resolveSelectors(command::Command command, const simulator::Sim
                 c.from = resolve(c.from, simulator);
                 c.to = resolve(c.to, simulator);
             }
-            if constexpr (requires { c.messages; }) {
+            if constexpr (requires { c.messages.from; }) {
                 c.messages.from = resolve(c.messages.from, simulator);
                 c.messages.to = resolve(c.messages.to, simulator);
             }

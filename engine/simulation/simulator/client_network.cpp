@@ -267,7 +267,7 @@ void ClientNetwork::setName(ConnectionId connection, const std::string& name) {
     for (auto* bySession : {&m_names, &m_formerNames})
         for (auto& [session, each] : *bySession)
             if (each == before) each = name;
-    const command::ClientFault fault = faultOf(before);
+    const ClientFault fault = faultOf(before);
     if (!fault.isActive() || name == before) return;
     setFault(name, fault);
     setFault(before, {});
@@ -342,8 +342,8 @@ std::string ClientNetwork::nameOf(SessionId session) const {
 
 // --- Faults --------------------------------------------------------------------------------------------------------
 
-const command::ClientFault& ClientNetwork::faultOf(const std::string& client) const {
-    static const command::ClientFault none;
+const ClientFault& ClientNetwork::faultOf(const std::string& client) const {
+    static const ClientFault none;
     const auto it = m_faults.find(client);
     return it == m_faults.end() ? none : it->second;
 }
@@ -353,12 +353,11 @@ bool ClientNetwork::isCutOff(ConnectionId connection) const {
     return link && isCutOff(*link);
 }
 
-void ClientNetwork::setFault(const std::string& client, const command::ClientFault& fault) {
+void ClientNetwork::setFault(const std::string& client, const ClientFault& fault) {
     const bool isShorter = fault.delay < faultOf(client).delay;
     m_faults.insert_or_assign(client, fault);
     if (!fault.isActive()) m_faults.erase(client);
-    const trace::ClientLinkChanged changed{m_journal->internText(client), fault.unreachableNodes.bits(), fault.delay};
-    m_journal->write({}, changed);
+    m_journal->write({}, trace::toEvent(Fault::ofClient(client, fault)));
     if (isShorter) shortenDelay(client);
     if (!fault.isActive()) forgetFormerSessions(client);
     releaseParked();

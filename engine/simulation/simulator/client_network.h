@@ -86,10 +86,10 @@ public:
     /// Returns the names of external clients, keyed by open session. The names are unique.
     const std::map<SessionId, std::string>& sessionNames() const { return m_names; }
 
-    const command::ClientFault& faultOf(const std::string& client) const;
+    const ClientFault& faultOf(const std::string& client) const;
     /// Replaces the client's network fault. Deferred events are delivered immediately if their link is no longer cut.
     /// Events in flight arrive within the new delay.
-    void setFault(const std::string& client, const command::ClientFault& fault);
+    void setFault(const std::string& client, const ClientFault& fault);
     void healAll();
     bool isCutOff(ConnectionId connection) const;
 
@@ -118,7 +118,7 @@ private:
     /// The client names of sessions that ended or were renamed while the client had a network fault. The names are kept
     /// because the client may try to resume those sessions. Every name is also a key in m_faults.
     std::map<SessionId, std::string> m_formerNames;
-    std::map<std::string, command::ClientFault> m_faults;  ///< Active faults by client name.
+    std::map<std::string, ClientFault> m_faults;  ///< Active faults by client name.
 };
 
 }  // namespace qs::simulator

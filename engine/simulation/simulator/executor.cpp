@@ -12,11 +12,20 @@ namespace {
 
 using executor::Link;
 
+/// Clears the faults of this kind, which are copied because that changes them.
+template <class Owner>
+void clearAll(Owner& owner, FaultKind kind) {
+    const auto active = owner.faults().of(kind);
+    for (Fault fault : std::vector<Fault>(active.begin(), active.end())) {
+        fault.on = false;
+        if (kind != FaultKind::Hold) fault.amount = fault.detail = 0;
+        owner.setFault(fault);
+    }
+}
+
 void releaseAllHolds(Network& network, NodeManager& nodes) {
-    for (const MessagePattern& pattern : std::vector(network.holdRules()))
-        network.release(pattern);
-    for (const auto& [id, node] : nodes.all())
-        if (node.timersHeld) nodes.setTimersHeld(id, false);
+    clearAll(network, FaultKind::Hold);
+    clearAll(nodes, FaultKind::Timers);
 }
 
 class SimTarget final : public executor::FaultTarget {
@@ -39,8 +48,15 @@ public:
     }
     void kill(NodeId id) override { m_sim.nodes.kill(id); }
     void stop(NodeId id) override { m_sim.nodes.kill(id, trace::ExitKind::Shutdown); }
-    void freeze(NodeId id) override { m_sim.nodes.freeze(id); }
-    void thaw(NodeId id) override { m_sim.nodes.thaw(id); }
+
+    const trace::ActiveFaults& faults(FaultScope scope) override {
+        return scope == FaultScope::Node ? m_sim.nodes.faults() : m_sim.network.faults();
+    }
+    void setFault(const Fault& fault) override {
+        if (!fault.to) return m_sim.nodes.setFault(fault);
+        m_sim.network.setFault(fault);
+        if (fault.kind == FaultKind::Cut) m_sim.peerConnections.resumeDials(fault.from, fault.to);
+    }
 
     executor::MembershipManager& membership() override { return m_sim.nodes.membershipManager(); }
     Text addServer(NodeId id, bool isObserver) override {
@@ -48,7 +64,6 @@ public:
         return {};
     }
 
-    void changeDisk(NodeId id, trace::DiskChanged change) override { m_sim.nodes.changeDisk(id, change); }
     Text damageDisk(NodeId id, const command::DiskFault& damage) override {
         m_sim.nodes.damageDisk(id, damage);
         return {};
@@ -59,20 +74,11 @@ public:
         return m_sim.nodes[id].disk.damageRejectionReason(damage);
     }
 
-    const std::set<Link>& cuts() const override { return m_sim.network.cutLinks(); }
-    bool isDelayed(Link link) const override { return m_sim.network.delays().contains(link); }
     Text fixedMembershipReason() const override {
         return m_sim.nodes.config().isReconfigEnabled ? Text() : makeText<Phrase::ReconfigIsDisabled>();
     }
     bool mayBeConnected(Link link) const override {
         return m_sim.peerConnections.areConnected(link.first, link.second);
-    }
-    void setCut(Link link, bool cut) override {
-        m_sim.network.setCut(link.first, link.second, cut);
-        m_sim.peerConnections.resumeDials(link.first, link.second);
-    }
-    void setDelay(Link link, VirtualTime delay, command::LatencyDistribution spread) override {
-        m_sim.network.setDelay(link.first, link.second, {delay, spread});
     }
     void resetLink(Link link, std::uint32_t after) override {
         m_sim.peerConnections.reset(link.first, link.second, after);
@@ -80,10 +86,8 @@ public:
     bool healOtherFaults() override {
         const std::size_t recordsBefore = m_sim.journal.pendingRecords().size();
         releaseAllHolds(m_sim.network, m_sim.nodes);
-        for (const auto& [link, extra] : std::map(m_sim.network.delays()))
-            m_sim.network.setDelay(link.first, link.second, {});
-        for (const auto& [from, to] : m_sim.network.cloggedLinks(m_sim.journal.now()))
-            m_sim.network.unclog(from, to);
+        for (const FaultType& type : allFaultTypes())
+            if (type.scope == FaultScope::Link) clearAll(m_sim.network, type.kind);
         m_sim.clientNetwork.healAll();
         return m_sim.journal.pendingRecords().size() > recordsBefore;
     }
@@ -138,7 +142,7 @@ public:
         for (const auto& [id, node] : m_sim.nodes.all())
             m_sim.nodes.feed(id, DropResponse{session});
     }
-    void setClientFault(const std::string& name, const command::ClientFault& fault) override {
+    void setClientFault(const std::string& name, const ClientFault& fault) override {
         m_sim.clientNetwork.setFault(name, fault);
     }
     void nameClient(ConnectionId id, const std::string& name) override { m_sim.clientNetwork.setName(id, name); }
@@ -172,16 +176,6 @@ public:
         return forEachNode(c.nodes, alivePredicate(), Phrase::IsAlreadyDown, Phrase::PoweredOff,
                            [&](NodeId n) { m_nodes.kill(n, trace::ExitKind::PowerFailure); });
     }
-    Response run(const command::Slow& c) {
-        const bool ends = c.timePerEvent.us == 0;
-        const auto isEligible = [&](NodeId n) {
-            return !ends || m_nodes[n].processingTimePerEvent.us != 0 || isFuzzing();
-        };
-        return forEachNode(c.nodes, isEligible, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
-                           [&](NodeId n) { m_nodes.setProcessingTime(n, c.timePerEvent); });
-    }
-    Response run(const command::Skew& c) { return setClocks(c.nodes, c.offset, std::nullopt); }
-    Response run(const command::Drift& c) { return setClocks(c.nodes, std::nullopt, c.ratePerMille); }
     Response run(const command::FireTimer& c) {
         const auto armed = [&](NodeId n) {
             return m_nodes[n].timers.contains(c.timer) && !m_nodes[n].mustQueueEvents(m_now);
@@ -189,8 +183,6 @@ public:
         return forEachNode(c.nodes, armed, Phrase::HasNoSuchTimer, Phrase::TimerFiredOn,
                            [&](NodeId n) { m_nodes.fireTimer(n, c.timer); });
     }
-    Response run(const command::HoldTimers& c) { return holdTimers(c.nodes, true); }
-    Response run(const command::ReleaseTimers& c) { return holdTimers(c.nodes, false); }
     Response run(const command::Propose& c) {
         const NodeSet proposers = m_nodes.config().paxosSettings.rules.proposers;
         const auto isEligible = [&](NodeId n) { return proposers.contains(n) && m_nodes[n].isRunning(); };
@@ -212,19 +204,14 @@ public:
 
     // --- Messages --------------------------------------------------------------------------------------------------
 
-    Response run(const command::Hold& c) {
-        const auto kind = c.messages.kind.value_or(trace::MessageKind::Proposal);
-        if (!c.messages.path.empty() && !carriesPath(kind)) return reject(makeText<Phrase::KindHasNoPath>());
-        const auto isNew = [&](const MessagePattern& p) { return !isHeld(p); };
-        return forEachPattern(c.messages, isNew, Phrase::AlreadyHeld, &Network::hold, Phrase::Holding);
-    }
-    Response run(const command::Release& c) {
-        const auto exists = [&](const MessagePattern& p) { return isHeld(p); };
-        return forEachPattern(c.messages, exists, Phrase::NoSuchHold, &Network::release, Phrase::Released);
+    Response run(const command::SetFault& c) {
+        const bool hasPath = c.fault.kind == FaultKind::Hold && c.fault.on && !c.fault.text.empty();
+        if (hasPath && !carriesPath(c.fault.messageKind().value_or(trace::MessageKind::Proposal)))
+            return reject(makeText<Phrase::KindHasNoPath>());
+        return CommandExecutor::run(c);
     }
     Response run(const command::ReleaseAll&) {
-        const auto holdsTimers = [](const auto& node) { return node.second.timersHeld; };
-        if (m_network.holdRules().empty() && std::ranges::none_of(m_nodes.all(), holdsTimers))
+        if (m_network.faults().of(FaultKind::Hold).empty() && m_nodes.faults().of(FaultKind::Timers).empty())
             return reject(makeText<Phrase::NothingHeld>());
         recordCommand();
         releaseAllHolds(m_network, m_nodes);
@@ -246,17 +233,6 @@ public:
                           " messages are in flight");
         return forEachPattern(c.messages, std::bind_front(&Network::hasMatchingMessage, &m_network),
                               Phrase::NotInFlight, &Network::duplicate, Phrase::DuplicatedOne, Phrase::DuplicatedMany);
-    }
-    Response run(const command::Clog& c) {
-        const auto selected = links(c);
-        if (!selected) return selected.error();
-        const bool ends = c.duration.us == 0;
-        if (ends && std::ranges::find_first_of(*selected, m_network.cloggedLinks(m_now)) == selected->end())
-            return reject(makeText<Phrase::NotClogged>());
-        recordCommand();
-        for (const auto& [from, to] : *selected)
-            ends ? m_network.unclog(from, to) : m_network.clog(from, to, c.duration);
-        return ends ? makeText<Phrase::NoLongerClogged>() : makeText<Phrase::LinkClogged>();
     }
 
     // --- External clients ------------------------------------------------------------------------------------------
@@ -282,26 +258,6 @@ public:
     }
 
 private:
-    /// Changes the clock settings of the selected nodes. A nullopt argument leaves that setting unchanged.
-    Response setClocks(const command::NodeSelection& selection, std::optional<VirtualTime> ahead,
-                       std::optional<std::int64_t> perMille) {
-        const auto nodes = select(selection);
-        if (!nodes) return nodes.error();
-        const auto isSet = [&](NodeId n) {
-            return ahead == m_nodes[n].wallClockOffset || perMille == m_nodes[n].clockRatePerMille;
-        };
-        if (!isFuzzing() && std::ranges::all_of(*nodes, isSet)) return reject(makeText<Phrase::AlreadyInEffect>());
-        return forEachNode(selection, anyNode, Phrase::None, Phrase::ClockSet, [&](NodeId n) {
-            m_nodes.setClock(n, ahead.value_or(m_nodes[n].wallClockOffset),
-                             perMille.value_or(m_nodes[n].clockRatePerMille));
-        });
-    }
-    Response holdTimers(const command::NodeSelection& selection, bool on) {
-        const auto changes = [&](NodeId n) { return m_nodes[n].timersHeld != on; };
-        return forEachNode(selection, changes, on ? Phrase::HasTimersHeld : Phrase::HasNoTimersHeld,
-                           on ? Phrase::HoldingTimers : Phrase::ReleasedTimers,
-                           [&](NodeId n) { m_nodes.setTimersHeld(n, on); });
-    }
     Response swapDisks(const command::DiskFault& c) {
         const auto one = select(c.nodes);
         if (!one) return one.error();
@@ -317,15 +273,12 @@ private:
         return makeText<Phrase::DisksSwapped>(one->front(), other->front());
     }
 
-    bool isHeld(const MessagePattern& pattern) const { return std::ranges::count(m_network.holdRules(), pattern) > 0; }
     /// Calls `action` with a message pattern for each selected link direction, and sums the counts that it returns. The
     /// response is `done` if the sum is 1, and `doneMany` otherwise. Fails with `rejection` if `applies` is false for
     /// every pattern.
-    template <class Count>
     Response forEachPattern(const command::MessageSelector& s,
                             const std::function<bool(const MessagePattern&)>& applies, Phrase rejection,
-                            Count (Network::*action)(const MessagePattern&), Phrase done,
-                            Phrase doneMany = Phrase::None) {
+                            int (Network::*action)(const MessagePattern&), Phrase done, Phrase doneMany) {
         const auto selected = links(s);
         if (!selected) return selected.error();
         std::vector<MessagePattern> patterns;
@@ -336,7 +289,7 @@ private:
         int count = 0;
         for (const MessagePattern& pattern : patterns)
             count += (m_network.*action)(pattern);
-        return count == 1 || doneMany == Phrase::None ? Text(done, {}) : Text(doneMany, {std::to_string(count)});
+        return count == 1 ? Text(done, {}) : Text(doneMany, {std::to_string(count)});
     }
 
     Response sendExternal(ConnectionId connection, ToNodeEventKind what, const std::string& bytes, Phrase done) {

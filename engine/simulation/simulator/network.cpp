@@ -19,11 +19,6 @@ bool carriesTxnAbout(const NetworkPayload& payload, std::string_view pattern) {
     return message && message->txn && tree::affectsPath(message->txn->body, pattern);
 }
 
-trace::HoldChanged toTraceEvent(const MessagePattern& p, bool on, trace::TextRef path) {
-    return {p.from, p.to, on, !p.kind.has_value(), p.kind.value_or(trace::MessageKind{}), p.zxid.value_or(Zxid{}),
-            path};
-}
-
 bool matches(const MessagePattern& p, const InFlightMessage& f) {
     const bool concerns = std::holds_alternative<Message>(f.payload) ||
                           (p.kind == trace::MessageKind::End && std::holds_alternative<FinPacket>(f.payload));
@@ -65,8 +60,8 @@ VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
     if (m_bandwidth != 0) sentAt = transmit(flight.payload, m_bandwidth, m_busyUntil[{flight.from, flight.to}], sentAt);
     const VirtualTime due = sentAt + drawLatency() + drawExtraLatency(flight.from, flight.to);
     last = QS_MUTANT(OvertakesInConnection) ? due : std::max(due, last);
-    const auto clogged = m_clogs.find({flight.from, flight.to});
-    if (clogged != m_clogs.end()) last = std::max(last, clogged->second);
+    if (const Fault* clog = m_faults.find(FaultKind::Clog, flight.from, flight.to))
+        last = std::max(last, clog->asTime());
     return last;
 }
 
@@ -160,8 +155,8 @@ bool Network::isDeliverableBackgroundTraffic(const MessageArrival& due, VirtualT
     if (!receiver(due)) return false;
     const auto it = m_flights.find(due.messageId);
     if (it->second.sentSeq != 0 && !it->second.isBackgroundTraffic) return false;
-    const auto clog = m_clogs.find({it->second.from, it->second.to});
-    if (clog != m_clogs.end() && clog->second > now) return false;
+    const Fault* clog = m_faults.find(FaultKind::Clog, it->second.from, it->second.to);
+    if (clog && clog->asTime() > now) return false;
     const Lane lane = laneOf(it->second);
     return std::none_of(m_flights.begin(), it, [&](const auto& f) { return laneOf(f.second) == lane; });
 }
@@ -186,13 +181,19 @@ void Network::forgetConnection(std::uint32_t connection) {
     });
 }
 
+bool Network::isHeldByRule(const InFlightMessage& flight) const {
+    return !flight.isDeliveryForced && std::ranges::any_of(m_faults.of(FaultKind::Hold), [&](const Fault& hold) {
+        return hold.from == flight.from && hold.to == flight.to &&
+               matches({hold.from, hold.to, hold.messageKind(), hold.zxid(), hold.text}, flight);
+    });
+}
+
 /// Returns true if a new message must be held: its link is cut, a hold rule matches it, or an earlier message in its
 /// FIFO channel is held.
 bool Network::mustWait(const InFlightMessage& flight) const {
     if (isCut(flight.from, flight.to)) return true;
-    if (m_holds.empty()) return false;
-    const auto concerns = [&](const MessagePattern& p) { return matches(p, flight); };
-    if (!flight.isDeliveryForced && std::any_of(m_holds.begin(), m_holds.end(), concerns)) return true;
+    if (m_faults.of(FaultKind::Hold).empty()) return false;
+    if (isHeldByRule(flight)) return true;
     const Lane lane = laneOf(flight);
     return std::any_of(m_flights.begin(), m_flights.end(),
                        [&](const auto& f) { return f.second.isHeld && laneOf(f.second) == lane; });
@@ -204,9 +205,7 @@ void Network::updateHolds(NodeId from, NodeId to) {
     std::set<Lane> blocked;
     for (auto& [id, flight] : m_flights) {
         if (flight.from != from || flight.to != to || flight.isQueuedAtReceiver) continue;
-        const auto concerns = [&f = flight](const MessagePattern& p) { return matches(p, f); };
-        const bool hold = isCut(from, to) || blocked.contains(laneOf(flight)) ||
-                          (!flight.isDeliveryForced && std::any_of(m_holds.begin(), m_holds.end(), concerns));
+        const bool hold = isCut(from, to) || blocked.contains(laneOf(flight)) || isHeldByRule(flight);
         if (hold) blocked.insert(laneOf(flight));
         if (hold == flight.isHeld) continue;
         flight.isHeld = hold;
@@ -223,35 +222,28 @@ void Network::updateHolds(NodeId from, NodeId to) {
     }
 }
 
-// --- Cuts ----------------------------------------------------------------------------------------------------------
+// --- Faults --------------------------------------------------------------------------------------------------------
 
-void Network::setCut(NodeId from, NodeId to, bool cut) {
-    QS_CHECK(cut ? m_cuts.insert({from, to}).second : m_cuts.erase({from, to}) == 1);
-    m_journal->write({}, trace::LinkChanged{from, to, cut ? trace::LinkState::Cut : trace::LinkState::Up});
-    updateHolds(from, to);
+const trace::ActiveFaults& Network::faults() {
+    m_faults.advance(m_journal->now());
+    return m_faults;
+}
+
+void Network::setFault(Fault fault) {
+    const Fault* before = faults().find(fault);
+    const bool isShorterDelay = fault.kind == FaultKind::Delay && before && fault.amount < before->amount;
+    if (fault.type().parameter.type == FaultParameter::Type::Period) {
+        if (!fault.on && !before) return;
+        fault.amount += m_journal->now().us;
+    }
+    m_faults.apply(fault);
+    m_journal->write({}, trace::toEvent(fault));
+    // The messages that are already in flight are affected too.
+    if (fault.kind == FaultKind::Cut || fault.kind == FaultKind::Hold) updateHolds(fault.from, fault.to);
+    if (fault.kind == FaultKind::Clog || isShorterDelay) reschedule(fault.from, fault.to);
 }
 
 // --- Single messages -----------------------------------------------------------------------------------------------
-
-bool Network::hold(const MessagePattern& messages) {
-    if (std::find(m_holds.begin(), m_holds.end(), messages) != m_holds.end()) return false;
-    m_holds.push_back(messages);
-    const trace::TextRef path =
-        m_heldPaths.try_emplace(messages.path, m_journal->internText(messages.path)).first->second;
-    m_journal->write({}, toTraceEvent(messages, true, path));
-    updateHolds(messages.from, messages.to);
-    return true;
-}
-
-bool Network::release(const MessagePattern& messages) {
-    if (std::erase(m_holds, messages) == 0) return false;
-    const auto path = m_heldPaths.find(messages.path);
-    m_journal->write({}, toTraceEvent(messages, false, path->second));
-    const auto isOfPath = [&](const MessagePattern& hold) { return hold.path == messages.path; };
-    if (std::ranges::none_of(m_holds, isOfPath)) m_heldPaths.erase(path);
-    updateHolds(messages.from, messages.to);
-    return true;
-}
 
 int Network::deliver(const MessagePattern& messages) {
     if (isCut(messages.from, messages.to)) return 0;
@@ -329,25 +321,12 @@ int Network::duplicate(const MessagePattern& messages) {
 // --- Latency -------------------------------------------------------------------------------------------------------
 
 VirtualTime Network::drawExtraLatency(NodeId from, NodeId to) {
-    const auto it = m_delays.find({from, to});
-    if (it == m_delays.end()) return {};
-    const ExtraLatency& e = it->second;
-    if (e.distribution == command::LatencyDistribution::None) return e.mean;
+    const Fault* delay = m_faults.find(FaultKind::Delay, from, to);
+    if (!delay) return {};
+    if (delay->distribution() == command::LatencyDistribution::None) return delay->asTime();
     const auto& quantiles =
-        e.distribution == command::LatencyDistribution::Pareto ? ParetoQuantiles : ExponentialQuantiles;
-    return scaleQuantile(e.mean, quantiles[m_faultRng.uniformBelow(quantiles.size())]);
-}
-
-void Network::setDelay(NodeId from, NodeId to, ExtraLatency added) {
-    const auto before = m_delays.find({from, to});
-    const bool isShorter = before != m_delays.end() && added.mean < before->second.mean;
-    if (added.mean.us == 0) {
-        m_delays.erase({from, to});
-    } else {
-        m_delays.insert_or_assign({from, to}, added);
-    }
-    m_journal->write({}, trace::LinkDelayed{from, to, added.mean, added.distribution});
-    if (isShorter) reschedule(from, to);
+        delay->distribution() == command::LatencyDistribution::Pareto ? ParetoQuantiles : ExponentialQuantiles;
+    return scaleQuantile(delay->asTime(), quantiles[m_faultRng.uniformBelow(quantiles.size())]);
 }
 
 /// Draws a new arrival time for each message from `from` to `to` that is not held.
@@ -362,26 +341,6 @@ void Network::reschedule(NodeId from, NodeId to) {
         m_scheduler->scheduleAt(due, MessageArrival{id, ++flight.arrivalGeneration});
         if (flight.sentSeq != 0) m_journal->write(from, trace::MessageReleased{flight.sentSeq, due});
     }
-}
-
-void Network::clog(NodeId from, NodeId to, VirtualTime time) {
-    m_clogs.insert_or_assign({from, to}, m_journal->now() + time);
-    m_journal->write({}, trace::LinkClogged{from, to, m_journal->now() + time});
-    reschedule(from, to);
-}
-
-void Network::unclog(NodeId from, NodeId to) {
-    if (m_clogs.erase({from, to}) == 0) return;
-    m_journal->write({}, trace::LinkClogged{from, to, m_journal->now()});
-    reschedule(from, to);
-}
-
-std::vector<std::pair<NodeId, NodeId>> Network::cloggedLinks(VirtualTime now) const {
-    std::vector<std::pair<NodeId, NodeId>> out;
-    for (const auto& [link, until] : m_clogs) {
-        if (until > now) out.push_back(link);
-    }
-    return out;
 }
 
 }  // namespace qs::simulator

@@ -17,6 +17,7 @@
 #include "engine/simulation/simulator/process.h"
 #include "engine/simulation/simulator/scheduler.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/record/active_faults.h"
 
 namespace qs::simulator {
 
@@ -70,11 +71,6 @@ struct TrafficCounts {
     /// Incremented whenever a message is added to or removed from these counts.
     std::uint64_t changeCount = 0;
 };
-/// The latency that a `delay` command adds to one direction of a link.
-struct ExtraLatency {
-    VirtualTime mean;
-    command::LatencyDistribution distribution = command::LatencyDistribution::None;
-};
 
 class Network {
 public:
@@ -85,17 +81,13 @@ public:
         std::tie(m_journal, m_scheduler) = std::tuple(&journal, &scheduler);
     }
 
-    bool isCut(NodeId from, NodeId to) const { return m_cuts.contains({from, to}); }
-    /// Cuts or heals the link from `from` to `to`. The link must not already be in the requested state.
-    void setCut(NodeId from, NodeId to, bool cut);
-    const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_cuts; }
+    /// Returns the active faults of the links.
+    const trace::ActiveFaults& faults();
+    /// Injects or clears a fault of a link, and writes it to the trace.
+    void setFault(Fault fault);
+    bool isCut(NodeId from, NodeId to) const { return cutLinks().contains({from, to}); }
+    const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_faults.cutLinks(); }
 
-    /// Adds a hold rule that blocks all current and future messages matching the pattern. Returns false if the same
-    /// rule already exists.
-    bool hold(const MessagePattern& messages);
-    /// Removes the hold rule with exactly this pattern. Returns false if there is none.
-    bool release(const MessagePattern& messages);
-    const std::vector<MessagePattern>& holdRules() const { return m_holds; }
     /// Immediately delivers the first message on each connection from `messages.from` to `messages.to`. The message
     /// must match the pattern, and must be either held or identified by `messages.sentSeq`. Delivers nothing while the
     /// direction is cut. Returns the number of messages delivered.
@@ -112,15 +104,6 @@ public:
     /// Queues a copy of each matching message at the end of its connection and returns the number of copies.
     /// Duplicating a message on a quorum connection is outside the fault model (trace::isLossy).
     int duplicate(const MessagePattern& messages);
-    /// Adds `extra` to the latency of messages sent from `from` to `to`. A mean of 0 removes the delay.
-    void setDelay(NodeId from, NodeId to, ExtraLatency extra);
-    const std::map<std::pair<NodeId, NodeId>, ExtraLatency>& delays() const { return m_delays; }
-    /// Blocks all messages from `from` to `to`, including those in flight, for the duration `time`.
-    void clog(NodeId from, NodeId to, VirtualTime time);
-    /// Ends any stall on the link from `from` to `to`. Messages in flight arrive as if they had just been sent.
-    void unclog(NodeId from, NodeId to);
-    /// Returns the directed links that are stalled at `now`.
-    std::vector<std::pair<NodeId, NodeId>> cloggedLinks(VirtualTime now) const;
 
     /// Sends a message: writes it to the trace and schedules its arrival. `receiverIncarnation` is the incarnation of
     /// the process that the message is meant for.
@@ -158,6 +141,7 @@ private:
     static Lane laneOf(const InFlightMessage& flight) {
         return {flight.from, flight.to, flight.channel, flight.datagramId != 0 ? flight.datagramId : flight.connection};
     }
+    bool isHeldByRule(const InFlightMessage& flight) const;
     bool mustWait(const InFlightMessage& flight) const;
     void updateHolds(NodeId from, NodeId to);
     void reschedule(NodeId from, NodeId to);
@@ -179,13 +163,7 @@ private:
     VirtualTime m_latency;
     std::uint32_t m_bandwidth;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_busyUntil;  ///< When each link will have sent its backlog.
-    std::set<std::pair<NodeId, NodeId>> m_cuts;
-    std::vector<MessagePattern> m_holds;
-    /// The interned path of each hold rule. The trace must use the same TextRef for a hold and its release, however
-    /// much time has passed.
-    std::map<std::string, trace::TextRef> m_heldPaths;
-    std::map<std::pair<NodeId, NodeId>, ExtraLatency> m_delays;
-    std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;  ///< The time at which each stall ends.
+    trace::ActiveFaults m_faults;                                  ///< May include stalls that have ended.
     std::map<std::uint64_t, InFlightMessage> m_flights;
     std::uint64_t m_lastFlight = 0;
     std::map<Lane, VirtualTime> m_lastArrival;

@@ -87,6 +87,7 @@ void NodeManager::kill(NodeId id, trace::ExitKind how) {
     m_journal->setCause(m_journal->write(id, trace::NodeKilled{node.incarnation, how}));
     node.process.reset();
     node.isFrozen = false;
+    m_faults.apply({FaultKind::Frozen, false, id});
     node.poweredOff = powerFailure;
     node.timers.clear();
     node.outbox = {};
@@ -97,30 +98,39 @@ void NodeManager::kill(NodeId id, trace::ExitKind how) {
     if (powerFailure) node.disk.losePower(m_diskRng);
 }
 
-void NodeManager::freeze(NodeId id) {
-    mutableNode(id).isFrozen = true;
-    m_journal->setCause(m_journal->write(id, trace::NodeFrozen{}));
+void NodeManager::setFault(const Fault& fault) {
+    const NodeId id = fault.from;
+    SimNode& node = mutableNode(id);
+    m_faults.apply(fault);
+    if (fault.type().partOf == FaultKind::Clock) return updateClock(id);
+    const std::uint64_t seq = m_journal->write(id, trace::toEvent(fault));
+    if (fault.kind == FaultKind::Frozen) {
+        node.isFrozen = fault.on;
+        fault.on ? m_journal->setCause(seq) : thaw(id, seq);
+    } else if (fault.kind == FaultKind::Slow) {
+        node.processingTimePerEvent = fault.asTime();
+        node.busyUntil = std::min(node.busyUntil, m_journal->now() + fault.asTime());
+        if (!node.isFrozen && !node.backlog.empty()) scheduleReady(id);
+    } else if (fault.kind == FaultKind::Timers) {
+        node.timersHeld = fault.on;
+        for (const auto& [kind, timer] : node.timers)
+            if (timer.overdue && !fault.on)
+                m_scheduler->scheduleAt(m_journal->now(), TimerDue{id, kind, timer.generation});
+    } else if (fault.type().group() == FaultKind::Disk) {
+        node.disk.applyFault(fault);
+        if (node.hasHeldSync && !node.disk.areFsyncsHeld()) finishSync(id);
+    }
 }
 
-void NodeManager::thaw(NodeId id) {
+void NodeManager::thaw(NodeId id, std::uint64_t cause) {
     SimNode& node = mutableNode(id);
-    node.isFrozen = false;
-    const std::uint64_t thawed = m_journal->write(id, trace::NodeThawed{});
     if (node.processingTimePerEvent.us > 0) return scheduleReady(id);
     while (!node.backlog.empty() && node.isRunning()) {
         const ScheduledEvent event = std::move(node.backlog.front());
         node.backlog.pop_front();
-        m_journal->setCause(thawed);
+        m_journal->setCause(cause);
         m_scheduler->dispatch(event);
     }
-}
-
-void NodeManager::setProcessingTime(NodeId id, VirtualTime cost) {
-    SimNode& node = mutableNode(id);
-    node.processingTimePerEvent = cost;
-    node.busyUntil = std::min(node.busyUntil, m_journal->now() + cost);
-    m_journal->write(id, trace::NodeSlowed{cost});
-    if (!node.isFrozen && !node.backlog.empty()) scheduleReady(id);
 }
 
 void NodeManager::receive(NodeId id, const ScheduledEvent& event) {
@@ -235,14 +245,16 @@ void NodeManager::advanceMembership() {
 
 // --- Clocks and timers ---------------------------------------------------------------------------------------------
 
-void NodeManager::setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t perMille) {
+void NodeManager::updateClock(NodeId id) {
     SimNode& node = mutableNode(id);
     node.clockReadingAtRebase = node.monotonicTime(m_journal->now());
     node.clockRebasedAt = m_journal->now();
-    node.clockRatePerMille = perMille;
-    node.wallClockOffset = wallClockOffset;
-    if (node.process) node.process->setClock(m_config, wallClockOffset);
-    m_journal->write(id, trace::ClockChanged{wallClockOffset, static_cast<std::uint32_t>(perMille)});
+    node.clockRatePerMille = m_faults.amountOf(FaultKind::Drift, id);
+    node.wallClockOffset = VirtualTime{m_faults.amountOf(FaultKind::Skew, id)};
+    if (node.process) node.process->setClock(m_config, node.wallClockOffset);
+    const bool isWrong = m_faults.has(FaultKind::Clock, id);
+    m_journal->write(
+        id, trace::FaultChanged{FaultKind::Clock, isWrong, id, {}, node.wallClockOffset.us, node.clockRatePerMille});
 }
 
 void NodeManager::armTimer(NodeId id, const protocols::SetTimer& timer) {
@@ -273,15 +285,6 @@ void NodeManager::fireTimer(NodeId id, trace::TimerKind timer) {
     QS_CHECK(mutableNode(id).timers.erase(timer) == 1);
     m_journal->setCause(m_journal->write(id, trace::TimerFired{timer}));
     feed(id, protocols::TimerFired{timer});
-}
-
-void NodeManager::setTimersHeld(NodeId id, bool on) {
-    SimNode& node = mutableNode(id);
-    node.timersHeld = on;
-    m_journal->write(id, trace::TimersHeld{on});
-    if (on) return;
-    for (const auto& [kind, timer] : node.timers)
-        if (timer.overdue) m_scheduler->scheduleAt(m_journal->now(), TimerDue{id, kind, timer.generation});
 }
 
 // --- Disks ---------------------------------------------------------------------------------------------------------
@@ -332,12 +335,6 @@ void NodeManager::onDiskFailure(NodeId id) {
     const trace::DiskFailed failed{m_journal->internText(failure.text), failure.isUnreadable};
     m_journal->setCause(m_journal->write(id, failed));
     kill(id, failure.isPowerFailure ? trace::ExitKind::PowerFailure : trace::ExitKind::Crash);
-}
-
-void NodeManager::changeDisk(NodeId id, trace::DiskChanged what) {
-    mutableNode(id).disk.applyFault(what);
-    m_journal->write(id, what);
-    if (mutableNode(id).hasHeldSync && !mutableNode(id).disk.areFsyncsHeld()) finishSync(id);
 }
 
 void NodeManager::finishSync(NodeId id) {

@@ -11,6 +11,7 @@
 #include "engine/simulation/simulator/process.h"
 #include "engine/simulation/simulator/scheduler.h"
 #include "engine/simulation/simulator/simulated_disk.h"
+#include "engine/trace/record/active_faults.h"
 
 namespace qs::simulator {
 
@@ -84,18 +85,12 @@ public:
     void add(NodeId id, bool isObserver);
     /// Takes the next step of the pending membership changes, if there are any. Call this between events.
     void advanceMembership();
-    void freeze(NodeId id);
-    void thaw(NodeId id);
-    void setProcessingTime(NodeId id, VirtualTime cost);
-    /// Sets the node's wall clock offset and the rate of its wall and monotonic clocks (1000 is true speed). Armed
-    /// timers keep their due time.
-    void setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t perMille);
+    const trace::ActiveFaults& faults() const { return m_faults; }
+    /// Injects or clears a fault of a node, and writes it to the trace.
+    void setFault(const Fault& fault);
     /// Fires the timer, which must be armed.
     void fireTimer(NodeId id, trace::TimerKind timer);
-    void setTimersHeld(NodeId id, bool on);
 
-    /// See SimulatedDisk::applyFault().
-    void changeDisk(NodeId id, trace::DiskChanged what);
     /// See SimulatedDisk::crashAfter().
     void crashAfterDiskOperations(NodeId id, std::uint32_t operations, bool powerFailure);
     /// Damages the node's files. The node must be down, and SimulatedDisk::damageRejectionReason() must be empty.
@@ -132,6 +127,9 @@ public:
     }
 
 private:
+    void thaw(NodeId id, std::uint64_t cause);
+    /// Applies the node's skew and drift. Armed timers keep their due time.
+    void updateClock(NodeId id);
     SimNode& mutableNode(NodeId id) { return const_cast<SimNode&>((*this)[id]); }
     void apply(NodeId id, SimNode& node, EffectList& effects);
     void scheduleSlices(NodeId id, SimNode& node);
@@ -143,6 +141,7 @@ private:
     void chargeEvent(NodeId id);
     void scheduleReady(NodeId id);
 
+    trace::ActiveFaults m_faults;
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
     Network* m_network = nullptr;

@@ -12,7 +12,7 @@ using codec::SectorBytes;
 using storage::createsFile;
 using storage::isSync;
 using storage::needsSpace;
-using FaultKind = command::DiskFault::Kind;
+using DamageKind = command::DiskFault::Kind;
 
 namespace {
 
@@ -117,7 +117,7 @@ SimulatedDisk::WorkStatus SimulatedDisk::advance(const Journal& journal) {
             return WorkStatus::Started;
         }
         QS_CHECK(m_steps.front().durablePersistId == 0);
-        if (m_faults.has(trace::DiskState::Short) && !writeHalf()) return WorkStatus::Failed;
+        if (m_faults.has(FaultKind::DiskShort) && !writeHalf()) return WorkStatus::Failed;
         if (!performOp(m_steps.front().op)) return WorkStatus::Failed;
         m_steps.pop_front();
     }
@@ -179,17 +179,16 @@ bool SimulatedDisk::performOp(const storage::FileOp& op) {
     if (m_scheduledCrash && m_scheduledCrash->operations-- == 0)
         return m_scheduledCrash->power ? fail(makeText<Phrase::PowerLostDuringIo>(), true)
                                        : fail(makeText<Phrase::CrashedDuringIo>());
-    if (m_faults.has(trace::DiskState::Full) && needsSpace(op)) {
+    if (m_faults.has(FaultKind::DiskFull) && needsSpace(op)) {
         // A full disk still accepts some of the bytes before it reports the error.
         if (const auto* append = std::get_if<storage::Append>(&op))
             m_files.execute(storage::Append{append->name, append->bytes.substr(0, append->bytes.size() / 2)});
         return failWithDiskError(makeText<Phrase::DiskFull>());
     }
-    if (m_faults.has(trace::DiskState::NoFiles) && createsFile(op))
+    if (m_faults.has(FaultKind::DiskNoFiles) && createsFile(op))
         return failWithDiskError(makeText<Phrase::DiskOutOfFiles>());
-    if (m_faults.has(trace::DiskState::Failing) && isSync(op))
-        return failWithDiskError(makeText<Phrase::DiskSyncFails>());
-    if (m_faults.has(trace::DiskState::Lying) && isSync(op)) {
+    if (m_faults.has(FaultKind::DiskFailing) && isSync(op)) return failWithDiskError(makeText<Phrase::DiskSyncFails>());
+    if (m_faults.has(FaultKind::DiskLying) && isSync(op)) {
         m_skippedFsync = true;
         return true;
     }
@@ -197,8 +196,8 @@ bool SimulatedDisk::performOp(const storage::FileOp& op) {
     return true;
 }
 
-void SimulatedDisk::applyFault(trace::DiskChanged what) {
-    m_faults.apply(what);
+void SimulatedDisk::applyFault(const Fault& fault) {
+    m_faults.apply(fault.kind, fault.amount);
     if (!m_faults.hasAnyFault()) m_scheduledCrash.reset();
 }
 
@@ -206,14 +205,14 @@ void SimulatedDisk::applyFault(trace::DiskChanged what) {
 
 Text SimulatedDisk::damageRejectionReason(const command::DiskFault& damage) const {
     const storage::FileContentMap files = m_files.readAllFiles();
-    if (damage.kind == FaultKind::Wipe) return {};
-    if (damage.kind == FaultKind::MissingFile) return files.empty() ? makeText<Phrase::HasNoFileToRemove>() : Text();
-    if (damage.kind == FaultKind::Garbage || damage.kind == FaultKind::Misdirected)
+    if (damage.kind == DamageKind::Wipe) return {};
+    if (damage.kind == DamageKind::MissingFile) return files.empty() ? makeText<Phrase::HasNoFileToRemove>() : Text();
+    if (damage.kind == DamageKind::Garbage || damage.kind == DamageKind::Misdirected)
         return namesOf(files, false).empty() ? makeText<Phrase::HasNoFileToCorrupt>() : Text();
-    if (damage.kind == FaultKind::BitRot && !damage.zxid)
+    if (damage.kind == DamageKind::BitRot && !damage.zxid)
         return namesOf(files, true).empty() ? makeText<Phrase::HasNoLogToCorrupt>() : Text();
     const auto all = records(files);
-    if (damage.kind == FaultKind::Tail) return all.empty() ? makeText<Phrase::HasNoRecordToTruncate>() : Text();
+    if (damage.kind == DamageKind::Tail) return all.empty() ? makeText<Phrase::HasNoRecordToTruncate>() : Text();
     const bool exists = std::ranges::any_of(all, [&](const auto& record) { return record.first == *damage.zxid; });
     return exists ? Text() : makeText<Phrase::HasNoRecord>(*damage.zxid);
 }
@@ -221,21 +220,21 @@ Text SimulatedDisk::damageRejectionReason(const command::DiskFault& damage) cons
 Text SimulatedDisk::applyDamage(const command::DiskFault& damage, Rng& rng) {
     m_damaged = true;
     switch (damage.kind) {
-        case FaultKind::Wipe:
+        case DamageKind::Wipe:
             m_files = {};
             m_skippedFsync = false;
             return makeText<Phrase::DiskWiped>();
-        case FaultKind::MissingFile: {
+        case DamageKind::MissingFile: {
             const storage::FileContentMap files = m_files.readAllFiles();
             const auto file = std::next(files.begin(), static_cast<std::ptrdiff_t>(rng.uniformBelow(files.size())));
             m_files.simulateFileLoss(file->first);
             return makeText<Phrase::DiskFileDeleted>(file->first);
         }
-        case FaultKind::Tail:
+        case DamageKind::Tail:
             return tearLastRecord();
-        case FaultKind::Garbage:
-        case FaultKind::Misdirected:
-            return corruptSector(damage.kind == FaultKind::Misdirected, rng);
+        case DamageKind::Garbage:
+        case DamageKind::Misdirected:
+            return corruptSector(damage.kind == DamageKind::Misdirected, rng);
         default:
             return flipBit(damage.zxid, rng);
     }

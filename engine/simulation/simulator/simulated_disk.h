@@ -64,19 +64,11 @@ public:
     /// Powers the machine off. Unsynced writes may be partly or completely lost.
     void losePower(Rng& rng);
 
-    /// Adds a fault to this disk.
-    /// - Ok: clears all faults and cancels crashAfter().
-    /// - Full: no file can be created, and an append writes half of its bytes and then fails (ENOSPC).
-    /// - NoFiles: no file can be created (EMFILE).
-    /// - Failing: every fsync fails (EIO).
-    /// - Short: each write takes two operations.
-    /// - Lying: fsync reports success but does nothing. This is outside the fault model (verification.md 3).
-    /// - Slow: each fsync takes `factor` times as long.
-    /// - Held: each fsync blocks until a command completes it.
-    void applyFault(trace::DiskChanged what);
+    /// Adds a part of FaultKind::Disk. That group itself clears all faults, and cancels crashAfter().
+    void applyFault(const Fault& fault);
     /// Returns true if the disk has an active fault or a scheduled crash.
     bool isFaulty() const { return m_faults.hasAnyFault() || m_scheduledCrash; }
-    bool areFsyncsHeld() const { return m_faults.has(trace::DiskState::Held); }
+    bool areFsyncsHeld() const { return m_faults.has(FaultKind::DiskHeld); }
     std::int64_t slowdownFactor() const { return m_faults.slowdownFactor(); }
     /// Crashes the process after `operations` more file operations. If `power` is set, the machine also loses power.
     /// The crash is canceled if the process exits first.

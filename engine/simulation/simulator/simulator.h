@@ -17,8 +17,9 @@
 #include "engine/base/time_limits.h"
 #include "engine/base/virtual_time.h"
 #include "engine/client/session/command_adapter.h"
-#include "engine/trace/command/client_fault.h"
+#include "engine/trace/command/client_name_status.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/command/select.h"
 #include "engine/trace/record/batch.h"
 #include "engine/trace/record/ensemble_settings.h"
 

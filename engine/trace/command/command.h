@@ -2,29 +2,19 @@
 // and scenario files share these values, their parser and their formatter. The trace records each command as the cause
 // of its effects.
 //
+// The commands that inject and clear lasting faults, such as `cut` and `heal`, are defined by engine/base/faults.def.
 // Faults marked with * are outside the fault model (verification.md 3) and can lose committed transactions.
 //
 // Processes and machines
 //   kill NODES            crash the process, which closes its connections
 //   restart NODES         start crashed nodes from their disks
-//   freeze NODES          suspend the process without closing its connections (SIGSTOP)
-//   thaw NODES            resume a frozen process
 //   poweroff NODES        power off the machine; peers are not notified, and unsynced writes may be lost
-//   slow NODES TIME       make each event take TIME to process; `slow NODES ok` clears the fault
-//   skew NODES TIME       offset the wall clock by TIME, which may be negative; 0ms clears the fault
-//   drift NODES N         run the clocks at N per mille of real speed, from 500 to 2000
 //   fire TIMER NODES      fire a running timer now: notification, finalizeWait, initLimit, leaderTick, syncLimit,
 //                         redial, sessionTick, containers or readOnlyWait; for Paxos, repeat, backoff or ask
-//   hold timers NODES     defer expired timers until they are fired or released
-//   release timers NODES  stop holding timers and fire those that have expired
 //
 // Links and messages
-//   cut LINK              silently block all traffic in that direction
-//   heal LINK | heal all  restore cut links; `all` also clears every hold, delay and clog
-//   hold [KIND] LINK [zxid=Z] [path=P]
-//                         hold matching messages, including those in flight, and all messages queued behind them
-//   release [KIND] LINK [zxid=Z] [path=P] | release all
-//                         remove the hold with exactly this selector; `all` removes all holds, including timer holds
+//   heal all              clear all faults of links and clients, and release all timers
+//   release all           release all messages and timers
 //   deliver [KIND] LINK [sent=N]
 //                         deliver the first message of each connection if it is held and matches; with sent=N, deliver
 //                         only the message whose MessageSent record has sequence number N, even if it is not held
@@ -32,32 +22,15 @@
 //                         * drop matching in-flight or held messages; dropping a NOTIFICATION is within the fault model
 //   duplicate [KIND] LINK [zxid=Z] [path=P] [sent=N]
 //                         * queue a copy of matching in-flight or held messages; the same exception applies as for drop
-//   delay LINK TIME [exp | pareto] | delay LINK ok
-//                         delay each message by TIME, or by a random time with that mean and distribution
-//   clog LINK TIME        block all messages in that direction for TIME
 //   reset LINK [after N]  reset the quorum connections between these nodes and drop their in-flight messages; with
 //                         `after N`, wait until N more messages have arrived in that direction
 //   reset client NAME [after N]
 //                         reset the client's connection, optionally after N more bytes; `drop client NAME` is an alias
-//   cut client NAME [at NODES]
-//                         silently block all traffic between the client and these nodes (default: all nodes); the
-//                         fault persists when the client reconnects
-//   heal client NAME [at NODES]
-//                         restore the client's links; `heal all` also clears every client cut and delay
-//   delay client NAME TIME | delay client NAME ok
-//                         delay the client's traffic by TIME in each direction
 //
 // Disks
-//   disk NODES full       fail every file creation and append
-//   disk NODES nofiles    fail every file creation
-//   disk NODES failing    fail every sync
-//   disk NODES short      split each write into two operations
-//   disk NODES lying      * make syncs report success without persisting anything
-//   disk NODES slow N     make each sync take N times as long
-//   disk NODES hold       block each sync until `disk NODES sync`
+//   disk NODES sync       complete a sync that `disk NODES hold` has blocked
 //   disk NODES crash N    crash the process after N more file operations
 //   disk NODES poweroff N power off the machine after N more file operations
-//   disk NODES ok         clear all of the above, including a scheduled crash or power failure
 //   disk NODES rot [zxid=Z]
 //                         flip a bit in a crashed node's log, in record Z if given (outside the fault model if the
 //                         next startup does not detect it)
@@ -130,6 +103,7 @@
 #include <vector>
 
 #include "engine/base/command_enums.h"
+#include "engine/base/fault.h"
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/result.h"
@@ -204,40 +178,13 @@ struct Restart {
     NodeSelection nodes;
     bool operator==(const Restart&) const = default;
 };
-struct Freeze {
-    NodeSelection nodes;
-    bool operator==(const Freeze&) const = default;
-};
-struct Thaw {
-    NodeSelection nodes;
-    bool operator==(const Thaw&) const = default;
-};
-struct Cut {
-    NodeSelection from;
-    NodeSelection to;
-    bool bidirectional = false;
-    bool operator==(const Cut&) const = default;
-};
-struct Heal {
-    NodeSelection from;
-    NodeSelection to;
-    bool bidirectional = false;
-    bool operator==(const Heal&) const = default;
-};
 struct HealAll {
     bool operator==(const HealAll&) const = default;
 };
 
+/// A one-time action on a disk.
 struct DiskFault {
     enum class Kind : std::uint8_t {
-        Full,
-        NoFileDescriptors,
-        Failing,
-        ShortWrites,
-        IgnoresFsync,
-        Ok,
-        Slow,
-        Hold,
         Sync,
         Crash,
         PowerOff,
@@ -250,14 +197,13 @@ struct DiskFault {
         Swap,
     };
     NodeSelection nodes;
-    Kind kind = Kind::Ok;
-    /// For Slow, the slowdown factor from 2 to 1000. For Crash and PowerOff, the number of file operations before the
-    /// failure.
+    Kind kind = Kind::Sync;
+    /// For Crash and PowerOff, the number of file operations before the failure.
     std::uint32_t numericArgument = 0;
     std::optional<Zxid> zxid;       ///< For Kind::Rot, the log record to corrupt, or nullopt for a random position.
     NodeSelection swapTarget = {};  ///< For Kind::Swap, the node to swap disks with.
     bool operator==(const DiskFault&) const = default;
-    bool hasNumericArgument() const { return kind == Kind::Slow || kind == Kind::Crash || kind == Kind::PowerOff; }
+    bool hasNumericArgument() const { return kind == Kind::Crash || kind == Kind::PowerOff; }
 };
 std::string_view toString(DiskFault::Kind kind);
 
@@ -269,18 +215,38 @@ struct MessageSelector {
     std::optional<MessageKind> kind;
     std::optional<Zxid> zxid;  ///< The packet's zxid, or nullopt to match any.
     std::string path;          ///< The transaction path in a PROPOSAL or INFORM, or empty to match any.
-    /// The sequence number of the MessageSent record to match, or 0 to match any message. Always 0 in Hold and Release.
+    /// The sequence number of the MessageSent record to match, or 0 to match any message.
     std::uint64_t sentSeq = 0;
     bool operator==(const MessageSelector&) const = default;
 };
-struct Hold {
-    MessageSelector messages;
-    bool operator==(const Hold&) const = default;
+
+/// Injects or clears a fault of engine/base/faults.def on the selected nodes or links, or on a client.
+struct SetFault {
+    /// Has no nodes. A command that clears a fault has no argument, unless that is a message filter.
+    Fault fault;
+    NodeSelection from = {};  ///< The nodes, or the senders of the links.
+    /// The receivers of the links. For FaultKind::ClientCut, the client's peers, where empty means all nodes.
+    NodeSelection to = {};
+    bool bidirectional = false;
+
+    /// Returns the command with this argument. The neutral amount yields the command that clears the fault.
+    SetFault withAmount(std::int64_t amount) const;
+    /// Returns the messages of a hold.
+    MessageSelector messages() const;
+    bool operator==(const SetFault&) const = default;
 };
-struct Release {
-    MessageSelector messages;
-    bool operator==(const Release&) const = default;
-};
+SetFault inject(FaultKind kind, NodeSelection from, NodeSelection to = {}, bool bidirectional = false);
+SetFault clear(FaultKind kind, NodeSelection from, NodeSelection to = {}, bool bidirectional = false);
+SetFault injectOnClient(FaultKind kind, std::string client, NodeSelection peers = {});
+SetFault clearOnClient(FaultKind kind, std::string client);
+/// Ignores MessageSelector::sentSeq.
+SetFault hold(const MessageSelector& messages);
+SetFault release(const MessageSelector& messages);
+/// Returns the command that injects an active fault. Requires: the fault does not end by itself.
+SetFault injectionOf(const Fault& fault);
+/// Returns the command that clears an active fault, which may also clear the rest of its group.
+SetFault recoveryFrom(const Fault& fault);
+
 struct ReleaseAll {
     bool operator==(const ReleaseAll&) const = default;
 };
@@ -295,21 +261,6 @@ struct Drop {
 struct Duplicate {
     MessageSelector messages;
     bool operator==(const Duplicate&) const = default;
-};
-struct Delay {
-    NodeSelection from;
-    NodeSelection to;
-    bool bidirectional = false;
-    VirtualTime latency;  ///< Extra latency per message. 0 clears the delay.
-    LatencyDistribution distribution = LatencyDistribution::None;
-    bool operator==(const Delay&) const = default;
-};
-struct Clog {
-    NodeSelection from;
-    NodeSelection to;
-    bool bidirectional = false;
-    VirtualTime duration;
-    bool operator==(const Clog&) const = default;
 };
 struct Reset {
     NodeSelection from;
@@ -331,22 +282,6 @@ struct DropResponse {
     std::string client;
     bool operator==(const DropResponse&) const = default;
 };
-/// Blocks traffic between the named client and the given nodes. The client may be built-in or external.
-struct CutClient {
-    std::string client;
-    NodeSelection nodes;  ///< The nodes to cut the client off from. Empty means all nodes.
-    bool operator==(const CutClient&) const = default;
-};
-struct HealClient {
-    std::string client;
-    NodeSelection nodes;  ///< The nodes to restore the client's links to. Empty means all nodes.
-    bool operator==(const HealClient&) const = default;
-};
-struct DelayClient {
-    std::string client;
-    VirtualTime latency;  ///< Extra latency in each direction. 0 clears the delay.
-    bool operator==(const DelayClient&) const = default;
-};
 /// Makes the leader expire a session as if it had timed out.
 struct ExpireSession {
     std::string client;  ///< The client that owns the session, or empty to use `session`.
@@ -356,21 +291,6 @@ struct ExpireSession {
 struct PowerOff {
     NodeSelection nodes;
     bool operator==(const PowerOff&) const = default;
-};
-struct Slow {
-    NodeSelection nodes;
-    VirtualTime timePerEvent;  ///< The virtual time that each event takes. 0 clears the fault.
-    bool operator==(const Slow&) const = default;
-};
-struct Skew {
-    NodeSelection nodes;
-    VirtualTime offset;  ///< The offset of the wall clock from true time. May be negative.
-    bool operator==(const Skew&) const = default;
-};
-struct Drift {
-    NodeSelection nodes;
-    std::uint32_t ratePerMille = 1000;  ///< The clock rate, from 500 to 2000.
-    bool operator==(const Drift&) const = default;
 };
 
 struct FireTimer {
@@ -384,15 +304,6 @@ struct Propose {
     NodeSelection nodes;
     std::string value;
     bool operator==(const Propose&) const = default;
-};
-
-struct HoldTimers {
-    NodeSelection nodes;
-    bool operator==(const HoldTimers&) const = default;
-};
-struct ReleaseTimers {
-    NodeSelection nodes;
-    bool operator==(const ReleaseTimers&) const = default;
 };
 
 struct OpenClientConnection {
@@ -483,12 +394,10 @@ struct ClientAction {
     bool operator==(const ClientAction&) const = default;
 };
 
-using CommandVariant =
-    std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, OpenClientConnection, SendClientBytes,
-                 CloseClientConnection, StartClient, ClientRequest, DiskFault, Hold, Release, ReleaseAll, Deliver, Drop,
-                 Delay, Clog, Reset, ResetClient, ExpireSession, PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers,
-                 ReleaseTimers, Duplicate, NameClient, Propose, RunRecipe, ClientAction, CutClient, HealClient,
-                 DelayClient, Stop, AddServer, RemoveServer, DropResponse>;
+using CommandVariant = std::variant<Kill, Restart, SetFault, HealAll, OpenClientConnection, SendClientBytes,
+                                    CloseClientConnection, StartClient, ClientRequest, DiskFault, ReleaseAll, Deliver,
+                                    Drop, Reset, ResetClient, ExpireSession, PowerOff, FireTimer, Duplicate, NameClient,
+                                    Propose, RunRecipe, ClientAction, Stop, AddServer, RemoveServer, DropResponse>;
 
 template <class T, class Variant>
 inline constexpr bool IsAlternative = false;
@@ -512,6 +421,12 @@ struct Command : CommandVariant {
     /// Deleted so that QMetaType does not instantiate the variant's operator<.
     bool operator<(const Command&) const = delete;
 };
+
+/// Returns whether the command injects or clears a fault of this kind.
+bool injects(const Command& command, FaultKind kind);
+bool clears(const Command& command, FaultKind kind);
+/// Returns the forms of the commands for the table's faults, such as "delay LINK TIME|ok".
+std::vector<std::string> faultUsages();
 
 /// Nodes that a scenario has bound to names (`expect leader as A`).
 using NodeBindings = std::map<std::string, NodeId, std::less<>>;

@@ -95,29 +95,38 @@ std::string messageText(const MessageSelector& m) {
     return out;
 }
 
-std::string durationOrOk(VirtualTime duration) {
-    return duration.us == 0 ? "ok" : formatDuration(duration);
-}
-
-std::string delayText(const Delay& d) {
-    std::string out = fmt::format("delay {} {}", linkText(d), durationOrOk(d.latency));
-    if (d.distribution != LatencyDistribution::None) out += fmt::format(" {}", d.distribution);
-    return out;
-}
-
-std::string skewText(const Skew& s) {
-    const bool behind = s.offset.us < 0;
-    return fmt::format("skew {} {}{}", text(s.nodes), behind ? "-" : "",
-                       formatDuration(VirtualTime{behind ? -s.offset.us : s.offset.us}));
-}
-
 std::string afterText(std::uint32_t after) {
     return after > 0 ? fmt::format(" after {}", after) : std::string();
 }
 
-/// Formats the `at NODES` clause. Returns an empty string for an empty selection, which means all nodes.
-std::string atText(const NodeSelection& nodes) {
-    return nodes.set.empty() ? std::string() : " at " + text(nodes);
+/// Joins the words that are not empty.
+std::string joinWords(std::initializer_list<std::string_view> words) {
+    std::string out;
+    for (const std::string_view word : words)
+        if (!word.empty()) out.append(out.empty() ? "" : " ").append(word);
+    return out;
+}
+
+std::string faultArgumentText(const SetFault& c) {
+    using enum FaultParameter::Type;
+    const Fault& fault = c.fault;
+    const FaultParameter::Type type = fault.type().parameter.type;
+    if (type == Nodes) return c.to.set.empty() ? "" : "at " + text(c.to);
+    if (!fault.on || type == None || type == Messages) return std::string(fault.type().syntax.clearArgument);
+    if (type == Number || type == PerMille) return std::to_string(fault.amount);
+    const std::string time = (fault.amount < 0 ? "-" : "") + formatDuration(VirtualTime{std::abs(fault.amount)});
+    return joinWords({time, fault.distribution() == LatencyDistribution::None ? "" : toString(fault.distribution())});
+}
+
+std::string faultText(const SetFault& c) {
+    const FaultType& type = c.fault.type();
+    const std::string target = type.scope == FaultScope::Client                        ? c.fault.text
+                               : type.scope == FaultScope::Node                        ? text(c.from)
+                               : type.parameter.type == FaultParameter::Type::Messages ? messageText(c.messages())
+                                                                                       : linkText(c);
+    const bool usesClearKeyword = !c.fault.on && !type.syntax.clearKeyword.empty();
+    return joinWords({usesClearKeyword ? type.syntax.clearKeyword : type.syntax.keyword, target, type.syntax.word,
+                      faultArgumentText(c)});
 }
 
 std::string diskText(const DiskFault& d) {
@@ -165,9 +174,8 @@ std::string actionText(const ClientAction& a) {
 }  // namespace
 
 std::string_view toString(DiskFault::Kind kind) {
-    static constexpr std::string_view Names[] = {"full",    "nofiles",     "failing", "short", "lying",    "ok",
-                                                 "slow",    "hold",        "sync",    "crash", "poweroff", "rot",
-                                                 "garbage", "misdirected", "vanish",  "tail",  "wipe",     "swap"};
+    static constexpr std::string_view Names[] = {"sync",        "crash",  "poweroff", "rot",  "garbage",
+                                                 "misdirected", "vanish", "tail",     "wipe", "swap"};
     return enumName(kind, Names);
 }
 
@@ -179,10 +187,7 @@ std::string format(const Command& command) {
             [](const AddServer& c) { return std::string(c.isObserver ? "add-server observer" : "add-server"); },
             [](const RemoveServer& c) { return "remove-server " + text(c.nodes); },
             [](const Restart& c) { return "restart " + text(c.nodes); },
-            [](const Freeze& c) { return "freeze " + text(c.nodes); },
-            [](const Thaw& c) { return "thaw " + text(c.nodes); },
-            [](const Cut& c) { return "cut " + linkText(c); },
-            [](const Heal& c) { return "heal " + linkText(c); },
+            [](const SetFault& c) { return faultText(c); },
             [](const HealAll&) { return std::string("heal all"); },
             [](const OpenClientConnection& c) { return fmt::format("conn {} open {}", c.connection.value, c.node); },
             [](const SendClientBytes& c) { return fmt::format("conn {} send {}", c.connection.value, hex(c.bytes)); },
@@ -190,29 +195,17 @@ std::string format(const Command& command) {
             [](const NameClient& c) { return fmt::format("name conn {} {}", c.connection.value, c.name); },
             [](const StartClient& c) { return startText(c); },
             [](const ClientRequest& c) { return requestText(c); },
-            [](const Hold& c) { return "hold " + messageText(c.messages); },
-            [](const Release& c) { return "release " + messageText(c.messages); },
             [](const ReleaseAll&) { return std::string("release all"); },
             [](const Deliver& c) { return "deliver " + messageText(c.messages); },
             [](const Duplicate& c) { return "duplicate " + messageText(c.messages); },
-            [](const HoldTimers& c) { return "hold timers " + text(c.nodes); },
-            [](const ReleaseTimers& c) { return "release timers " + text(c.nodes); },
             [](const Drop& c) { return "drop " + messageText(c.messages); },
-            [](const Delay& c) { return delayText(c); },
-            [](const Clog& c) { return fmt::format("clog {} {}", linkText(c), formatDuration(c.duration)); },
             [](const Reset& c) { return "reset " + linkText(c) + afterText(c.afterMessages); },
             [](const ResetClient& c) { return "reset client " + c.client + afterText(c.afterBytes); },
             [](const DropResponse& c) { return "drop response client " + c.client; },
-            [](const CutClient& c) { return "cut client " + c.client + atText(c.nodes); },
-            [](const HealClient& c) { return "heal client " + c.client + atText(c.nodes); },
-            [](const DelayClient& c) { return fmt::format("delay client {} {}", c.client, durationOrOk(c.latency)); },
             [](const ExpireSession& c) {
                 return "expire " + (c.client.empty() ? "session " + qs::toString(c.session) : "client " + c.client);
             },
             [](const PowerOff& c) { return "poweroff " + text(c.nodes); },
-            [](const Slow& c) { return fmt::format("slow {} {}", text(c.nodes), durationOrOk(c.timePerEvent)); },
-            [](const Skew& c) { return skewText(c); },
-            [](const Drift& c) { return fmt::format("drift {} {}", text(c.nodes), c.ratePerMille); },
             [](const FireTimer& c) { return fmt::format("fire {} {}", c.timer, text(c.nodes)); },
             [](const DiskFault& c) { return diskText(c); },
             [](const Propose& c) {
@@ -224,6 +217,26 @@ std::string format(const Command& command) {
             [](const ClientAction& c) { return actionText(c); },
         },
         command);
+}
+
+std::vector<std::string> faultUsages() {
+    using enum FaultParameter::Type;
+    std::vector<std::string> out;
+    for (const FaultType& type : allFaultTypes()) {
+        const FaultParameter::Type parameter = type.parameter.type;
+        const std::string_view target = type.scope == FaultScope::Client ? "NAME"
+                                        : type.scope == FaultScope::Node ? "NODES"
+                                        : parameter == Messages          ? "[KIND] LINK"
+                                                                         : "LINK";
+        std::string argument = parameter == None || parameter == Messages     ? ""
+                               : parameter == Nodes                           ? "[at NODES]"
+                               : parameter == Number || parameter == PerMille ? "N"
+                                                                              : "TIME";
+        if (type.syntax.clearArgument == "ok") argument += "|ok";
+        for (const std::string_view keyword : {type.syntax.keyword, type.syntax.clearKeyword})
+            if (!keyword.empty()) out.push_back(joinWords({keyword, target, type.syntax.word, argument}));
+    }
+    return out;
 }
 
 ClientRequest withoutPassword(ClientRequest request) {

@@ -1,3 +1,5 @@
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "engine/base/enum_names.h"
@@ -5,6 +7,23 @@
 #include "engine/trace/command/parser.h"
 
 namespace qs::command {
+
+namespace {
+
+/// Lists the first keywords of the table's commands. If `keyword` is set, lists the words that its commands have.
+std::string faultWords(std::string_view keyword) {
+    std::vector<std::string_view> words;
+    for (const FaultType& type : allFaultTypes()) {
+        for (const std::string_view each : {type.syntax.keyword, type.syntax.clearKeyword}) {
+            if (each.empty() || (!keyword.empty() && each != keyword)) continue;
+            const std::string_view word = keyword.empty() ? each.substr(0, each.find(' ')) : type.syntax.word;
+            if (std::ranges::count(words, word) == 0) words.push_back(word);
+        }
+    }
+    return fmt::format("{}", fmt::join(words, ", "));
+}
+
+}  // namespace
 
 bool Parser::consume(std::string_view word) {
     if (!nextIs(word)) return false;
@@ -36,27 +55,13 @@ Command Parser::dispatch(const Token& verb) {
     if (word == "add-server") return AddServer{consume("observer") || consume("--observer")};
     if (word == "remove-server") return RemoveServer{nodes()};
     if (word == "restart") return Restart{nodes()};
-    if (word == "freeze") return Freeze{nodes()};
-    if (word == "thaw") return Thaw{nodes()};
     if (word == "poweroff") return command::PowerOff{nodes()};
-    if (word == "cut" && consume("client")) return clientLink<CutClient>();
-    if (word == "cut") return link<Cut>(keyword(Phrase::ExpectAnyLink));
-    if (word == "heal") {
-        if (consume("client")) return clientLink<HealClient>();
-        const Token t = keyword(Phrase::ExpectLinkOrAll);
-        if (t.text == "all") return HealAll{};
-        return link<Heal>(t);
-    }
-    if (word == "hold" || word == "release" || word == "deliver" || word == "drop" || word == "duplicate") {
-        return hold(verb.text);
-    }
-    if (word == "delay") return delay();
-    if (word == "clog") return clog();
+    if (word == "heal" && consume("all")) return HealAll{};
+    if (word == "release" && consume("all")) return ReleaseAll{};
+    if (const auto set = fault(word)) return *set;
+    if (word == "deliver" || word == "drop" || word == "duplicate") return messageAction(word);
     if (word == "reset") return reset();
     if (word == "expire") return expire();
-    if (word == "slow") return slow();
-    if (word == "skew") return skew();
-    if (word == "drift") return drift();
     if (word == "conn") return connection();
     if (word == "disk") return disk();
     if (word == "fire") return fire();
@@ -64,7 +69,7 @@ Command Parser::dispatch(const Token& verb) {
     if (word == "client") return client();
     if (word == "name") return nameClient();
     if (word == "recipe") return recipe();
-    fail(verb, Phrase::ExpectKnownCommand);
+    fail(verb, makeText<Phrase::ExpectKnownCommand>(faultWords({})));
     return HealAll{};
 }
 
@@ -114,10 +119,11 @@ NodeSelector Parser::selector(std::string_view word, const Token& token) {
 Command Parser::disk() {
     DiskFault out;
     out.nodes = nodes();
-    const Token what = keyword(Phrase::ExpectDiskFault);
+    const Text expected = makeText<Phrase::ExpectDiskFault>(faultWords("disk"));
+    const Token what = keyword(expected);
     const auto known = parseEnum<DiskFault::Kind>(what.text);
     if (!known) {
-        fail(what, Phrase::ExpectDiskFault);
+        fail(what, expected);
         return out;
     }
     out.kind = *known;
@@ -125,10 +131,9 @@ Command Parser::disk() {
     if (out.kind == DiskFault::Kind::Swap) out.swapTarget = nodes();
     if (!out.hasNumericArgument()) return out;
     const Token n = next(Phrase::ExpectNumber);
-    const bool isFactor = out.kind == DiskFault::Kind::Slow;
-    if (!number(n.text, out.numericArgument) || out.numericArgument > (isFactor ? 1000 : 1000000) ||
-        (isFactor && out.numericArgument < 2))
-        fail(n, isFactor ? Phrase::ExpectFactor : Phrase::ExpectOperationCount);
+    constexpr std::uint32_t MaxOperations = 1'000'000;
+    if (!number(n.text, out.numericArgument) || out.numericArgument > MaxOperations)
+        fail(n, makeText<Phrase::ExpectNumberInRange>(0, MaxOperations));
     return out;
 }
 

@@ -1,5 +1,4 @@
-// Parses commands for messages, links and clocks.
-#include "engine/base/enum_names.h"
+// Parses commands for messages and connections.
 #include "engine/trace/command/parser.h"
 
 namespace qs::command {
@@ -32,12 +31,12 @@ std::uint32_t Parser::after(Phrase what) {
     return out;
 }
 
-/// Parses the message selector that follows `verb`. The hold and release commands reject the sent= filter, because they
-/// also apply to messages that have not been sent yet. The deliver command accepts no filter other than sent=, because
+/// Parses the message selector that follows `verb`. A hold rejects the sent= filter, because it also
+/// applies to messages that have not been sent yet. The deliver command accepts no filter other than sent=, because
 /// it always delivers the first message of a connection.
 MessageSelector Parser::messages(std::string_view verb) {
     const bool byContent = verb != "deliver";
-    const bool byRecord = verb != "hold" && verb != "release";
+    const bool byRecord = verb != "hold";
     Token t = keyword(Phrase::ExpectLinkOrKind);
     std::optional<MessageKind> kind;
     if (!isLink(t.text)) {
@@ -63,15 +62,12 @@ MessageSelector Parser::messages(std::string_view verb) {
     return out;
 }
 
-Command Parser::hold(std::string_view verb) {
+Command Parser::messageAction(std::string_view verb) {
     if (verb == "drop" && consume("client")) return ResetClient{clientName(), 0};
     if (verb == "drop" && consume("response")) {
         if (const Token word = keyword("client"); word.text != "client") fail(word, "client");
         return DropResponse{clientName()};
     }
-    if (verb == "release" && consume("all")) return ReleaseAll{};
-    if (verb == "hold" && consume("timers")) return HoldTimers{nodes()};
-    if (verb == "release" && consume("timers")) return ReleaseTimers{nodes()};
     const Token kind = atEnd() ? Token{"", m_endColumn, false} : m_tokens[m_position];
     const MessageSelector selected = messages(verb);
     // A connection close cannot be dropped, because TCP retransmits a lost FIN.
@@ -79,34 +75,9 @@ Command Parser::hold(std::string_view verb) {
         failAt(kind.column, makeText<Phrase::CannotDropEnd>(quote(kind.text)));
     if (verb == "duplicate" && selected.kind == MessageKind::End)
         failAt(kind.column, makeText<Phrase::CannotDuplicateEnd>(quote(kind.text)));
-    if (verb == "hold") return Hold{selected};
-    if (verb == "release") return Release{selected};
     if (verb == "drop") return Drop{selected};
     if (verb == "duplicate") return Duplicate{selected};
     return Deliver{selected};
-}
-
-Command Parser::delay() {
-    if (consume("client")) {
-        DelayClient out{clientName(), {}};
-        if (!consume("ok")) out.latency = duration();
-        return out;
-    }
-    auto out = link<Delay>(keyword(Phrase::ExpectLink));
-    if (consume("ok")) return out;
-    out.latency = duration();
-    if (atEnd()) return out;
-    const Token t = keyword(Phrase::ExpectDistribution);
-    out.distribution = parseEnum<LatencyDistribution>(t.text).value_or(LatencyDistribution::None);
-    if (out.distribution == LatencyDistribution::None) fail(t, Phrase::ExpectDistribution);
-    if (out.latency.us == 0) out.distribution = LatencyDistribution::None;  // a delay of 0 has no distribution
-    return out;
-}
-
-Command Parser::clog() {
-    auto out = link<Clog>(keyword(Phrase::ExpectLink));
-    out.duration = duration();
-    return out;
 }
 
 Command Parser::reset() {
@@ -134,33 +105,6 @@ Command Parser::expire() {
     const auto session = parseSessionId(id.text);
     if (!session) fail(id, Phrase::ExpectSessionId);
     return ExpireSession{{}, session.value_or(SessionId{})};
-}
-
-Command Parser::slow() {
-    Slow out{nodes(), {}};
-    if (!consume("ok")) out.timePerEvent = duration();
-    return out;
-}
-
-Command Parser::skew() {
-    Skew out{nodes(), {}};
-    const Token t = next(Phrase::ExpectOffset);
-    const bool behind = t.text.starts_with('-');
-    const auto time = parseDuration(std::string_view(t.text).substr(behind ? 1 : 0));
-    if (!time) {
-        fail(t, Phrase::ExpectOffset);
-        return out;
-    }
-    out.offset = VirtualTime{behind ? -time->us : time->us};
-    return out;
-}
-
-Command Parser::drift() {
-    Drift out{nodes(), 1000};
-    const Token t = next(Phrase::ExpectClockRate);
-    if (!number(t.text, out.ratePerMille) || out.ratePerMille < 500 || out.ratePerMille > 2000)
-        fail(t, Phrase::ExpectClockRateInRange);
-    return out;
 }
 
 }  // namespace qs::command

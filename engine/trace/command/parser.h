@@ -39,23 +39,16 @@ private:
     Command recipe();
     void recipeSetting(RunRecipe& out);
     std::optional<Command> clientAction(std::string_view verb);
-    // The functions that parse message, link and clock commands are defined in parse_network.cpp.
-    Command hold(std::string_view verb);
-    Command delay();
-    Command clog();
+    // The functions that parse the faults of the table are defined in parse_fault.cpp.
+    /// Returns nullopt if the command is not one of the table.
+    std::optional<Command> fault(std::string_view verb);
+    void faultTarget(SetFault& out);
+    void faultArgument(SetFault& out);
+    // The functions that parse message and connection commands are defined in parse_network.cpp.
+    Command messageAction(std::string_view verb);
     Command reset();
     Command expire();
     std::string clientName();
-    /// Parses `NAME [at NODES]`. C is CutClient or HealClient.
-    template <class C>
-    Command clientLink() {
-        C out{clientName(), {}};
-        if (consume("at")) out.nodes = nodes();
-        return out;
-    }
-    Command slow();
-    Command skew();
-    Command drift();
     MessageSelector messages(std::string_view verb);
     VirtualTime duration();
     std::optional<Zxid> zxidOption(const Token& token);
@@ -70,14 +63,14 @@ private:
     /// Returns the next token. At the end of the input, records an error stating that `expected` (a phrase or a
     /// keyword) is missing.
     template <class E>
-    Token next(E expected) {
+    Token next(const E& expected) {
         if (m_position < m_tokens.size()) return m_tokens[m_position++];
         if (!m_failed) failAt(m_endColumn, makeText<Phrase::ExpectedFoundEnd>(textOf(expected)));
         return {"", m_endColumn, false};
     }
     /// Returns the next token, which must be a keyword and therefore unquoted.
     template <class E>
-    Token keyword(E expected) {
+    Token keyword(const E& expected) {
         Token out = next(expected);
         if (out.quoted) failAt(out.column, makeText<Phrase::ExpectedFound>(textOf(expected), quote(quote(out.text))));
         return out;
@@ -90,12 +83,12 @@ private:
     bool consume(std::string_view word);
     /// Records an error stating that `expected` was expected instead of `token`.
     template <class E>
-    void fail(const Token& token, E expected) {
+    void fail(const Token& token, const E& expected) {
         if (!m_failed) failAt(token.column, makeText<Phrase::ExpectedFound>(textOf(expected), quote(token.text)));
     }
     void failAt(int column, Text text);
     static Text textOf(Phrase phrase) { return {phrase, {}}; }
-    static Text textOf(const char* word) { return word; }
+    static Text textOf(const Text& text) { return text; }
 
     NodeSelection nodes();
     std::vector<NodeSelector> set(std::string_view list, const Token& token);

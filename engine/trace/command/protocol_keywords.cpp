@@ -117,31 +117,27 @@ public:
     void verb(const Command& command) {
         const std::string_view keyword = std::visit(
             overload{
-                [](const Propose&) { return "propose"; },
-                [](const Reset&) { return "reset"; },
-                [](const ExpireSession&) { return "expire"; },
-                [](const Skew&) { return "skew"; },
-                [](const AddServer&) { return "add-server"; },
-                [](const RemoveServer&) { return "remove-server"; },
-                [](const RunRecipe&) { return "recipe"; },
+                [](const Propose&) { return "propose"; }, [](const Reset&) { return "reset"; },
+                [](const ExpireSession&) { return "expire"; }, [](const AddServer&) { return "add-server"; },
+                [](const RemoveServer&) { return "remove-server"; }, [](const RunRecipe&) { return "recipe"; },
                 [](const DropResponse&) { return "response"; },
                 [](const ClientAction& c) {
                     return c.kind == ClientAction::Kind::Release ? "lock" : c.client.empty() ? "holder" : "client";
                 },
-                [](const StartClient&) { return "client"; },
-                [](const ClientRequest&) { return "client"; },
-                [](const ResetClient&) { return "client"; },
-                [](const NameClient&) { return "name"; },
-                [](const CutClient&) { return "client"; },
-                [](const HealClient&) { return "client"; },
-                [](const DelayClient&) { return "client"; },
-                [](const OpenClientConnection&) { return "conn"; },
-                [](const SendClientBytes&) { return "conn"; },
+                [](const StartClient&) { return "client"; }, [](const ClientRequest&) { return "client"; },
+                [](const ResetClient&) { return "client"; }, [](const NameClient&) { return "name"; },
+                [](const OpenClientConnection&) { return "conn"; }, [](const SendClientBytes&) { return "conn"; },
                 [](const CloseClientConnection&) { return "conn"; },
                 [](const auto&) { return ""; },  // The remaining commands apply to every protocol.
             },
             command);
         check(KeywordKind::CommandVerb, keyword, keyword);
+    }
+    void fault(const SetFault& command) {
+        const FaultType& type = command.fault.type();
+        const std::string_view keyword = type.scope == FaultScope::Client ? "client" : type.syntax.keyword;
+        check(KeywordKind::CommandVerb, keyword, keyword);
+        if (type.parameter.type == FaultParameter::Type::Messages) messages(command.messages());
     }
     void nodes(const NodeSelection& selection) {
         for (const auto* set : {&selection.set, &selection.excluded})
@@ -182,9 +178,10 @@ std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, Keyw
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Command& command) {
     KeywordScanner scanner(protocol);
     scanner.verb(command);
+    if (const auto* fault = std::get_if<SetFault>(&command)) scanner.fault(*fault);
     std::visit(
         [&](const auto& c) {
-            if constexpr (requires { c.messages; }) scanner.messages(c.messages);
+            if constexpr (requires { c.messages.from; }) scanner.messages(c.messages);
             if constexpr (requires { c.timer; }) scanner.timer(c.timer);
             if constexpr (requires { c.nodes.set; }) scanner.nodes(c.nodes);
             if constexpr (requires { c.from.set; }) {

@@ -1,40 +1,26 @@
-// The active faults of a disk, accumulated from its node's DiskChanged records. Faults can be combined, such as slow
-// and full. The object is 8 bytes, so that threads can share it through an atomic.
+// The active faults of one disk. Faults can be combined, such as slow and full. The object is 8 bytes, so that threads
+// can share it through an atomic.
 #pragma once
 
-#include <vector>
-
-#include "engine/trace/record/record.h"
+#include "engine/base/fault.h"
 
 namespace qs::trace {
 
 class DiskFaults {
 public:
-    /// Adds a fault, or clears all faults for DiskState::Ok. If the disk is already slow, DiskState::Slow replaces the
-    /// slowdown factor.
-    constexpr void apply(DiskChanged event) {
-        m_faults = event.state == DiskState::Ok ? 0 : m_faults | bit(event.state);
-        if (event.state == DiskState::Slow) m_factor = event.factor;
-        if (!has(DiskState::Slow)) m_factor = 1;
+    /// Adds a part of FaultKind::Disk, or clears all faults for that group itself. `factor` is the amount of DiskSlow.
+    constexpr void apply(FaultKind kind, std::int64_t factor) {
+        if (kind == FaultKind::Disk) *this = {};
+        if (kind != FaultKind::Disk) m_faults |= bit(kind);
+        if (kind == FaultKind::DiskSlow) m_factor = static_cast<std::uint32_t>(factor);
     }
     constexpr bool hasAnyFault() const { return m_faults != 0; }
-    constexpr bool has(DiskState fault) const { return (m_faults & bit(fault)) != 0; }
+    constexpr bool has(FaultKind kind) const { return (m_faults & bit(kind)) != 0; }
     /// Returns the sync slowdown factor, or 1 if the disk is not slow.
     constexpr std::uint32_t slowdownFactor() const { return m_factor; }
-    /// Returns the events that reproduce these faults on a healthy disk.
-    std::vector<DiskChanged> toEvents() const {
-        using enum DiskState;
-        std::vector<DiskChanged> out;
-        for (const DiskState fault : {Full, Failing, Lying, Slow, Held, NoFiles, Short})
-            if (has(fault)) out.push_back({fault, fault == Slow ? m_factor : 1});
-        return out;
-    }
-    bool operator==(const DiskFaults&) const = default;
 
 private:
-    static constexpr std::uint32_t bit(DiskState fault) {
-        return fault == DiskState::Ok ? 0 : 1U << static_cast<unsigned>(fault);
-    }
+    static constexpr std::uint32_t bit(FaultKind kind) { return 1U << static_cast<unsigned>(kind); }
 
     std::uint32_t m_faults = 0;  ///< One bit per fault.
     std::uint32_t m_factor = 1;

@@ -56,11 +56,6 @@ std::string_view toString(PersistedKind v) {
     return enumName(v, Names);
 }
 
-std::string_view toString(DiskState v) {
-    static constexpr std::string_view Names[] = {"ok", "full", "failing", "lying", "slow", "held", "nofiles", "short"};
-    return enumName(v, Names);
-}
-
 std::string_view toString(SyncMode v) {
     static constexpr std::string_view Names[] = {"DIFF", "TRUNC", "SNAP"};
     return enumName(v, Names);
@@ -74,11 +69,6 @@ std::string_view toString(CommandSource v) {
 std::string_view toString(DropReason v) {
     static constexpr std::string_view Names[] = {"connection broken", "receiver down", "superseded",
                                                  "dropped by a command"};
-    return enumName(v, Names);
-}
-
-std::string_view toString(LinkState v) {
-    static constexpr std::string_view Names[] = {"up", "cut"};
     return enumName(v, Names);
 }
 

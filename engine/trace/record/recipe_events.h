@@ -60,13 +60,5 @@ struct ClientChanged {
     ClientProcessState state;
 };
 QS_FIELDS(ClientChanged, client, state);
-/// A client's network faults changed. Traffic to the nodes in `cutFrom` (NodeSet bits) is blocked, and other traffic is
-/// delayed by `delay` in each direction. `client` names a built-in or external client.
-struct ClientLinkChanged {
-    TextRef client;
-    std::uint64_t cutFrom;
-    VirtualTime delay;
-};
-QS_FIELDS(ClientLinkChanged, client, cutFrom, delay);
 
 }  // namespace qs::trace

@@ -15,6 +15,7 @@
 
 #include "engine/base/ballot.h"
 #include "engine/base/command_enums.h"
+#include "engine/base/fault.h"
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/overload.h"
@@ -53,16 +54,10 @@ enum class Phase : std::uint8_t {
 using qs::MessageKind;
 using qs::TimerKind;
 enum class PersistedKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
-/// A disk fault, or Ok for none.
-/// Full: writes fail with ENOSPC. Failing: syncs fail with EIO. Lying: syncs have no effect.
-/// Slow: syncs take longer by a factor. Held: syncs block until a command releases them.
-/// NoFiles: creating a file fails with EMFILE. Short: write(2) performs partial writes.
-enum class DiskState : std::uint8_t { Ok, Full, Failing, Lying, Slow, Held, NoFiles, Short };
 enum class SyncMode : std::uint8_t { Diff, Trunc, Snap };
 enum class CommandSource : std::uint8_t { User, Scenario, ExternalClient, Campaign };
 enum class DropReason : std::uint8_t { ConnectionBroken, ReceiverDown, Superseded, DroppedByCommand };
 using command::LatencyDistribution;
-enum class LinkState : std::uint8_t { Up, Cut };
 /// Why a replica rejected a message.
 enum class RejectReason : std::uint8_t {
     /// The message's connection is closed, or the receiver no longer has the role that the message was meant for.
@@ -113,17 +108,20 @@ QS_FIELDS(ServerAdded, isObserver);
 /// The node, which is down and not a member, was deleted together with its disk.
 struct ServerRemoved {};
 QS_FIELDS(ServerRemoved);
-struct NodeFrozen {};
-QS_FIELDS(NodeFrozen);
-struct NodeThawed {};
-QS_FIELDS(NodeThawed);
-/// The link `from` -> `to` was cut or healed. A cut link buffers its data until it is healed.
-struct LinkChanged {
-    NodeId from;
-    NodeId to;
-    LinkState state;
+/// A fault started or ended. The fields are those of Fault. The record has a node if the fault applies to one.
+struct FaultChanged {
+    FaultKind kind;
+    bool on = true;
+    NodeId from = {};
+    NodeId to = {};
+    std::int64_t amount = 0;
+    std::int64_t detail = 0;
+    TextRef text = {};
+
+    /// Returns the state that a FaultKind::ClientLink reports.
+    ClientFault clientFault() const { return {NodeSet{static_cast<std::uint64_t>(amount)}, VirtualTime{detail}}; }
 };
-QS_FIELDS(LinkChanged, from, to, state);
+QS_FIELDS(FaultChanged, kind, on, from, to, amount, detail, text);
 
 /// The content of an election notification.
 struct SentVote {
@@ -445,12 +443,6 @@ struct DiskFailed {
     bool unreadable = false;  ///< Startup failed because the disk could not be read.
 };
 QS_FIELDS(DiskFailed, reason, unreadable);
-/// A command added a disk fault, or cleared all faults if `state` is Ok. `factor` is the slowdown for Slow.
-struct DiskChanged {
-    DiskState state;
-    std::uint32_t factor;
-};
-QS_FIELDS(DiskChanged, state, factor);
 /// The disk lost durable data. This is outside the fault model (verification.md 3).
 struct DiskLost {
     TextRef reason;
@@ -461,47 +453,6 @@ struct SnapshotStarted {
     Zxid zxid;
 };
 QS_FIELDS(SnapshotStarted, zxid);
-/// A rule that holds back messages from `from` to `to` was added (if `on` is true) or removed. The rule matches
-/// messages of `kind`, or of every kind except END if `anyKind` is set. A nonzero `zxid` or nonempty `path` narrows the
-/// match.
-struct HoldChanged {
-    NodeId from;
-    NodeId to;
-    bool on;
-    bool anyKind;
-    MessageKind kind;
-    Zxid zxid;
-    TextRef path;
-};
-QS_FIELDS(HoldChanged, from, to, on, anyKind, kind, zxid, path);
-/// Messages from `from` to `to` are now delayed. `by` is the delay, or its mean if the delay is random. A value of 0
-/// clears the delay.
-struct LinkDelayed {
-    NodeId from;
-    NodeId to;
-    VirtualTime by;
-    LatencyDistribution distribution;
-};
-QS_FIELDS(LinkDelayed, from, to, by, distribution);
-/// No message from `from` to `to` arrives before `until`.
-struct LinkClogged {
-    NodeId from;
-    NodeId to;
-    VirtualTime until;
-};
-QS_FIELDS(LinkClogged, from, to, until);
-/// The node now takes `cost` to process each event. 0 means normal speed.
-struct NodeSlowed {
-    VirtualTime cost;
-};
-QS_FIELDS(NodeSlowed, cost);
-/// The node's clocks changed. The wall clock is now `offset` ahead of true time, or behind if `offset` is negative.
-/// `perMille` is the clock rate, where 1000 is normal speed.
-struct ClockChanged {
-    VirtualTime offset;
-    std::uint32_t perMille;
-};
-QS_FIELDS(ClockChanged, offset, perMille);
 /// The replica rejected a message. The cause is that message's MessageReceived record.
 struct PacketRejected {
     NodeId from;
@@ -553,11 +504,6 @@ struct DiskDamaged {
     bool readable;
 };
 QS_FIELDS(DiskDamaged, what, readable);
-/// While `on` is true, the node's expired timers are deferred until a command fires them.
-struct TimersHeld {
-    bool on;
-};
-QS_FIELDS(TimersHeld, on);
 /// The network duplicated message `sent`. `copy` is the seq of the duplicate's MessageSent record.
 struct MessageDuplicated {
     std::uint64_t sent;
@@ -643,12 +589,11 @@ struct EventFamily {
     static constexpr bool Contains = (std::is_same_v<E, Events> || ...);
 };
 
-/// Commands, processes, machines, links, messages and timers.
+/// Commands, processes, faults, messages and timers.
 using DriverEvents =
-    EventFamily<CommandIssued, NodeStarted, NodeKilled, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, LinkChanged,
-                HoldChanged, LinkDelayed, LinkClogged, MessageSent, MessageHeld, MessageReleased, MessageReceived,
-                MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TimersHeld,
-                DiskRead, DiskFailed, DiskLost, DiskChanged, DiskDamaged, Notice>;
+    EventFamily<CommandIssued, NodeStarted, NodeKilled, FaultChanged, MessageSent, MessageHeld, MessageReleased,
+                MessageReceived, MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet,
+                TimerFired, DiskRead, DiskFailed, DiskLost, DiskDamaged, Notice>;
 /// The replicated log, its persistence and the resulting tree. Any protocol that replicates a transaction log emits
 /// these events.
 using LogEvents = EventFamily<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset,
@@ -667,8 +612,6 @@ using SlotEvents = EventFamily<SlotProposed, SlotAccepted, SlotExecuted, Request
 using RecipeEvents =
     EventFamily<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
 using StoreEvents = EventFamily<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
-/// Events for client network faults.
-using ClientFaultEvents = EventFamily<ClientLinkChanged>;
 /// Dynamic reconfiguration. See MembershipTracker.
 using MembershipEvents = EventFamily<ServerAdded, ServerRemoved, ConfigurationChanged>;
 
@@ -677,9 +620,8 @@ EventFamily<A..., B...> operator+(EventFamily<A...>, EventFamily<B...>);
 template <class... E>
 std::variant<E...> variantOf(EventFamily<E...>);
 /// Any event. To add one, also give it a number in engine/trace/stream/event_numbers.def.
-using Event =
-    decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() + RecipeEvents() +
-                       StoreEvents() + ClientFaultEvents() + SlotEvents() + MembershipEvents()));
+using Event = decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
+                                 RecipeEvents() + StoreEvents() + SlotEvents() + MembershipEvents()));
 
 /// Matches any event type in the family F. A visitor overload that takes `const InFamily<F> auto&` serves as the
 /// default for that family. An event that matches no overload is still a compile error.
@@ -703,6 +645,11 @@ template <class E>
 const E* as(const Record& r) {
     return std::get_if<E>(&r.event);
 }
+/// Returns the record's event if it starts or ends a fault of this kind, or null otherwise.
+inline const FaultChanged* asFault(const Record& r, FaultKind kind) {
+    const auto* event = as<FaultChanged>(r);
+    return event && event->kind == kind ? event : nullptr;
+}
 
 std::string_view toString(Channel v);
 std::string_view toString(Role v);  ///< Returns the uppercase name, such as "LOOKING" or "DOWN".
@@ -711,11 +658,9 @@ std::string_view toString(ExitKind v);
 using qs::toString;  // Keeps the overloads for IDs, MessageKind and TimerKind visible in this namespace.
 std::string_view toString(EntryKind v);
 std::string_view toString(PersistedKind v);
-std::string_view toString(DiskState v);  ///< Returns the lowercase name, such as "ok" or "nofiles".
 std::string_view toString(SyncMode v);
 std::string_view toString(CommandSource v);
 std::string_view toString(DropReason v);
-std::string_view toString(LinkState v);
 std::string_view toString(RejectReason v);
 Phrase phraseOf(RejectReason v);  ///< Returns Phrase{} for an invalid value.
 std::string_view toString(AbandonReason v);

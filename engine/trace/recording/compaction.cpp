@@ -13,12 +13,11 @@ namespace {
 using Records = std::vector<const Record*>;
 
 /// Events that set the state of a node, so that only the latest one of each type and node matters.
-using NodeStateEvents =
-    EventFamily<NodeStarted, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, TimersHeld, DiskLost, DiskDamaged,
-                VoteChanged, ReadOnlyChanged, ServingStarted, ServingStopped, BallotStarted, ValueProposed,
-                BallotAbandoned, BallotPromised, ValueAccepted, ValueLearned, VotesRead, ServerAdded, ServerRemoved>;
+using NodeStateEvents = EventFamily<NodeStarted, DiskLost, DiskDamaged, VoteChanged, ReadOnlyChanged, ServingStarted,
+                                    ServingStopped, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised,
+                                    ValueAccepted, ValueLearned, VotesRead, ServerAdded, ServerRemoved>;
 /// Events that set the state of a recipe client, so that only the latest one of each type and client matters.
-using ClientStateEvents = EventFamily<ClientLearned, ClientChanged, ClientLinkChanged>;
+using ClientStateEvents = EventFamily<ClientLearned, ClientChanged>;
 /// Events that a checkpoint does not need, or whose effect is in its log positions.
 using TransientEvents =
     EventFamily<MessageDuplicated, ConnectionOpened, ConnectionClosed, DiskRead, DiskFailed, Notice, SnapshotStarted,
@@ -99,7 +98,7 @@ private:
     template <class E>
     void on(const E& event);
     void onCommand(const CommandIssued& e);
-    void onHold(const HoldChanged& e);
+    void onFault(const FaultChanged& e);
     void onReceived(const MessageReceived& e);
     void onKilled();
     void onCommitted(const Committed& e);
@@ -133,12 +132,8 @@ void Compactor::on([[maybe_unused]] const E& e) {
         retainAs(keyOf());
     } else if constexpr (ClientStateEvents::Contains<E>) {
         retainAs(keyOf(0, 0, textOf(e.client)));
-    } else if constexpr (IsOneOf<E, LinkChanged, LinkDelayed, LinkClogged>) {
-        retainAs(keyOf(e.from.toByte(), e.to.toByte()));
     } else if constexpr (IsOneOf<E, TimerSet, TimerFired>) {
         retainAs(keyOf(static_cast<std::uint64_t>(e.timer)));
-    } else if constexpr (IsOneOf<E, DiskChanged>) {
-        retainAs(keyOf(static_cast<std::uint64_t>(e.state)));
     } else if constexpr (IsOneOf<E, ValueSubmitted, ValueChosen>) {
         retainAs(keyOf(e.value.index));
     } else if constexpr (IsOneOf<E, RecipeChanged>) {
@@ -161,8 +156,8 @@ void Compactor::on([[maybe_unused]] const E& e) {
         onKilled();
     } else if constexpr (IsOneOf<E, CommandIssued>) {
         onCommand(e);
-    } else if constexpr (IsOneOf<E, HoldChanged>) {
-        onHold(e);
+    } else if constexpr (IsOneOf<E, FaultChanged>) {
+        onFault(e);
     } else if constexpr (IsOneOf<E, MessageSent>) {
         m_messages[m_record->seq].sent = m_record;
     } else if constexpr (IsOneOf<E, MessageHeld, MessageReleased>) {
@@ -213,10 +208,13 @@ void Compactor::onKilled() {
     });
 }
 
-void Compactor::onHold(const HoldChanged& e) {
-    const std::uint64_t link = std::uint64_t{e.from.toByte()} << 24U | std::uint64_t{e.to.toByte()} << 16U;
-    const std::uint64_t kind = static_cast<std::uint64_t>(e.kind) << 1U | (e.anyKind ? 1U : 0U);
-    const Key key = keyOf(link | kind, static_cast<std::uint64_t>(e.zxid.value), textOf(e.path));
+/// Keeps the latest start or end of each fault, but only the active holds, because their filters are unbounded.
+void Compactor::onFault(const FaultChanged& e) {
+    const std::uint64_t target =
+        std::uint64_t{e.from.toByte()} << 16U | std::uint64_t{e.to.toByte()} << 8U | static_cast<std::uint64_t>(e.kind);
+    if (e.kind != FaultKind::Hold) return void(retainAs(keyOf(target, 0, textOf(e.text))));
+    const Key key = keyOf(static_cast<std::uint64_t>(e.detail) << 24U | target, static_cast<std::uint64_t>(e.amount),
+                          textOf(e.text));
     if (!e.on) {
         m_latest.erase(key);
         return;

@@ -34,8 +34,8 @@ void addToSummary(const Record& record, SegmentSummary& summary) {
         if (++count <= SegmentSummary::MaxTimes) times.push_back(record.at);
     };
     if (as<EpochEstablished>(record)) add(summary.electionCount, summary.electionTimes);
-    const auto* link = as<LinkChanged>(record);
-    if (as<NodeKilled>(record) || as<NodeFrozen>(record) || (link && link->state == LinkState::Cut))
+    const auto* fault = as<FaultChanged>(record);
+    if (as<NodeKilled>(record) || (fault && fault->on && typeOf(fault->kind).impact == FaultImpact::Silences))
         add(summary.faultCount, summary.faultTimes);
 }
 

@@ -81,6 +81,15 @@ class FieldReader {
 public:
     FieldReader(Decoder& in, const FieldLimits& limits) : m_in(in), m_limits(limits) {}
 
+    /// Accepts None in every field.
+    void allowMissingNodes() { m_allowsMissingNodes = true; }
+    template <class T>
+    T read() {
+        T out{};
+        (*this)({}, out);
+        return out;
+    }
+
     void operator()(std::string_view, bool& v) { v = m_in.boolean(); }
     void operator()(std::string_view, TextRef& v) { v.index = index(m_limits.textCount, "text"); }
     void operator()(std::string_view, TxnRef& v) { v.index = index(m_limits.txnCount, "transaction"); }
@@ -92,7 +101,7 @@ public:
     /// None.
     void operator()(std::string_view name, NodeId& v) {
         v = NodeId::fromByte(m_in.integer<std::uint8_t>());
-        if (!v && (name == "voteFor" || name == "leader" || name == "reporter")) return;
+        if (!v && (m_allowsMissingNodes || name == "voteFor" || name == "leader" || name == "reporter")) return;
         if (!isMember(v)) m_in.fail("node is not a member of the ensemble");
     }
     template <class T>
@@ -118,13 +127,87 @@ private:
 
     Decoder& m_in;
     const FieldLimits& m_limits;
+    bool m_allowsMissingNodes = false;
 };
+
+/// Reads one of the events that earlier versions wrote instead of FaultChanged, one per type of fault. Returns nullopt
+/// for any other event number. `record` must have its node and time.
+std::optional<FaultChanged> readRetiredFault(std::uint8_t number, FieldReader& in, const Record& record) {
+    using enum FaultKind;
+    const auto onLink = [&in](FaultKind kind) {
+        return FaultChanged{kind, true, in.read<NodeId>(), in.read<NodeId>()};
+    };
+    FaultChanged out{Frozen, true, record.node};
+    switch (number) {
+        case 3:  // NodeFrozen
+        case 4:  // NodeThawed
+            out.on = number == 3;
+            return out;
+        case 5:  // NodeSlowed
+            out = {Slow, true, record.node, {}, in.read<VirtualTime>().us};
+            out.on = out.amount != 0;
+            return out;
+        case 6:  // ClockChanged
+            out = {Clock, true, record.node, {}, in.read<VirtualTime>().us, in.read<std::uint32_t>()};
+            out.on = out.amount != 0 || out.detail != typeOf(Drift).parameter.neutral;
+            return out;
+        case 7:  // LinkChanged
+            out = onLink(Cut);
+            out.on = in.read<bool>();
+            return out;
+        case 8: {  // HoldChanged
+            out = onLink(Hold);
+            out.on = in.read<bool>();
+            const bool isAnyKind = in.read<bool>();
+            const auto kind = in.read<MessageKind>();
+            const auto zxid = in.read<Zxid>();
+            Fault filter;
+            filter.setMessageFilter(isAnyKind ? std::nullopt : std::optional(kind),
+                                    zxid == Zxid{} ? std::nullopt : std::optional(zxid));
+            return FaultChanged{Hold, out.on, out.from, out.to, filter.amount, filter.detail, in.read<TextRef>()};
+        }
+        case 9:  // LinkDelayed
+            out = onLink(Delay);
+            out.amount = in.read<VirtualTime>().us;
+            out.detail = static_cast<std::int64_t>(in.read<LatencyDistribution>());
+            out.on = out.amount != 0;
+            return out;
+        case 10:  // LinkClogged
+            out = onLink(Clog);
+            out.amount = in.read<VirtualTime>().us;
+            out.on = out.amount > record.at.us;
+            return out;
+        case 21:  // TimersHeld
+            return FaultChanged{Timers, in.read<bool>(), record.node};
+        case 25: {  // DiskChanged, whose states had the order of these rows
+            const int state =
+                std::min<int>(in.read<std::uint8_t>(), static_cast<int>(DiskShort) - static_cast<int>(Disk));
+            const auto kind = static_cast<FaultKind>(static_cast<int>(Disk) + state);
+            const auto factor = in.read<std::uint32_t>();
+            return FaultChanged{kind, kind != Disk, record.node, {}, kind == DiskSlow ? factor : 0};
+        }
+        case 79: {  // ClientLinkChanged
+            const auto client = in.read<TextRef>();
+            out = {ClientLink, true, {}, {}, in.read<std::int64_t>(), in.read<VirtualTime>().us, client};
+            out.on = out.clientFault().isActive();
+            return out;
+        }
+        default:
+            return std::nullopt;
+    }
+}
+
+/// Returns false for a FaultChanged event with an invalid target or argument.
+bool isValidFault(const Record& r) {
+    const auto* e = as<FaultChanged>(r);
+    return !e || (Fault{e->kind, e->on, e->from, e->to, e->amount, e->detail}.isValid() &&
+                  r.node == (e->to ? NodeId() : e->from));
+}
 
 /// Whether the record may have no node. This is true for commands, link and client faults, recipe events, the initial
 /// configuration and ResponseReceived.
 bool mayOmitNode(const Record& r) {
-    return as<CommandIssued>(r) || as<LinkChanged>(r) || as<HoldChanged>(r) || as<LinkDelayed>(r) ||
-           as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) || as<ConfigurationChanged>(r) ||
+    return as<CommandIssued>(r) || as<FaultChanged>(r) || as<ResponseReceived>(r) || as<ConfigurationChanged>(r) ||
            std::visit([]<class E>(const E&) { return RecipeEvents::Contains<E>; }, r.event);
 }
 
@@ -159,7 +242,6 @@ bool lacksTxn(const Event& event) {
                           [](const VersionStored& e) { return !e.txn; },
                           [](const TombstonePurged& e) { return !e.txn; },
                           [](const InFamily<StoreEvents> auto&) { return false; },
-                          [](const ClientLinkChanged&) { return false; },
                           [](const InFamily<MembershipEvents> auto&) { return false; },
                       },
                       event);
@@ -363,15 +445,23 @@ void Decoder::event(Record& record, FieldLimits& limits) {
     FieldReader reader(*this, limits);
     const std::size_t nodeAt = m_at;
     record.node = NodeId::fromByte(integer<std::uint8_t>());
-    const bool isKnownType = emplaceByNumber(integer<std::uint8_t>(), record.event);
+    const auto number = integer<std::uint8_t>();
+    const bool isKnownType = emplaceByNumber(number, record.event);
     if (isKnownType && as<ServerAdded>(record) && record.node.canBeTraced() && limits.protocol == Protocol::Zab)
         limits.members.insert(record.node);
     if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble", nodeAt);
-    if (!isKnownType) fail("unknown event type");
     if (!ok()) return;
-    auto* message = std::get_if<MessageSent>(&record.event);
-    if (message && limits.protocol == Protocol::MultiPaxos) message->content = SentSlot{};
-    visitFields(record.event, reader);
+    if (isKnownType) {
+        auto* message = std::get_if<MessageSent>(&record.event);
+        if (message && limits.protocol == Protocol::MultiPaxos) message->content = SentSlot{};
+        if (as<FaultChanged>(record)) reader.allowMissingNodes();
+        visitFields(record.event, reader);
+    } else if (const auto fault = readRetiredFault(number, reader, record)) {
+        record.event = *fault;
+    } else {
+        return fail("unknown event type");
+    }
+    if (ok() && !isValidFault(record)) fail("invalid fault", nodeAt + 1);
     if (!record.node && !mayOmitNode(record)) fail("this event type requires a node", nodeAt);
     if (!isValidMembershipEvent(record.event, limits.protocol)) fail("invalid membership change", nodeAt + 1);
     if (lacksTxn(record.event)) fail("this event type requires a transaction", nodeAt + 1);

@@ -1,5 +1,6 @@
 #include "engine/trace/text/describe.h"
 
+#include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
@@ -89,48 +90,54 @@ public:
         return e.isObserver ? tr("was created to join as an observer") : tr("was created to join as a voter");
     }
     Description operator()(const ServerRemoved&) const { return tr("was removed"); }
-    Description operator()(const NodeFrozen&) const { return tr("was frozen"); }
-    Description operator()(const NodeThawed&) const { return tr("was thawed"); }
-    Description operator()(const NodeSlowed& e) const {
-        return e.cost.us == 0 ? tr("is back to normal speed") : tr("now takes %1 per event", formatDuration(e.cost));
-    }
-    Description operator()(const ClockChanged& e) const {
-        Description out = tr("wall clock is correct");
-        if (e.offset.us < 0) out = tr("wall clock is %1 behind", formatDuration(VirtualTime{-e.offset.us}));
-        if (e.offset.us > 0) out = tr("wall clock is %1 ahead", formatDuration(e.offset));
-        return e.perMille == 1000 ? out : tr("%1, clock rate is %2/1000", out, e.perMille);
-    }
     Description operator()(const TimerSet& e) const { return tr("timer %1 set", e.timer); }
     Description operator()(const TimerFired& e) const { return tr("timer %1 fired", e.timer); }
-    Description operator()(const TimersHeld& e) const {
-        return e.on ? tr("timers held until fired manually") : tr("timers released");
-    }
     Description operator()(const Notice& e) const { return phrase(e.text); }
+
+    Description operator()(const FaultChanged& e) const {
+        const Fault fault = toFault(e, m_tables);
+        if (fault.kind == FaultKind::Clock) return clock(fault);
+        if (fault.kind == FaultKind::ClientLink) return clientLink(fault);
+        const bool isCryptic = fault.kind == FaultKind::DiskNoFiles || fault.kind == FaultKind::DiskShort;
+        if (isCryptic && !m_presentation.explainsDiskFaultKeywords())
+            return concat("disk fault: ", fault.type().syntax.word);
+        Description out = concat(name(fault.from), name(fault.to), faultArgument(fault));
+        out.pattern = fault.on ? fault.type().texts.record : fault.type().texts.clearedRecord;
+        return out;
+    }
+    static Description faultArgument(const Fault& fault) {
+        using enum FaultParameter::Type;
+        const FaultParameter::Type type = fault.type().parameter.type;
+        if (type == Messages) {
+            Description out = fault.messageKind() ? concat(*fault.messageKind()) : tr("messages");
+            if (fault.zxid()) out = concat(out, " ", *fault.zxid());
+            //: %1 is a message type, and %2 is a znode path.
+            return fault.text.empty() ? out : tr("%1 for %2", out, fault.text);
+        }
+        if (type == Period) return concat(fault.asTime());
+        if (type == Latency && fault.distribution() != LatencyDistribution::None)
+            return tr("%1 on average (%2)", formatDuration(fault.asTime()), fault.distribution());
+        return type == Latency || type == Duration || type == Offset ? concat(formatDuration(fault.asTime()))
+                                                                     : concat(fault.amount);
+    }
+    static Description clock(const Fault& fault) {
+        Description out = tr("wall clock is correct");
+        if (fault.amount < 0) out = tr("wall clock is %1 behind", formatDuration(VirtualTime{-fault.amount}));
+        if (fault.amount > 0) out = tr("wall clock is %1 ahead", formatDuration(fault.asTime()));
+        return fault.detail == 1000 ? out : tr("%1, clock rate is %2/1000", out, fault.detail);
+    }
+    Description clientLink(const Fault& fault) const {
+        const std::string clientName = m_presentation.currentClientName(fault.text);
+        const auto [unreachableNodes, delay] = fault.clientFault();
+        const std::string nodes = names(unreachableNodes.bits(), ", ");
+        if (nodes.empty() && delay.us == 0) return tr("client %1 is no longer cut off or delayed", clientName);
+        if (nodes.empty()) return tr("client %1 is delayed by %2", clientName, formatDuration(delay));
+        if (delay.us == 0) return tr("client %1 is cut off from %2", clientName, nodes);
+        return tr("client %1 is cut off from %2 and delayed by %3", clientName, nodes, formatDuration(delay));
+    }
 
     // --- Links and messages ----------------------------------------------------------------------------------------
 
-    Description operator()(const LinkChanged& e) const {
-        if (e.state == LinkState::Cut) return tr("link %1->%2 cut", name(e.from), name(e.to));
-        return tr("link %1->%2 healed", name(e.from), name(e.to));
-    }
-    Description operator()(const HoldChanged& e) const {
-        Description what = e.anyKind ? tr("messages") : concat(e.kind);
-        if (e.zxid != Zxid{}) what = concat(what, " ", e.zxid);
-        //: %1 is a message type, and %2 is a znode path.
-        if (!text(e.path).empty()) what = tr("%1 for %2", what, text(e.path));
-        if (e.on) return tr("holding %1 on link %2->%3", what, name(e.from), name(e.to));
-        return tr("no longer holding %1 on link %2->%3", what, name(e.from), name(e.to));
-    }
-    Description operator()(const LinkDelayed& e) const {
-        if (e.by.us == 0) return tr("link %1->%2 no longer delayed", name(e.from), name(e.to));
-        const std::string delay = formatDuration(e.by);
-        if (e.distribution == LatencyDistribution::None)
-            return tr("link %1->%2 delayed by %3", name(e.from), name(e.to), delay);
-        return tr("link %1->%2 delayed by %3 on average (%4)", name(e.from), name(e.to), delay, e.distribution);
-    }
-    Description operator()(const LinkClogged& e) const {
-        return tr("link %1->%2 stalled until %3", name(e.from), name(e.to), e.until);
-    }
     Description operator()(const ConnectionOpened& e) const { return tr("connected to %1", e.peer); }
     Description operator()(const ConnectionClosed& e) const { return tr("connection to %1 closed", e.peer); }
 
@@ -235,28 +242,6 @@ public:
     }
     Description operator()(const DiskFailed& e) const { return phrase(e.reason); }
     Description operator()(const DiskLost& e) const { return phrase(e.reason); }
-    Description operator()(const DiskChanged& e) const {
-        const bool explain = m_presentation.explainsDiskFaultKeywords();
-        switch (e.state) {
-            case DiskState::Ok:
-                return tr("disk faults cleared");
-            case DiskState::Full:
-                return tr("disk is full");
-            case DiskState::Failing:
-                return tr("disk syncs are failing");
-            case DiskState::Lying:
-                return tr("disk is ignoring fsync");
-            case DiskState::Slow:
-                return tr("disk is %1 times slower", e.factor);
-            case DiskState::Held:
-                return tr("disk syncs are held");
-            case DiskState::NoFiles:
-                return explain ? tr("is out of file descriptors") : concat("disk fault: nofiles");
-            case DiskState::Short:
-                return explain ? tr("disk is performing partial writes") : concat("disk fault: short");
-        }
-        return {};
-    }
     Description operator()(const DiskDamaged& e) const {
         if (e.readable) return tr("disk fault: %1", phrase(e.what));
         return tr("disk fault: %1; the node cannot restart", phrase(e.what));
@@ -465,14 +450,6 @@ public:
     }
     Description operator()(const WatchRestored& e) const {
         return tr("%1 restored its watch on %2 (last seen zxid %3)", session(e.session), text(e.path), e.zxid);
-    }
-    Description operator()(const ClientLinkChanged& e) const {
-        const std::string clientName = m_presentation.currentClientName(text(e.client));
-        const std::string nodes = names(e.cutFrom, ", ");
-        if (nodes.empty() && e.delay.us == 0) return tr("client %1 is no longer cut off or delayed", clientName);
-        if (nodes.empty()) return tr("client %1 is delayed by %2", clientName, formatDuration(e.delay));
-        if (e.delay.us == 0) return tr("client %1 is cut off from %2", clientName, nodes);
-        return tr("client %1 is cut off from %2 and delayed by %3", clientName, nodes, formatDuration(e.delay));
     }
 
     // --- Recipes ---------------------------------------------------------------------------------------------------

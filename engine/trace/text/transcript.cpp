@@ -11,12 +11,11 @@ std::string transcriptLine(const Record& record, const Tables& tables) {
 
 bool isShownByDefault(const Record& record) {
     using Always =
-        EventFamily<NodeStarted, NodeKilled, NodeFrozen, NodeThawed, LinkChanged, RoleChanged, VoteChanged,
-                    EpochProposed, EpochEstablished, SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall,
-                    ClientReturn, UnsupportedOpcode, WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired,
-                    Notice, DiskFailed, DiskLost, DiskChanged, SnapshotStarted, HoldChanged, LinkDelayed, LinkClogged,
-                    NodeSlowed, ClockChanged, ReadOnlyChanged, DiskDamaged, TimersHeld, MessageDuplicated,
-                    RequestAbandoned, ClientLockChanged, ClientLearned, ClientChanged, ClientLinkChanged, SlotProposed>;
+        EventFamily<NodeStarted, NodeKilled, FaultChanged, RoleChanged, VoteChanged, EpochProposed, EpochEstablished,
+                    SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode,
+                    WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired, Notice, DiskFailed, DiskLost,
+                    SnapshotStarted, ReadOnlyChanged, DiskDamaged, MessageDuplicated, RequestAbandoned,
+                    ClientLockChanged, ClientLearned, ClientChanged, SlotProposed>;
     using Never = EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped,
                               ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked,
                               Applied, TreeReset, ServingStarted, ServingStopped, ClientConnected, ResponseReceived,

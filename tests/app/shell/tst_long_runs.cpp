@@ -42,12 +42,9 @@ QStringList describeState(const Run& run, bool endsInstant) {
     add("time", state.now().us, state.seq());
     for (const auto& [id, node] : state.nodes()) {
         add("node", id, node.isAlive, node.isFrozen, node.isServing, node.zab.role, node.zab.phase, node.zab.epoch,
-            node.zab.isReadOnly, node.zab.vote.zxid, node.processingDelay.us, node.clockOffset.us,
-            node.clockRatePerMille, node.hasManualTimers);
+            node.zab.isReadOnly, node.zab.vote.zxid);
         add("log", id, node.lastLoggedZxid, tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid,
             tables.zxid(node.lastCommittedTxn), node.tree.digest(), node.tree.sessions().size());
-        for (const trace::DiskChanged& fault : node.diskFaults.toEvents())
-            add("disk", id, fault.state, fault.factor);
         for (const auto& [kind, timer] : node.timers)
             add("timer", id, kind, timer.dueAt.us);
         node.versions.forEach([&, id = id](std::string_view path, const std::vector<StoredVersion>& versions) {
@@ -69,14 +66,9 @@ QStringList describeState(const Run& run, bool endsInstant) {
             if (endsInstant && watch.watchTablesAt(state.now()))
                 add("watch", id.value, watch.setSeq, tables.text(watch.path));
     }
-    for (const auto& [from, to] : state.cutLinks())
-        add("cut", from, to);
-    for (const auto& [link, delay] : state.linkDelays())
-        add("delay", link.first, link.second, delay.by.us);
-    for (const ActiveHold& hold : state.messageHolds())
-        add("hold", hold.from, hold.to, hold.isForPresentation, tables.text(hold.path));
-    for (const auto& [name, fault] : state.clientFaults())
-        add("client fault", name, fault.cutFrom, fault.delay.us);
+    for (const trace::ActiveFault& fault : state.faults().all())
+        add("fault", fault.kind, fault.from, fault.to, fault.amount, fault.detail, fault.text,
+            isForPresentation(fault));
     for (const auto& [name, client] : state.recipes().clients())
         add("recipe", name, client.session, client.token, client.lastToken, client.hasSessionExpired);
     return out;

@@ -136,7 +136,7 @@ private slots:
     void exemptsFrozenNodeFromTimeLimit() {
         TraceBuilder s;
         s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.add(1, trace::NodeFrozen{});
+        s.h.add(1, trace::FaultChanged{FaultKind::Frozen, true, NodeId{1}});
         s.h.at(seconds(6));
         s.tick();
         QCOMPARE(s.electionViolations(), std::size_t{0});
@@ -145,7 +145,7 @@ private slots:
     void exemptsNodeWithHeldTimersFromTimeLimit() {
         TraceBuilder s;
         s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.add(1, trace::TimersHeld{true});
+        s.h.add(1, trace::FaultChanged{FaultKind::Timers, true, NodeId{1}});
         s.h.at(seconds(6));
         s.tick();
         s.h.add(1, trace::NodeKilled{});
@@ -153,7 +153,7 @@ private slots:
         s.h.at(seconds(12));
         s.tick();
         QCOMPARE(s.electionViolations(), std::size_t{0});
-        s.h.add(1, trace::TimersHeld{false});
+        s.h.add(1, trace::FaultChanged{FaultKind::Timers, false, NodeId{1}});
         s.role(1, Role::Following, Phase::Discovery, 3);
         s.h.at(seconds(18));
         s.tick();
@@ -177,12 +177,12 @@ private slots:
         TraceBuilder s;
         s.startAll();
         for (const int n : {1, 2})
-            s.h.add(n, trace::TimersHeld{true});
+            s.h.add(n, trace::FaultChanged{FaultKind::Timers, true, NodeId::fromByte(std::uint8_t(n))});
         s.h.at(Bound + seconds(1));
         s.tick();
         QVERIFY(s.checkLiveness().violations.empty());
         for (const int n : {1, 2})
-            s.h.add(n, trace::TimersHeld{false});
+            s.h.add(n, trace::FaultChanged{FaultKind::Timers, false, NodeId::fromByte(std::uint8_t(n))});
         s.h.at(Bound + Bound + seconds(2));
         s.tick();
         QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
@@ -237,7 +237,7 @@ private slots:
         TraceBuilder s;
         s.startAll();
         for (const int n : {2, 3})
-            s.h.add(0, trace::LinkChanged{node(n), node(1), trace::LinkState::Cut});
+            s.h.add(0, trace::FaultChanged{FaultKind::Cut, true, node(n), node(1)});
         s.h.at(Bound + seconds(1));
         s.tick();
         const auto result = s.checkLiveness();
@@ -248,8 +248,8 @@ private slots:
         TraceBuilder s;
         s.startAll();
         for (const int n : {2, 3}) {
-            s.h.add(0, trace::LinkChanged{node(n), node(1), trace::LinkState::Cut});
-            s.h.add(0, trace::LinkChanged{node(1), node(n), trace::LinkState::Cut});
+            s.h.add(0, trace::FaultChanged{FaultKind::Cut, true, node(n), node(1)});
+            s.h.add(0, trace::FaultChanged{FaultKind::Cut, true, node(1), node(n)});
         }
         s.h.at(Bound + seconds(1));
         s.tick();

@@ -9,7 +9,6 @@ namespace qs::app {
 
 namespace {
 
-using Fault = Band<FaultKind>;
 using Outage = Band<ServiceState>;
 
 QByteArray number(double value) {
@@ -20,34 +19,11 @@ QByteArray secondsCell(VirtualTime t) {
     return number(inSeconds(t));
 }
 
-QByteArray faultName(FaultKind kind) {
-    switch (kind) {
-        case FaultKind::Dead:
-            return "dead";
-        case FaultKind::Frozen:
-            return "frozen";
-        case FaultKind::Cut:
-            return "cut";
-        case FaultKind::Hold:
-            return "hold";
-        case FaultKind::Delay:
-            return "delay";
-        case FaultKind::Clog:
-            return "clog";
-        case FaultKind::Slow:
-            return "slow";
-        case FaultKind::Disk:
-            return "disk";
-        case FaultKind::Clock:
-            break;
-    }
-    return "clock";
-}
-
 QByteArray faultsCell(const ActivityHistory& activity, const ActivityBucket& bucket) {
     QByteArrayList out;
-    for (const Fault& fault : activity.faults().bandsBetween(bucket.begin, bucket.end())) {
-        QByteArray text = faultName(fault.key.kind) + ' ' + QByteArray::number(fault.key.from.value);
+    for (const auto& fault : activity.faults().bandsBetween(bucket.begin, bucket.end())) {
+        QByteArray text = QByteArray::fromStdString(std::string(toString(fault.key.kind))) + ' ' +
+                          QByteArray::number(fault.key.from.value);
         if (fault.key.to) text += "->" + QByteArray::number(fault.key.to.value);
         if (!out.contains(text)) out << text;
     }

@@ -53,11 +53,9 @@ QPen penOf(FaultKind kind, const Theme& theme) {
         case FaultKind::Delay:
         case FaultKind::Slow:
             return QPen(theme.statusError, 3, Qt::DotLine);
-        case FaultKind::Clog:
-        case FaultKind::Clock:
-            break;
+        default:
+            return QPen(theme.statusError, 3, Qt::DashDotLine);
     }
-    return QPen(theme.statusError, 3, Qt::DashDotLine);
 }
 
 QColor colorOf(ServiceState service, const Theme& theme) {

@@ -1,5 +1,7 @@
 #include <QLocale>
 
+#include "app/model/store/text.h"
+#include "app/model/text/fault_text.h"
 #include "app/views/history/charts/chart_content.h"
 
 namespace qs::app {
@@ -125,27 +127,7 @@ QString ChartText::serviceLabel(ServiceState serviceLabel) {
 }
 
 QString ChartText::faultBandLabel(const FaultBand& band) {
-    switch (band.kind) {
-        case FaultKind::Dead:
-            return tr("node %1 down").arg(band.from.value);
-        case FaultKind::Frozen:
-            return tr("node %1 frozen").arg(band.from.value);
-        case FaultKind::Cut:
-            return tr("link %1→%2 cut").arg(band.from.value).arg(band.to.value);
-        case FaultKind::Hold:
-            return tr("link %1→%2 held").arg(band.from.value).arg(band.to.value);
-        case FaultKind::Delay:
-            return tr("link %1→%2 delayed").arg(band.from.value).arg(band.to.value);
-        case FaultKind::Clog:
-            return tr("link %1→%2 stalled").arg(band.from.value).arg(band.to.value);
-        case FaultKind::Slow:
-            return tr("node %1 slow").arg(band.from.value);
-        case FaultKind::Disk:
-            return tr("node %1 disk fault").arg(band.from.value);
-        case FaultKind::Clock:
-            break;
-    }
-    return tr("node %1 clock skew").arg(band.from.value);
+    return faultTableText(typeOf(band.kind).texts.band, toQString(band.from), toQString(band.to));
 }
 
 QString ChartText::nodeName(NodeId node) {

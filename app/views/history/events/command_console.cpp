@@ -262,8 +262,8 @@ void CommandConsole::complete() {
         for (const PlacedClient& client : clientsAt(m_index.liveState(), *m_requests))
             if (command::isValidClientName(client.name)) vocabulary.clients.append(QString::fromStdString(client.name));
     }
-    for (const auto& [name, fault] : m_index.liveState().clientFaults())
-        vocabulary.clients.append(QString::fromStdString(name));
+    for (const Fault& fault : m_index.liveState().faults().all())
+        if (fault.type().scope == FaultScope::Client) vocabulary.clients.append(QString::fromStdString(fault.text));
     vocabulary.clients.removeDuplicates();
     const NodeId shown = m_index.leader() ? m_index.leader() : m_index.nodes().begin()->first;
     addPaths(m_index.node(shown).tree, "/", vocabulary.paths);

@@ -17,10 +17,13 @@ QStringList nodeSetKeywords() {
 }
 
 QStringList verbs() {
-    return {u"kill"_s, u"restart"_s, u"freeze"_s,  u"thaw"_s,   u"cut"_s,   u"heal"_s,       u"client"_s,
-            u"hold"_s, u"release"_s, u"deliver"_s, u"drop"_s,   u"fire"_s,  u"delay"_s,      u"clog"_s,
-            u"disk"_s, u"slow"_s,    u"skew"_s,    u"drift"_s,  u"reset"_s, u"poweroff"_s,   u"duplicate"_s,
-            u"name"_s, u"recipe"_s,  u"propose"_s, u"expire"_s, u"stop"_s,  u"add-server"_s, u"remove-server"_s};
+    QStringList out{u"kill"_s,   u"restart"_s,  u"client"_s,     u"deliver"_s,      u"drop"_s,   u"fire"_s,
+                    u"reset"_s,  u"poweroff"_s, u"duplicate"_s,  u"name"_s,         u"recipe"_s, u"propose"_s,
+                    u"expire"_s, u"stop"_s,     u"add-server"_s, u"remove-server"_s};
+    for (const std::string& usage : command::faultUsages())
+        out << toQString(usage).section(u' ', 0, 0);
+    out.removeDuplicates();
+    return out;
 }
 
 QStringList messageKinds() {
@@ -49,39 +52,74 @@ public:
 
     QStringList candidates() const {
         if (m_previousWords.isEmpty()) return supported(command::KeywordKind::CommandVerb, verbs());
+        QStringList out = faultArguments() + otherArguments();
+        out.removeDuplicates();
+        return out;
+    }
+
+private:
+    /// Returns the candidates for the commands of the fault table.
+    QStringList faultArguments() const {
+        const auto usages = command::faultUsages();
+        const std::string twoWords = m_previousWords.mid(0, 2).join(u' ').toStdString() + ' ';
+        const bool isTwoWords = m_previousWords.size() > 1 && std::ranges::any_of(usages, [&](const std::string& each) {
+                                    return each.starts_with(twoWords);
+                                });
+        const QString typed = m_previousWords.mid(0, isTwoWords ? 2 : 1).join(u' ');
+        const QStringList arguments = m_previousWords.mid(isTwoWords ? 2 : 1);
+        QStringList out;
+        for (const FaultType& type : allFaultTypes()) {
+            for (const QString& keyword : {toQString(type.syntax.keyword), toQString(type.syntax.clearKeyword)}) {
+                if (keyword == typed) out += faultArguments(type, arguments);
+                if (arguments.isEmpty() && keyword.startsWith(typed + u' ')) out << keyword.section(u' ', 1);
+            }
+        }
+        out.removeAll(QString());
+        return out;
+    }
+    /// `typed` has the words after the keyword.
+    QStringList faultArguments(const FaultType& type, const QStringList& typed) const {
+        using enum FaultParameter::Type;
+        if (type.parameter.type == Messages) return messages(m_previousWords.first());
+        if (typed.isEmpty())
+            return type.scope == FaultScope::Client ? m_vocabulary.clients
+                   : type.scope == FaultScope::Link ? links()
+                                                    : nodes();
+        if (type.parameter.type == Nodes) return typed.size() == 1 ? QStringList{u"at"_s} : nodes();
+        const QString word = toQString(type.syntax.word);
+        if (!word.isEmpty() && typed.size() == 1) return {word};
+        if (word.isEmpty() ? typed.size() == 1 : typed.size() == 2 && typed.last() == word)
+            return {toQString(type.parameter.example), toQString(type.syntax.clearArgument)};
+        return type.parameter.type == Latency && typed.size() == 2 ? QStringList{u"exp"_s, u"pareto"_s} : QStringList();
+    }
+
+    QStringList otherArguments() const {
         const QString& verb = m_previousWords.first();
         if (verb == u"recipe") return recipe();
-        if (isOneOf(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s}) && m_previousWords.size() > 1 &&
-            m_previousWords.at(1) == u"client")
+        if (isOneOf(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}) &&
+            m_previousWords.value(1) == u"client")
             return m_vocabulary.clients;
-        if (isOneOf(verb, {u"kill"_s, u"freeze"_s})) return nodesThen({}) + nodesOnly({u"holder"_s, u"client"_s});
-        if (verb == u"thaw") return nodesThen({}) + nodesOnly({u"client"_s});
+        if (verb == u"kill") return nodesThen({}) + nodesOnly({u"holder"_s, u"client"_s});
+        if (verb == u"freeze") return nodesOnly({u"holder"_s, u"client"_s});
+        if (verb == u"thaw") return nodesOnly({u"client"_s});
         if (verb == u"add-server") return nodesOnly({u"observer"_s});
         if (isOneOf(verb, {u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}))
             return nodesThen({});
-        if (verb == u"slow") return nodesThen({u"ok"_s, u"5ms"_s});
-        if (verb == u"skew") return nodesThen({u"3s"_s, u"-3s"_s, u"0ms"_s});
-        if (verb == u"drift") return nodesThen({u"1000"_s, u"1100"_s, u"900"_s});
-        if (verb == u"disk") {
-            return nodesThen({u"full"_s, u"failing"_s, u"slow"_s, u"hold"_s, u"sync"_s, u"ok"_s, u"short"_s,
-                              u"nofiles"_s, u"crash"_s, u"poweroff"_s, u"rot"_s, u"garbage"_s, u"misdirected"_s,
-                              u"lying"_s, u"tail"_s, u"vanish"_s, u"wipe"_s, u"swap"_s});
+        if (verb == u"disk" && m_previousWords.size() == 2) {
+            return {u"sync"_s,        u"crash"_s, u"poweroff"_s, u"rot"_s,  u"garbage"_s,
+                    u"misdirected"_s, u"tail"_s,  u"vanish"_s,   u"wipe"_s, u"swap"_s};
         }
         if (verb == u"fire")
             return m_previousWords.size() == 1 ? supported(command::KeywordKind::Timer, timerKinds()) : nodes();
-        if (isOneOf(verb, {u"cut"_s, u"heal"_s, u"delay"_s, u"drop"_s}) && m_previousWords.value(1) == u"client")
-            return clientArguments(verb);
-        if (verb == u"heal") return QStringList{u"all"_s, u"client"_s} + links();
-        if (isOneOf(verb, {u"cut"_s, u"delay"_s, u"clog"_s})) return linkThen(verb);
+        if (verb == u"heal") return nodesOnly({u"all"_s});
         if (verb == u"reset")
             return m_previousWords.size() == 1 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
         if (verb == u"expire")
             return m_previousWords.size() == 1 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
-        if (isOneOf(verb, {u"hold"_s, u"release"_s, u"deliver"_s, u"drop"_s, u"duplicate"_s})) return messages(verb);
+        if (isOneOf(verb, {u"deliver"_s, u"drop"_s, u"duplicate"_s})) return messages(verb);
         return verb == u"client" ? client() : QStringList();
     }
 
-private:
     /// Filters `words` to those that the ensemble's protocol supports.
     QStringList supported(command::KeywordKind kind, QStringList words) const {
         words.removeIf([&](const QString& word) {
@@ -123,29 +161,13 @@ private:
         }
         return out;
     }
-    QStringList linkThen(const QString& verb) const {
-        if (m_previousWords.size() == 1)
-            return links() + QStringList(verb == u"clog" ? QStringList() : QStringList{u"client"_s});
-        if (verb == u"cut") return {};
-        if (m_previousWords.size() == 2)
-            return verb == u"delay" ? QStringList{u"200ms"_s, u"ok"_s} : QStringList{u"2s"_s};
-        return verb == u"delay" ? QStringList{u"exp"_s, u"pareto"_s} : QStringList();
-    }
-    QStringList clientArguments(const QString& verb) const {
-        if (m_previousWords.size() == 2) return m_vocabulary.clients;
-        if (verb == u"delay") return m_previousWords.size() == 3 ? QStringList{u"500ms"_s, u"ok"_s} : QStringList();
-        if (verb == u"drop") return {};
-        return m_previousWords.size() == 3 ? QStringList{u"at"_s} : nodes();
-    }
     QStringList messages(const QString& verb) const {
         if (m_previousWords.size() == 1) {
             QStringList out = supported(command::KeywordKind::Message, messageKinds());
             if (verb == u"release") out = QStringList{u"all"_s, u"lock"_s, u"client"_s} + out;
             if (verb == u"drop") out.append(u"client"_s);
-            if (verb == u"hold" || verb == u"release") out.append(u"timers"_s);
             return out + links();
         }
-        if (m_previousWords.at(1) == u"timers") return nodes();
         if (m_previousWords.at(1) == u"client") return m_vocabulary.clients;
         if (!m_previousWords.last().contains(u"->"_s)) return links();
         QStringList out = verb == u"deliver" ? QStringList() : paths(u"path="_s) + QStringList{u"zxid="_s};

@@ -12,9 +12,9 @@ namespace {
 constexpr VirtualTime BurstGap = VirtualTime::ofMs(50);
 
 /// The events that always get a note, and that change neither a role nor the phase.
-using NotedEvents = trace::EventFamily<trace::NodeFrozen, trace::NodeThawed, trace::Committed, trace::SessionExpired,
-                                       trace::RequestAbandoned, trace::ValueProposed, trace::ValueChosen,
-                                       trace::ValueLearned, trace::VersionStored>;
+using NotedEvents =
+    trace::EventFamily<trace::Committed, trace::SessionExpired, trace::RequestAbandoned, trace::ValueProposed,
+                       trace::ValueChosen, trace::ValueLearned, trace::VersionStored>;
 using ClientArrowEvents = trace::EventFamily<trace::ClientCall, trace::ClientReturn, trace::WatchFired>;
 
 template <class Family>
@@ -98,7 +98,7 @@ void SequenceIndex::apply(const trace::Record& r) {
         const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
                              persisted->what == trace::PersistedKind::CurrentEpoch;
         if (!isEpoch) addRow(r.seq, Note, lastPhase());
-    } else if (trace::as<trace::LinkChanged>(r)) {
+    } else if (trace::asFault(r, FaultKind::Cut)) {
         // One command changes many links.
         const bool isSameCommand =
             !m_rows.empty() && m_rows.back().kind == Network && m_records.at(m_rows.back().seq).cause == r.cause;
@@ -108,7 +108,7 @@ void SequenceIndex::apply(const trace::Record& r) {
                m_traits.hasSlots    ? lastPhase()
                : m_traits.hasLeader ? SequencePhase::Broadcast
                                     : SequencePhase::None);
-    } else if (isInEventFamily<NotedEvents>(r) || isNotableSlotEvent(r)) {
+    } else if (isInEventFamily<NotedEvents>(r) || trace::asFault(r, FaultKind::Frozen) || isNotableSlotEvent(r)) {
         addRow(r.seq, Note, lastPhase());
     }
 }

@@ -323,9 +323,9 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
         event.clientFault = fault;
         event.client = client;
     };
-    if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
-        const std::string& client = tables.text(link->client);
-        const auto fault = link->cutFrom != 0 ? Cut : link->delay.us != 0 ? Delayed : Recovered;
+    if (const auto* link = trace::asFault(r, FaultKind::ClientLink)) {
+        const std::string& client = tables.text(link->text);
+        const auto fault = !link->on ? Recovered : link->clientFault().unreachableNodes.empty() ? Delayed : Cut;
         const bool wasFaulty = m_intervals.clientFault(client, r.seq - 1).isActive();
         if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {

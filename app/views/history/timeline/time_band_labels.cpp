@@ -4,6 +4,7 @@
 
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
+#include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::app {
@@ -35,32 +36,17 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
                                                       : tr("nodes %1").arg(nodeListText(event.nodes));
     const QString nodes = isPaxos ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
-    switch (event.fault) {
-        case FaultKind::Cut: {
-            if (event.sideSizes.size() < 2)
-                return !begins ? tr("healed") : event.nodes.size() > 2 ? tr("links cut") : tr("link cut");
-            QStringList sizes;
-            for (const int size : event.sideSizes)
-                sizes << QString::number(size);
-            return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
-        }
-        case FaultKind::Dead:
-            return (!begins ? tr("%1 restarted") : event.isShutdown ? tr("%1 stopped") : tr("%1 crashed")).arg(nodes);
-        case FaultKind::Frozen:
-            return (begins ? tr("%1 frozen") : tr("%1 thawed")).arg(nodes);
-        case FaultKind::Slow:
-            return begins ? tr("%1 slow").arg(nodes) : tr("cleared");
-        case FaultKind::Disk:
-            return begins ? tr("disk fault: %1").arg(nodes) : tr("cleared");
-        case FaultKind::Clock:
-            return begins ? tr("clock skew: %1").arg(nodes) : tr("cleared");
-        case FaultKind::Hold:
-            return begins ? tr("messages held") : tr("released");
-        case FaultKind::Delay:
-        case FaultKind::Clog:
-            return begins ? tr("slow link") : tr("cleared");
+    if (event.fault == FaultKind::Cut && event.sideSizes.size() >= 2) {
+        QStringList sizes;
+        for (const int size : event.sideSizes)
+            sizes << QString::number(size);
+        return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
     }
-    return {};
+    if (begins && event.fault == FaultKind::Cut && event.nodes.size() > 2) return tr("links cut");
+    if (begins && event.fault == FaultKind::Dead && event.isShutdown) return tr("%1 stopped").arg(nodes);
+    const FaultTexts& texts = typeOf(event.fault).texts;
+    if (!begins && *texts.clearedMarker == 0) return tr("cleared");
+    return faultTableText(begins ? texts.marker : texts.clearedMarker, nodes);
 }
 
 /// Returns the label for a client fault. The brief label is only the client's name, because the icon identifies the

@@ -7,6 +7,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/value_mark.h"
+#include "app/views/common/fault_icon.h"
 
 namespace qs::app {
 
@@ -47,24 +48,7 @@ Icon iconOf(const TimeBandEvent& event) {
     if (isRecovery(event)) return Icon::Heal;
     if (event.kind == TimeBandEvent::Kind::Client) return iconOf(event.clientFault);
     if (event.kind == TimeBandEvent::Kind::SessionExpired) return Icon::Clock;
-    switch (event.fault) {
-        case FaultKind::Cut:
-            return Icon::Partition;
-        case FaultKind::Dead:
-            return Icon::Fault;
-        case FaultKind::Frozen:
-            return Icon::Freeze;
-        case FaultKind::Disk:
-            return Icon::Disk;
-        case FaultKind::Clock:
-            return Icon::Clock;
-        case FaultKind::Hold:
-        case FaultKind::Delay:
-        case FaultKind::Clog:
-        case FaultKind::Slow:
-            break;
-    }
-    return Icon::Slow;
+    return app::iconOf(typeOf(event.fault).category);
 }
 
 }  // namespace

@@ -144,7 +144,6 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
                           [](const trace::InFamily<trace::RecipeEvents> auto&) { return TxnRef{}; },
                           // Versions in the key-value store are not transaction log entries.
                           [](const trace::InFamily<trace::StoreEvents> auto&) { return TxnRef{}; },
-                          [](const trace::ClientLinkChanged&) { return TxnRef{}; },
                           [](const trace::MessageSent& e) { return e.txn(); },
                           [](const trace::InFamily<trace::DriverEvents> auto&) { return TxnRef{}; },
                           [](const trace::InFamily<trace::MembershipEvents> auto&) { return TxnRef{}; },

@@ -3,6 +3,7 @@
 #include <QTest>
 
 #include "app/backend/local/external_client_names.h"
+#include "tests/support/fault_events.h"
 
 namespace tst_external_client_names {
 
@@ -13,7 +14,7 @@ namespace {
 
 struct Fixture {
     std::set<qint64> exited;  ///< IDs of processes that have exited
-    std::map<std::string, command::ClientFault> faults;
+    std::map<std::string, ClientFault> faults;
     ExternalClientNames names{ProgramNames([this](qint64 process) { return !exited.contains(process); })};
     const ProgramNames::NameStatusLookup useOf = [this](const std::string& name) {
         return command::ClientNameStatus{false, names.contains(name), faults[name]};
@@ -48,7 +49,7 @@ struct Fixture {
         batch.texts.push_back(name);
         tables.append(batch.texts, batch.txns);
         const trace::TextRef client{static_cast<std::uint32_t>(tables.textCount() - 1)};
-        add(batch, trace::ClientLinkChanged{client, faults[name].unreachableNodes.bits(), {}});
+        add(batch, test::clientLinkEvent(client, faults[name].unreachableNodes.bits(), {}));
         names.update(batch, tables);
     }
     static void add(trace::Batch& batch, const trace::Event& event) {

@@ -205,11 +205,11 @@ private slots:
             f.b.add(ms(0), n, trace::NodeStarted{1});
             f.b.add(ms(500), n, trace::ServingStarted{Epoch{1}, {}, {}});
         }
-        f.b.add(ms(1000), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Cut});
-        f.b.add(ms(1000), 0, trace::LinkClogged{NodeId{2}, NodeId{3}, ms(1500)});
-        f.b.add(ms(1200), 3, trace::NodeFrozen{});
+        f.b.add(ms(1000), 0, trace::FaultChanged{FaultKind::Cut, true, NodeId{1}, NodeId{2}});
+        f.b.add(ms(1000), 0, trace::FaultChanged{FaultKind::Clog, true, NodeId{2}, NodeId{3}, ms(1500).us});
+        f.b.add(ms(1200), 3, trace::FaultChanged{FaultKind::Frozen, true, NodeId{3}});
         f.b.add(ms(1400), 3, trace::NodeKilled{1});
-        f.b.add(ms(2000), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Up});
+        f.b.add(ms(2000), 0, trace::FaultChanged{FaultKind::Cut, false, NodeId{1}, NodeId{2}});
         f.b.add(ms(2100), 3, trace::NodeStarted{2});
         f.upTo(ms(3000));
         const ActivityHistory& d = f.activity();

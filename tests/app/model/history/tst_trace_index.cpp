@@ -47,8 +47,8 @@ std::vector<trace::Batch> longRun(int transactions) {
         if (i % 5 != 0) b.add(at, 1, trace::Committed{txn, zxid, 6});
         b.add(at, 1 + i % 3, trace::Applied{txn, zxid});
         if (i % 11 == 0) b.add(at, 3, trace::TreeReset{{txn.index / 2}, {}});
-        const auto state = i % 2 == 0 ? trace::LinkState::Cut : trace::LinkState::Up;
-        if (i % 13 < 2) b.add(at, 0, trace::LinkChanged{NodeId{1}, NodeId{3}, state});
+        const bool isCut = i % 2 == 0;
+        if (i % 13 < 2) b.add(at, 0, trace::FaultChanged{FaultKind::Cut, isCut, NodeId{1}, NodeId{3}});
         if (i % 3 == 0) b.add(at, 1, trace::MessageHeld{inFlight.back()});
         if (inFlight.size() > 4) {
             b.add(at, 2, trace::MessageReceived{inFlight.front(), NodeId{1}, trace::MessageKind::Proposal, {}});
@@ -87,7 +87,7 @@ private slots:
         index.append(b.take());
         QCOMPARE(index.inFlightMessages().size(), std::size_t{1});
         QCOMPARE(index.inFlightMessages().at(sent).progressAt(VirtualTime::ofMs(15)), 0.5);
-        b.add(VirtualTime::ofMs(16), 1, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Cut});
+        b.add(VirtualTime::ofMs(16), 1, trace::FaultChanged{FaultKind::Cut, true, NodeId{1}, NodeId{2}});
         b.add(VirtualTime::ofMs(16), 1, trace::MessageHeld{sent});
         index.append(b.take());
         QVERIFY(index.isLinkCut(NodeId{1}, NodeId{2}));
@@ -204,10 +204,11 @@ private slots:
     void findsRecordsByCauseAndTime() {
         RecordStore records;
         trace::Batch batch;
-        batch.records = {{1, {}, 0, NodeId{1}, trace::NodeFrozen{}},
-                         {2, VirtualTime::ofMs(3), 1, NodeId{1}, trace::NodeThawed{}},
-                         {3, VirtualTime::ofMs(3), 2, NodeId{1}, trace::NodeThawed{}},
-                         {4, VirtualTime::ofMs(5), 1, NodeId{1}, trace::NodeThawed{}}};
+        batch.records = {
+            {1, {}, 0, NodeId{1}, trace::FaultChanged{FaultKind::Frozen, true, NodeId{1}}},
+            {2, VirtualTime::ofMs(3), 1, NodeId{1}, trace::FaultChanged{FaultKind::Frozen, false, NodeId{1}}},
+            {3, VirtualTime::ofMs(3), 2, NodeId{1}, trace::FaultChanged{FaultKind::Frozen, false, NodeId{1}}},
+            {4, VirtualTime::ofMs(5), 1, NodeId{1}, trace::FaultChanged{FaultKind::Frozen, false, NodeId{1}}}};
         records.append(batch);
         QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(3)), std::uint64_t{3});
         QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(4)), std::uint64_t{3});
@@ -348,22 +349,23 @@ private slots:
         RecordStore records;
         EventLogModel model(records);
         test::Batches b;
-        const auto change = [&](bool hasCause, trace::LinkState state) {
+        const auto change = [&](bool hasCause, bool isCut) {
             const std::uint64_t command = b.add({}, 1, trace::TimerFired{trace::TimerKind::LeaderTick});
             for (const auto& [from, to] : {std::pair(1, 3), std::pair(3, 1), std::pair(2, 3), std::pair(3, 2)})
-                b.add({}, 0, trace::LinkChanged{NodeId{std::uint8_t(from)}, NodeId{std::uint8_t(to)}, state},
+                b.add({}, 0,
+                      trace::FaultChanged{FaultKind::Cut, isCut, NodeId{std::uint8_t(from)}, NodeId{std::uint8_t(to)}},
                       hasCause ? command : 0);
             records.append(b.take());
             model.readNewRecords();
             test::finishSlicedWork();
         };
-        change(true, trace::LinkState::Cut);
+        change(true, true);
         QCOMPARE(model.rowCount(), 1);
         QCOMPARE(model.index(0, EventLogModel::Description).data().toString(),
                  QStringLiteral("link 1->3 cut (and 3 more)"));
-        change(true, trace::LinkState::Up);
+        change(true, false);
         QCOMPARE(model.rowCount(), 2);
-        change(false, trace::LinkState::Cut);
+        change(false, true);
         QCOMPARE(model.rowCount(), 6);
         model.setShowAllRecords(true);
         test::finishSlicedWork();
@@ -380,7 +382,7 @@ private slots:
         test::Batches b;
         constexpr int Many = 200'000;
         for (int i = 0; i < Many; ++i)
-            b.add({}, 1, trace::NodeFrozen{});
+            b.add({}, 1, trace::FaultChanged{FaultKind::Frozen, true, NodeId{1}});
         records.append(b.take());
         model.readUpTo(Many / 2);
         QCOMPARE(model.rowCount(), Many / 2);

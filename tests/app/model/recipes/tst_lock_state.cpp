@@ -5,6 +5,7 @@
 #include "app/model/recipes/lock_state.h"
 #include "app/model/recipes/recipe_paths.h"
 #include "engine/base/phrases.h"
+#include "tests/support/fault_events.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_lock_state {
@@ -326,7 +327,7 @@ private slots:
         for (const bool isCut : {true, false}) {
             Fixture b;
             const SessionId session = b.joinAsProgram("a", 0);
-            if (isCut) b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
+            if (isCut) b.ensemble.record({}, test::clientLinkEvent(b.ensemble.text("a"), 0b1110, {}));
             b.closeConnection(session);
             b.ensemble.pass(6000);
             b.expire(session);
@@ -365,7 +366,7 @@ private slots:
         b.joinAsProgram("a", 0);
         QVERIFY(b.lockState().queue.at(0).lifetime.isExternal);
         b.ensemble.pass(10'000);
-        b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
+        b.ensemble.record({}, test::clientLinkEvent(b.ensemble.text("a"), 0b1110, {}));
         b.ensemble.pass(2000);
         QCOMPARE(lifetimeText(b.lockState().queue.at(0).lifetime), u"isolated, ~4 s left"_s);
     }

@@ -82,11 +82,11 @@ struct Fixture {
     CaptionKind kind() { return captions().back().kind; }
 };
 
-trace::LinkChanged cut(int from, int to) {
-    return {n(from), n(to), trace::LinkState::Cut};
+trace::FaultChanged cut(int from, int to) {
+    return {FaultKind::Cut, true, n(from), n(to)};
 }
-trace::LinkChanged heal(int from, int to) {
-    return {n(from), n(to), trace::LinkState::Up};
+trace::FaultChanged heal(int from, int to) {
+    return {FaultKind::Cut, false, n(from), n(to)};
 }
 
 }  // namespace
@@ -493,11 +493,7 @@ private slots:
     void formatsLinksLikeCommands() {
         Fixture f;
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}}) {
-            trace::HoldChanged hold{};
-            hold.from = n(from);
-            hold.to = n(to);
-            hold.on = hold.anyKind = true;
-            f.add(0, hold);
+            f.add(0, trace::FaultChanged{FaultKind::Hold, true, n(from), n(to)});
         }
         QCOMPARE(f.last().summary, u"Messages on 1↔2, 3→1 are held until released."_s);
     }
@@ -530,10 +526,10 @@ private slots:
 
     void frozenLeaderStallsWrites() {
         Fixture f;
-        f.add(3, trace::NodeFrozen{});
+        f.add(3, trace::FaultChanged{FaultKind::Frozen, true, NodeId{3}});
         QCOMPARE(f.last().title, u"Node 3 is frozen"_s);
         QVERIFY(f.last().explanation.contains(u"Writes stall until it is replaced"_s));
-        f.add(3, trace::NodeThawed{});
+        f.add(3, trace::FaultChanged{FaultKind::Frozen, false, NodeId{3}});
         QVERIFY(f.last().summary.contains(u"stale reads"_s));
     }
 
@@ -552,16 +548,16 @@ private slots:
     void eachDiskFaultHasDistinctTitle() {
         Fixture f;
         QSet<QString> titles;
-        for (int state = 1; state <= int(trace::DiskState::Short); ++state) {
+        for (int state = int(FaultKind::DiskFull); state <= int(FaultKind::DiskShort); ++state) {
             f.at = f.at + ms(1000);
-            f.add(1, trace::DiskChanged{trace::DiskState(state), 1});
+            f.add(1, trace::FaultChanged{FaultKind(state), true, NodeId{1}});
             titles.insert(f.last().title);
         }
-        QCOMPARE(titles.size(), int(trace::DiskState::Short));
-        f.add(1, trace::DiskChanged{trace::DiskState::Lying, 1});
+        QCOMPARE(titles.size(), 7);
+        f.add(1, trace::FaultChanged{FaultKind::DiskLying, true, NodeId{1}});
         QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
         f.at = f.at + ms(1000);
-        f.add(1, trace::DiskChanged{trace::DiskState::Ok, 1});
+        f.add(1, trace::FaultChanged{FaultKind::Disk, false, NodeId{1}});
         QCOMPARE(f.kind(), CaptionKind::FaultCleared);
     }
 
@@ -595,7 +591,7 @@ private slots:
         std::uint64_t cause = 0;
         if (fault == 0) cause = f.add(0, cut(1, 3));
         if (fault == 1) cause = f.add(1, trace::NodeKilled{});
-        if (fault == 2) cause = f.add(1, trace::NodeFrozen{});
+        if (fault == 2) cause = f.add(1, trace::FaultChanged{FaultKind::Frozen, true, NodeId{1}});
         f.at = f.at + ms(5000);
         f.add(3, trace::SessionExpired{session});
         QCOMPARE(f.last().title, u"Client 0x77 timed out"_s);
@@ -647,18 +643,19 @@ private slots:
             QCOMPARE(f.kind(), kind);
             QVERIFY(!f.last().summary.isEmpty());
         };
-        check(0, trace::HoldChanged{n(1), n(2), true, true, {}, {}, {}}, CaptionKind::HoldStarted);
-        check(0, trace::HoldChanged{n(1), n(2), false, true, {}, {}, {}}, CaptionKind::HoldEnded);
-        check(0, trace::LinkClogged{n(1), n(2), ms(99'000)}, CaptionKind::TimingFault);
-        check(0, trace::LinkDelayed{n(1), n(2), {}, {}}, CaptionKind::FaultCleared);
-        check(1, trace::NodeSlowed{ms(5)}, CaptionKind::TimingFault);
-        check(1, trace::NodeSlowed{{}}, CaptionKind::FaultCleared);
-        check(1, trace::ClockChanged{ms(5), 1000}, CaptionKind::TimingFault);
+        check(0, trace::FaultChanged{FaultKind::Hold, true, n(1), n(2)}, CaptionKind::HoldStarted);
+        check(0, trace::FaultChanged{FaultKind::Hold, false, n(1), n(2)}, CaptionKind::HoldEnded);
+        check(0, trace::FaultChanged{FaultKind::Clog, true, n(1), n(2), ms(99'000).us}, CaptionKind::FaultInjected);
+        check(0, trace::FaultChanged{FaultKind::Delay, false, n(1), n(2), 0}, CaptionKind::FaultCleared);
+        check(1, trace::FaultChanged{FaultKind::Slow, true, NodeId{1}, {}, ms(5).us}, CaptionKind::FaultInjected);
+        check(1, trace::FaultChanged{FaultKind::Slow, false, NodeId{1}, {}, 0}, CaptionKind::FaultCleared);
+        check(1, trace::FaultChanged{FaultKind::Clock, true, NodeId{1}, {}, ms(5).us, 1000},
+              CaptionKind::FaultInjected);
         QVERIFY(f.last().explanation.contains(u"do not depend on clocks"_s));
-        check(1, trace::ClockChanged{{}, 1000}, CaptionKind::FaultCleared);
-        check(1, trace::TimersHeld{true}, CaptionKind::TimingFault);
+        check(1, trace::FaultChanged{FaultKind::Clock, false, NodeId{1}, {}, 0, 1000}, CaptionKind::FaultCleared);
+        check(1, trace::FaultChanged{FaultKind::Timers, true, NodeId{1}}, CaptionKind::FaultInjected);
         QVERIFY(f.last().title.contains(u"timers are paused"_s));
-        check(1, trace::TimersHeld{false}, CaptionKind::FaultCleared);
+        check(1, trace::FaultChanged{FaultKind::Timers, false, NodeId{1}}, CaptionKind::FaultCleared);
         check(1, trace::ReadOnlyChanged{true, Z1}, CaptionKind::ReadOnly);
         QVERIFY(f.last().explanation.contains(u"uncommitted data"_s));
     }

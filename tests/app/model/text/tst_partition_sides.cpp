@@ -39,7 +39,8 @@ void addNode(test::Batches& b, int n, const QString& state) {
         case 'l':
         case 'z':
             become(trace::Role::Leading, n, letter != 'l');
-            if (letter == 'z') b.add({}, n, trace::NodeFrozen{});
+            if (letter == 'z')
+                b.add({}, n, trace::FaultChanged{FaultKind::Frozen, true, NodeId::fromByte(std::uint8_t(n))});
             break;
         case 'F':
             become(trace::Role::Following, state.mid(1).toInt(), true);
@@ -72,7 +73,7 @@ void addSides(test::Batches& b, const QString& text) {
         for (const auto& to : sides)
             for (const int a : from)
                 for (const int z : to)
-                    if (&from != &to) b.add({}, 0, trace::LinkChanged{id(a), id(z), trace::LinkState::Cut});
+                    if (&from != &to) b.add({}, 0, trace::FaultChanged{FaultKind::Cut, true, id(a), id(z)});
 }
 
 }  // namespace
@@ -141,7 +142,7 @@ private slots:
         TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;
         for (const auto& [from, to] : cuts)
-            b.add(VirtualTime::ofMs(7), 0, trace::LinkChanged{id(from), id(to), trace::LinkState::Cut});
+            b.add(VirtualTime::ofMs(7), 0, trace::FaultChanged{FaultKind::Cut, true, id(from), id(to)});
         index.append(b.take());
         QVERIFY(partitionSides(index.shownState(), index.membership()).empty());
         QCOMPARE(index.shownState().lastCutTime().us, VirtualTime::ofMs(7).us);
@@ -152,8 +153,8 @@ private slots:
         test::Batches b;
         addSides(b, u"1x 2? 3? 4? 5?"_s);
         for (const auto& [from, to] : {std::pair(2, 4), std::pair(2, 5), std::pair(3, 4), std::pair(3, 5)}) {
-            b.add({}, 0, trace::LinkChanged{id(from), id(to), trace::LinkState::Cut});
-            b.add({}, 0, trace::LinkChanged{id(to), id(from), trace::LinkState::Cut});
+            b.add({}, 0, trace::FaultChanged{FaultKind::Cut, true, id(from), id(to)});
+            b.add({}, 0, trace::FaultChanged{FaultKind::Cut, true, id(to), id(from)});
         }
         index.append(b.take());
         QStringList titles;
@@ -196,8 +197,8 @@ private slots:
             }
             const int one = word.right(2).left(1).toInt();
             const int other = word.right(1).toInt();
-            b.add({}, 0, trace::LinkChanged{id(one), id(other), trace::LinkState::Cut});
-            if (!word.startsWith(u'>')) b.add({}, 0, trace::LinkChanged{id(other), id(one), trace::LinkState::Cut});
+            b.add({}, 0, trace::FaultChanged{FaultKind::Cut, true, id(one), id(other)});
+            if (!word.startsWith(u'>')) b.add({}, 0, trace::FaultChanged{FaultKind::Cut, true, id(other), id(one)});
         }
         index.append(b.take());
         const ConnectivitySummary reach =

@@ -12,6 +12,7 @@
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/text/describe.h"
 #include "engine/trace/text/transcript.h"
+#include "tests/support/fault_events.h"
 
 namespace tst_record_text {
 
@@ -117,30 +118,27 @@ private:
         add(trace::ConfigurationChanged{0b0110, 0b1000, Zxid{5}});
         add(trace::ConfigurationChanged{0b0110, 0, Zxid{5}, 0b1110, 0, Zxid{6}});
         add(trace::NodeKilled{1, trace::ExitKind::PowerFailure});
-        add(trace::NodeFrozen{});
-        add(trace::NodeThawed{});
-        add(trace::NodeSlowed{});
-        add(trace::NodeSlowed{VirtualTime::ofMs(3)});
+        add(trace::FaultChanged{FaultKind::Frozen, true, One});
+        add(trace::FaultChanged{FaultKind::Frozen, false, One});
+        add(trace::FaultChanged{FaultKind::Slow, false, One, {}, 0});
+        add(trace::FaultChanged{FaultKind::Slow, true, One, {}, VirtualTime::ofMs(3).us});
         for (const int ahead : {-1500, 0, 1500})
             for (const std::uint32_t rate : {1000U, 900U}) {
-                trace::ClockChanged clock{};
-                clock.offset = VirtualTime::ofMs(ahead);
-                clock.perMille = rate;
-                add(clock);
+                add(trace::FaultChanged{FaultKind::Clock, true, One, {}, ahead * 1000, rate});
             }
     }
     void links() {
-        for (const auto state : upTo(trace::LinkState::Cut))
-            add(trace::LinkChanged{One, Two, state});
         for (const bool on : {false, true})
-            for (const bool any : {false, true})
-                for (const Zxid zxid : {Zxid{}, At})
+            add(trace::FaultChanged{FaultKind::Cut, on, One, Two});
+        for (const bool on : {false, true})
+            for (const auto kind : {std::optional<MessageKind>(), std::optional(MessageKind::Ack)})
+                for (const auto zxid : {std::optional<Zxid>(), std::optional(At)})
                     for (const char* path : {"", "/a %2"})
-                        add(trace::HoldChanged{One, Two, on, any, MessageKind::Ack, zxid, text(path)});
-        add(trace::LinkDelayed{One, Two, {}, trace::LatencyDistribution::None});
+                        add(test::holdEvent(One, Two, on, kind, zxid, text(path)));
+        add(trace::FaultChanged{FaultKind::Delay, false, One, Two, 0});
         for (const auto spread : upTo(trace::LatencyDistribution::Pareto))
-            add(trace::LinkDelayed{One, Two, VirtualTime::ofMs(20), spread});
-        add(trace::LinkClogged{One, Two, VirtualTime::ofMs(1234)});
+            add(trace::FaultChanged{FaultKind::Delay, true, One, Two, VirtualTime::ofMs(20).us, std::int64_t(spread)});
+        add(trace::FaultChanged{FaultKind::Clog, true, One, Two, VirtualTime::ofMs(1234).us});
     }
     void messages() {
         trace::MessageSent m{};
@@ -173,7 +171,7 @@ private:
             add(trace::TimerFired{timer});
         }
         for (const bool on : {false, true})
-            add(trace::TimersHeld{on});
+            add(trace::FaultChanged{FaultKind::Timers, on, One});
     }
     void ballots() {
         const Ballot first = Ballot::of(1, One);
@@ -254,8 +252,9 @@ private:
                         add(trace::DiskRead{snapshot, last, 1, torn, unfinished});
         add(trace::DiskFailed{text(makeText<Phrase::DiskUnreadable>()), true});
         add(trace::DiskLost{text(makeText<Phrase::DiskLostSynced>())});
-        for (const auto state : upTo(trace::DiskState::Short))
-            add(trace::DiskChanged{state, 10});
+        for (const FaultType& type : allFaultTypes())
+            if (type.group() == FaultKind::Disk)
+                add(trace::FaultChanged{type.kind, type.partOf.has_value(), One, {}, 10});
         for (const bool readable : {false, true})
             add(trace::DiskDamaged{text(makeText<Phrase::DiskGarbage>("log.1", 512)), readable});
     }
@@ -334,7 +333,7 @@ private:
             add(trace::ClientChanged{ada, state});
         for (const std::uint64_t cutFrom : {0U, 0b1110U})
             for (const VirtualTime delay : {VirtualTime{}, VirtualTime::ofMs(20)})
-                add(trace::ClientLinkChanged{ada, cutFrom, delay});
+                add(test::clientLinkEvent(ada, cutFrom, delay));
     }
 };
 
@@ -392,9 +391,11 @@ private slots:
 
     void lineIncludesTimeAndNode() {
         const trace::Tables tables;
-        const trace::Record ofNode{1, VirtualTime::ofMs(12345), 0, NodeId{3}, trace::NodeFrozen{}};
+        const trace::Record ofNode{1, VirtualTime::ofMs(12345), 0, NodeId{3},
+                                   trace::FaultChanged{FaultKind::Frozen, true, NodeId{3}}};
         QCOMPARE(RecordText::describeLine(ofNode, tables), u"12.345 s  node 3  was frozen"_s);
-        const trace::Record ofNone{1, VirtualTime::ofMs(12345), 0, {}, trace::LinkChanged{One, Two, {}}};
+        const trace::Record ofNone{
+            1, VirtualTime::ofMs(12345), 0, {}, trace::FaultChanged{FaultKind::Cut, false, One, Two}};
         QCOMPARE(RecordText::describeLine(ofNone, tables),
                  QString::fromStdString(trace::transcriptLine(ofNone, tables)));
     }

@@ -10,6 +10,7 @@
 
 #include "app/views/clients/clients_panel.h"
 #include "app/views/clients/session_model.h"
+#include "tests/support/fault_events.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_clients_panel {
@@ -108,8 +109,8 @@ private slots:
         QCOMPARE(list->topLevelItemCount(), 1);
         QCOMPARE(list->topLevelItem(0)->text(0), u"billing"_s);
         const auto stateAfter = [&](std::uint64_t cutFrom, std::int64_t delayMs) {
-            b.ensemble.record(
-                {}, trace::ClientLinkChanged{b.ensemble.text("billing"), cutFrom, VirtualTime::ofMs(delayMs)});
+            b.ensemble.record({},
+                              test::clientLinkEvent(b.ensemble.text("billing"), cutFrom, VirtualTime::ofMs(delayMs)));
             b.ensemble.settle();
             b.panel->showSession(session);
             return b.sessions->currentIndex().siblingAtColumn(SessionModel::StateColumn).data().toString();

@@ -34,7 +34,7 @@ struct Fixture : SimulatorFixture {
     QString disabledReason(const command::Command& command) const override {
         return local ? QString::fromStdString(localUnsupportedReason(command, {}).english) : QString();
     }
-    void selectTool(FaultTool tool) {
+    void selectTool(FaultCategory tool) {
         QTest::mouseClick(palette.findChildren<QToolButton*>(u"faultTool"_s).at(static_cast<int>(tool)),
                           Qt::LeftButton);
     }
@@ -78,14 +78,14 @@ private slots:
     void disablesFaultsUnsupportedByBackend() {
         Fixture b;
         b.local = true;
-        b.selectTool(FaultTool::Clock);
+        b.selectTool(FaultCategory::Clock);
         QVERIFY(!b.apply->isEnabled());
         QVERIFY2(b.apply->toolTip().startsWith(u"a local cluster does not support this command"_s),
                  qPrintable(b.apply->toolTip()));
-        b.write(u"faultAhead"_s, u"2s"_s);
-        QTest::keyClick(b.palette.findChild<QLineEdit*>(u"faultAhead"_s), Qt::Key_Return);
+        b.write(u"faultArgument-skew"_s, u"2s"_s);
+        QTest::keyClick(b.palette.findChild<QLineEdit*>(u"faultArgument-skew"_s), Qt::Key_Return);
         QVERIFY(b.lines.isEmpty());
-        b.selectTool(FaultTool::Cut);
+        b.selectTool(FaultCategory::Cut);
         QVERIFY(b.apply->isEnabled());
         QCOMPARE(b.clickApply(), u"cut leader<->followers"_s);
     }
@@ -124,13 +124,13 @@ private slots:
 
     void crashesAndFreezesNodes() {
         Fixture b;
-        b.selectTool(FaultTool::Crash);
+        b.selectTool(FaultCategory::Crash);
         QVERIFY(!b.box(u"faultFrom"_s)->isVisible());
         QCOMPARE(b.clickApply(), u"kill leader"_s);
         b.pick(u"faultEnd"_s, 1);
         b.write(u"faultNodes"_s, u"any followers"_s);
         QCOMPARE(b.text->text(), u"poweroff any followers"_s);
-        b.selectTool(FaultTool::Freeze);
+        b.selectTool(FaultCategory::Freeze);
         b.write(u"faultNodes"_s, u"2"_s);
         QTest::keyClick(b.box(u"faultNodes"_s)->lineEdit(), Qt::Key_Return);
         QCOMPARE(b.lines.last(), u"freeze 2"_s);
@@ -138,8 +138,8 @@ private slots:
 
     void delaysClogsAndSlows() {
         Fixture b;
-        b.selectTool(FaultTool::Slow);
-        b.write(u"faultTime"_s, u"70ms"_s);
+        b.selectTool(FaultCategory::Slow);
+        b.write(u"faultArgument-delay"_s, u"70ms"_s);
         b.pick(u"faultSpread"_s, 1);
         QCOMPARE(b.clickApply(), u"delay leader<->followers 70ms exp"_s);
         b.pick(u"faultSlow"_s, 1);
@@ -151,13 +151,13 @@ private slots:
 
     void injectsDiskAndClockFaults() {
         Fixture b;
-        b.selectTool(FaultTool::Disk);
+        b.selectTool(FaultCategory::Disk);
         b.write(u"faultNodes"_s, u"3"_s);
         QCOMPARE(b.clickApply(), u"disk 3 full"_s);
         b.pick(u"faultDisk"_s, 2);
-        b.palette.findChild<QSpinBox*>(u"faultFactor"_s)->setValue(25);
+        b.palette.findChild<QSpinBox*>(u"faultArgument-disk-slow"_s)->setValue(25);
         QCOMPARE(b.clickApply(), u"disk 3 slow 25"_s);
-        b.selectTool(FaultTool::Clock);
+        b.selectTool(FaultCategory::Clock);
         QCOMPARE(b.clickApply(), u"skew 3 -3s"_s);
         b.pick(u"faultClock"_s, 1);
         QCOMPARE(b.clickApply(), u"drift 3 1100"_s);
@@ -177,7 +177,7 @@ private slots:
         Fixture b;
         b.view.selectNode(NodeId{2});
         QCOMPARE(b.text->text(), u"cut 2<->all"_s);
-        b.selectTool(FaultTool::Crash);
+        b.selectTool(FaultCategory::Crash);
         QCOMPARE(b.text->text(), u"kill 2"_s);
     }
 

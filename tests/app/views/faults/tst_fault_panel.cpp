@@ -8,6 +8,7 @@
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/network_shapes.h"
 #include "tests/support/batches.h"
+#include "tests/support/fault_events.h"
 #include "tests/support/recording_sink.h"
 #include "tests/support/simulator_fixture.h"
 
@@ -55,16 +56,17 @@ private slots:
         const NodeId c{3};
         for (const NodeId n : {a, b, c})
             add(n, trace::NodeStarted{1});
-        add({}, trace::HoldChanged{a, b, true, false, MessageKind::Proposal, {}, {}});
-        add({}, trace::HoldChanged{b, a, true, true, {}, {}, {}});
-        add({}, trace::HoldChanged{b, a, false, true, {}, {}, {}});
-        add({}, trace::LinkDelayed{a, b, VirtualTime::ofMs(200), trace::LatencyDistribution::Exponential});
-        add({}, trace::LinkClogged{b, a, VirtualTime::ofMs(900)});
-        add({}, trace::LinkClogged{a, b, VirtualTime::ofMs(2)});
-        add(c, trace::NodeSlowed{VirtualTime::ofMs(20)});
-        add(c, trace::ClockChanged{VirtualTime::ofMs(-3000), 1100});
-        add(b, trace::TimersHeld{true});
-        add(a, trace::DiskChanged{trace::DiskState::Slow, 7});
+        add({}, test::holdEvent(a, b, true, MessageKind::Proposal));
+        add({}, trace::FaultChanged{FaultKind::Hold, true, b, a});
+        add({}, trace::FaultChanged{FaultKind::Hold, false, b, a});
+        add({}, trace::FaultChanged{FaultKind::Delay, true, a, b, VirtualTime::ofMs(200).us,
+                                    std::int64_t(trace::LatencyDistribution::Exponential)});
+        add({}, trace::FaultChanged{FaultKind::Clog, true, b, a, VirtualTime::ofMs(900).us});
+        add({}, trace::FaultChanged{FaultKind::Clog, true, a, b, VirtualTime::ofMs(2).us});
+        add(c, trace::FaultChanged{FaultKind::Slow, true, c, {}, VirtualTime::ofMs(20).us});
+        add(c, trace::FaultChanged{FaultKind::Clock, true, c, {}, VirtualTime::ofMs(-3000).us, 1100});
+        add(b, trace::FaultChanged{FaultKind::Timers, true, b});
+        add(a, trace::FaultChanged{FaultKind::DiskSlow, true, a, {}, 7});
         batch.endTime = VirtualTime::ofMs(5);
         index.append(batch);
         QStringList recoveryCommands;
@@ -189,8 +191,8 @@ private slots:
     void eachRowSubmitsItsRecoveryCommand() {
         Fixture b;
         b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}},
-                           {u"2 is frozen"_s, u"Thaw"_s, command::Thaw{node(2)}},
-                           {u"1 and 2 are cut"_s, u"Heal"_s, command::Heal{node(1), node(2), true}}});
+                           {u"2 is frozen"_s, u"Thaw"_s, command::clear(FaultKind::Frozen, node(2))},
+                           {u"1 and 2 are cut"_s, u"Heal"_s, command::clear(FaultKind::Cut, node(1), node(2), true)}});
         for (int row = 0; row < 3; ++row)
             QTest::mouseClick(b.buttonOf(row), Qt::LeftButton);
         QCOMPARE(b.sink.lines, (QStringList{u"restart 3"_s, u"thaw 2"_s, u"heal 1<->2"_s}));
@@ -200,7 +202,7 @@ private slots:
     void submitsHealAllAndRestartAll() {
         Fixture b;
         b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}},
-                           {u"1 to 2 is cut"_s, u"Heal"_s, command::Heal{node(1), node(2), false}}});
+                           {u"1 to 2 is cut"_s, u"Heal"_s, command::clear(FaultKind::Cut, node(1), node(2), false)}});
         QVERIFY(!b.none->isVisible());
         QTest::mouseClick(b.healAll, Qt::LeftButton);
         QTest::mouseClick(b.restartAll, Qt::LeftButton);
@@ -209,7 +211,7 @@ private slots:
 
     void countdownUpdatesRowWithoutLosingFocus() {
         Fixture b;
-        const command::Command end = command::Clog{node(1), node(2), false, {}};
+        const command::Command end = command::clear(FaultKind::Clog, node(1), node(2));
         b.panel.setFaults({{u"stalled: 900 ms left"_s, u"Clear"_s, end}});
         QPushButton* button = b.buttonOf(0);
         button->setFocus();
@@ -223,7 +225,7 @@ private slots:
         Fixture b;
         const int before = b.panel.minimumSizeHint().height();
         b.panel.setFaults({{u"Link between 1 and 2 is cut: messages are queued"_s, u"Heal"_s,
-                            command::Heal{node(1), node(2), true}}});
+                            command::clear(FaultKind::Cut, node(1), node(2), true)}});
         QVERIFY(!b.healAll->isVisible());
         QCOMPARE(std::max(b.panel.minimumHeight(), b.panel.minimumSizeHint().height()),
                  std::max(b.panel.minimumHeight(), before));

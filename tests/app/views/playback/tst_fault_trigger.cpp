@@ -94,7 +94,7 @@ private slots:
         s.runFor(200);
         const auto lastZxid = [&s](std::uint8_t node) { return s.bench.index.node(NodeId{node}).lastLoggedZxid; };
         QVERIFY(lastZxid(3) > lastZxid(1) && lastZxid(3) > lastZxid(2));
-        QVERIFY(s.bench.index.liveState().messageHolds().empty());
+        QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
         s.runFor(20'000);
         QCOMPARE(int(s.leader().value), 2);
     }
@@ -103,10 +103,10 @@ private slots:
         for (const bool isRefused : {false, true}) {
             Fixture s;
             s.trigger.isolateLeaderDuringWrite("/x", [](NodeId) {});
-            QVERIFY(!s.bench.index.liveState().messageHolds().empty());
+            QVERIFY(!s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
             if (isRefused) s.live.reportCommandResult(u"client ada: create /x"_s, false, {});
             if (!isRefused) s.trigger.killLeaderAtNextAck();
-            QVERIFY(s.bench.index.liveState().messageHolds().empty());
+            QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
         }
     }
 
@@ -120,7 +120,7 @@ private slots:
         QVERIFY(s.bench.rejections.isEmpty());
         QCOMPARE(int(s.leader().value), 2);
         QVERIFY(s.bench.index.liveState().node(NodeId{3}).zab.role == trace::Role::Following);
-        QVERIFY(s.bench.index.liveState().messageHolds().empty());
+        QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
     }
 
     void bestCandidateHasMostRecentLog() {
@@ -152,7 +152,7 @@ private slots:
         QVERIFY(s.leader());
         s.trigger.holdBestCandidateVotes();
         emit s.live.disarmTriggerRequested();
-        QVERIFY(s.bench.index.liveState().messageHolds().empty());
+        QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
     }
 
     void triggerSurvivesPause() {

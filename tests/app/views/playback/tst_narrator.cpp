@@ -89,8 +89,10 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
             return std::all_of(c.links.begin(), c.links.end(), cut);
         case CaptionKind::LinksHealed:
             return std::none_of(c.links.begin(), c.links.end(), cut) && c.hasQuorum == p.cutLinks().empty();
-        case CaptionKind::DiskFault:
-            return node->diskFaults.hasAnyFault();
+        case CaptionKind::FaultInjected: {
+            const auto& fault = c.event<trace::FaultChanged>();
+            return p.faults().has(fault.kind, fault.from, fault.to);
+        }
         default:
             return true;
     }
@@ -260,7 +262,7 @@ private slots:
         QVERIFY(b.captionText().contains(u"now?"_s));
         b.run.viewState.setCursor({});
         // The node freezes without a user command, so the narration stays and the event appears below it.
-        b.b.add(VirtualTime::ofMs(40'000), 2, trace::NodeFrozen{});
+        b.b.add(VirtualTime::ofMs(40'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
         QVERIFY(b.narrator->captionText().description.contains(u"now?"_s));
@@ -285,14 +287,14 @@ private slots:
 
     void showsNewCaptionsWhileLive() {
         Fixture b;
-        b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
+        b.b.add(VirtualTime::ofMs(30'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
         b.run.append(b.b.take());
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
     }
 
     void captionNeverLagsBehindTheView() {
         Fixture b;
-        b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
+        b.b.add(VirtualTime::ofMs(30'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
         b.run.append(b.b.take());
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
         waitForRefresh();
@@ -357,7 +359,7 @@ private slots:
         emit b.live.noticePosted(u"Saved: some file"_s);
         QCOMPARE(b.narrator->notice(), u"Saved: some file."_s);
         QVERIFY(b.captionText().contains(u"restarted"_s) && !b.captionText().contains(u"Saved"_s));
-        b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
+        b.b.add(VirtualTime::ofMs(30'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
         QVERIFY(b.captionText().contains(u"frozen"_s));

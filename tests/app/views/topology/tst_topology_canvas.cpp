@@ -183,8 +183,8 @@ private slots:
         f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {1, 3}, {3, 1}})
             f.batches.add(VirtualTime::ofMs(5), 0,
-                          trace::LinkChanged{NodeId::fromByte(std::uint8_t(from)), NodeId::fromByte(std::uint8_t(to)),
-                                             trace::LinkState::Cut});
+                          trace::FaultChanged{FaultKind::Cut, true, NodeId::fromByte(std::uint8_t(from)),
+                                              NodeId::fromByte(std::uint8_t(to))});
         f.canvas.setReducedMotion(true);
         f.flush();
         f.layout = computeCardLayout(f.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, f.canvas.size());
@@ -424,7 +424,7 @@ private slots:
         f.send(1, 3, trace::MessageKind::Ping, 10, 20);
         f.batches.add(VirtualTime::ofMs(12), 2,
                       trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
-        f.batches.add(VirtualTime::ofMs(12), 0, trace::LinkChanged{NodeId{3}, NodeId{1}, trace::LinkState::Cut});
+        f.batches.add(VirtualTime::ofMs(12), 0, trace::FaultChanged{FaultKind::Cut, true, NodeId{3}, NodeId{1}});
         f.flush();
         const auto trigger = [&](const QString& name) { f.canvas.findChild<QAction*>(name)->trigger(); };
         trigger(u"copyAsText"_s);
@@ -528,12 +528,13 @@ private slots:
 
     void tooltipsDescribeLinkAndNodeFaults() {
         Fixture f;
-        f.batches.add(
-            VirtualTime::ofMs(5), 0,
-            trace::LinkDelayed{NodeId{1}, NodeId{2}, VirtualTime::ofMs(200), command::LatencyDistribution::None});
-        f.batches.add(VirtualTime::ofMs(5), 0, trace::LinkClogged{NodeId{1}, NodeId{2}, VirtualTime::ofMs(1505)});
-        f.batches.add(VirtualTime::ofMs(5), 2, trace::DiskChanged{trace::DiskState::Full, 0});
-        f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeSlowed{VirtualTime::ofMs(20)});
+        f.batches.add(VirtualTime::ofMs(5), 0,
+                      trace::FaultChanged{FaultKind::Delay, true, NodeId{1}, NodeId{2}, VirtualTime::ofMs(200).us});
+        f.batches.add(VirtualTime::ofMs(5), 0,
+                      trace::FaultChanged{FaultKind::Clog, true, NodeId{1}, NodeId{2}, VirtualTime::ofMs(1505).us});
+        f.batches.add(VirtualTime::ofMs(5), 2, trace::FaultChanged{FaultKind::DiskFull, true, NodeId{2}});
+        f.batches.add(VirtualTime::ofMs(5), 2,
+                      trace::FaultChanged{FaultKind::Slow, true, NodeId{2}, {}, VirtualTime::ofMs(20).us});
         f.flush();
         const QString link = f.canvas.toolTipFor(f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.7));
         QVERIFY2(link.contains(QStringLiteral("1→2 +200 ms")), qPrintable(link));

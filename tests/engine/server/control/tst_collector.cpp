@@ -214,8 +214,8 @@ private slots:
         two.opens(3, One, Link);
         submit(collector, One, one);
         submit(collector, Two, two);
-        collector.addEvent(at(4), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Cut}}});
-        collector.addEvent(at(8), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Up}}});
+        collector.addEvent(at(4), {}, {Event{trace::FaultChanged{FaultKind::Cut, true, One, Two}}});
+        collector.addEvent(at(8), {}, {Event{trace::FaultChanged{FaultKind::Cut, false, One, Two}}});
         two.receives(9, One, Link, 1, trace::MessageKind::Ping);
         two.receives(9, One, Link, 2, trace::MessageKind::Ping);
         submit(collector, Two, two);

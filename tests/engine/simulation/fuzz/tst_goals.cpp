@@ -32,7 +32,7 @@ void vote(History& h, int n, int whom, std::uint32_t epoch, std::uint32_t counte
     h.add(n, trace::VoteChanged{node(whom), Zxid::of(Epoch{1}, counter), Epoch{epoch}, 1});
 }
 void cut(History& h, int a, int b) {
-    h.add(0, trace::LinkChanged{node(a), node(b), trace::LinkState::Cut});
+    h.add(0, trace::FaultChanged{FaultKind::Cut, true, node(a), node(b)});
 }
 void epochOnDisk(History& h, int n) {
     h.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, Epoch{2}, {}, {}});

@@ -154,7 +154,7 @@ private slots:
         QVERIFY(!r.failure());
         int arrived = 0;
         for (const trace::Record& record : r.takeBatch().records) {
-            if (trace::as<trace::LinkClogged>(record)) arrived = 0;
+            if (trace::asFault(record, FaultKind::Clog)) arrived = 0;
             if (trace::as<trace::MessageReceived>(record)) ++arrived;
         }
         QCOMPARE(arrived, 0);

@@ -3,6 +3,7 @@
 #include <QTest>
 #include <set>
 
+#include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/simulator/simulator.h"
 
 namespace tst_every_command {
@@ -219,6 +220,26 @@ private slots:
         for (const auto& [before, words] : Commands)
             kinds.insert(command::parse(words).value().index());
         QCOMPARE(kinds.size(), std::variant_size_v<command::CommandVariant>);
+    }
+
+    /// A row of the fault table with a fuzzing percentage needs no code in the fuzzer.
+    void fuzzerDrawsFaultsFromTheirRows() {
+        const Membership members = Membership::ofSize(3, 0);
+        Rng rng(1);
+        for (const FaultKind kind : {FaultKind::Delay, FaultKind::Drift, FaultKind::Timers, FaultKind::DiskSlow}) {
+            FaultType type = typeOf(kind);
+            QVERIFY(!fuzz::drawTableFault(members, rng, {&type, 1}));
+            type.fuzzing.percent = 100;
+            std::set<bool> states;
+            for (int i = 0; i < 50; ++i) {
+                const command::Command drawn =
+                    command::parse(fuzz::drawTableFault(members, rng, {&type, 1}).value()).value();
+                const Fault& fault = std::get<command::SetFault>(drawn).fault;
+                QVERIFY(fault.type().group() == type.group());
+                states.insert(fault.on);
+            }
+            QCOMPARE(states.size(), std::size_t{2});
+        }
     }
 };
 

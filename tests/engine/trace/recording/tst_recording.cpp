@@ -5,6 +5,7 @@
 
 #include "engine/base/format.h"
 #include "engine/invariants/checker.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/recording/compaction.h"
@@ -344,6 +345,21 @@ private slots:
         checkGoldenFiles({}, "version8.trace", "version1.qsrec");
         checkGoldenFiles(ProxyCoverage, "version9.trace", "version2.qsrec");
         checkGoldenFiles(ProxyCoverage, "version9.trace", "version3.qsrec");
+    }
+
+    /// The events that FaultChanged has replaced are read as the events that the same commands produce now.
+    void retiredFaultEventsStillOpen() {
+        const auto faultsIn = [](const std::string& lines) {
+            QStringList out = QString::fromStdString(lines).split(u'\n').filter(QStringLiteral("FaultChanged"));
+            for (QString& line : out)
+                line = line.section(u' ', 3);  // The positions depend on the simulator's version.
+            return out;
+        };
+        scenario::ScenarioRunner runner(scenario::parse(golden("retired_faults.scenario", {}), {}).value());
+        runner.run();
+        const QStringList expected = faultsIn(dump({runner.takeBatch()}));
+        QCOMPARE(expected.size(), 31);
+        QCOMPARE(faultsIn(dump(openBytes(golden("retired_faults.qsrec", {})).value())), expected);
     }
 
 private:

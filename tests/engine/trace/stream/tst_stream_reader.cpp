@@ -58,6 +58,7 @@ void addEveryEvent(std::vector<Record>& records) {
         r.node = NodeId{4};
         r.event.emplace<I>();
         visitFields(r.event, Fill{});
+        if (as<FaultChanged>(r)) r.event = FaultChanged{FaultKind::Slow, true, r.node, {}, 5, 6, TextRef{1}};
         if (as<ConfigurationChanged>(r))
             r.event = ConfigurationChanged{0b1110, 0b10000, Zxid{7}, 0b110, 0b1000, Zxid{9}};
         records.push_back(r);

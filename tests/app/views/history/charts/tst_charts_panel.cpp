@@ -43,11 +43,11 @@ struct Fixture {
             b.add(s(1), n, trace::ServingStarted{Epoch{1}, {}, {}});
         }
         run(2, 40);
-        b.add(s(40), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Cut});
+        b.add(s(40), 0, trace::FaultChanged{FaultKind::Cut, true, NodeId{1}, NodeId{2}});
         run(41, 45);
         b.add(s(45), 3, trace::NodeKilled{1});
         run(46, 50);
-        b.add(s(50), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Up});
+        b.add(s(50), 0, trace::FaultChanged{FaultKind::Cut, false, NodeId{1}, NodeId{2}});
         run(51, 100);
         index.append(b.take());
         panel = std::make_unique<ChartsPanel>(index, state);
