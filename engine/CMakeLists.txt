@@ -70,27 +70,29 @@ qs_module(client/recipes USES base zookeeper/tree trace/command trace/record cli
 qs_module(protocols/common USES base zookeeper/codec trace/record trace/stream)
 qs_module(protocols/zab USES base zookeeper/tree zookeeper/config trace/record protocols/common)
 qs_module(protocols/paxos USES base trace/record trace/stream protocols/common)
-qs_module(protocols/multipaxos USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
+qs_module(protocols/request_log USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
+qs_module(protocols/multipaxos USES base protocols/common protocols/request_log)
 qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
+qs_module(protocols/registry USES protocols/multipaxos)
 
 qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/common
-          protocols/zab protocols/multipaxos)
+          protocols/zab protocols/registry)
 qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/common protocols/zab
-          protocols/multipaxos)
+          protocols/request_log protocols/registry)
 qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab)
 qs_module(server/files USES base base/io zookeeper/config protocols/zab server/replica server/storage)
 qs_module(server/control USES base base/io zookeeper/tree trace/record trace/stream)
-qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab protocols/multipaxos server/replica
-          server/wire server/files server/control LINKS qs_asio)
+qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab protocols/request_log protocols/registry
+          server/replica server/wire server/files server/control LINKS qs_asio)
 qs_module(server/process USES base base/cli base/io zookeeper/codec zookeeper/config trace/record trace/stream protocols/common
-          protocols/zab server/replica server/storage server/files server/control server/net LINKS
+          protocols/zab protocols/request_log server/replica server/storage server/files server/control server/net LINKS
           qs_allocator nlohmann_json::nlohmann_json)
 qs_module(server/apache USES base base/cli base/io base/platform zookeeper/tree zookeeper/codec zookeeper/config server/replica
           server/storage server/wire server/files server/control server/net server/process)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
 qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record client/session client/recipes
-          protocols/common protocols/zab protocols/paxos protocols/multipaxos protocols/eventual server/replica
+          protocols/common protocols/zab protocols/paxos protocols/eventual server/replica
           server/storage server/wire simulation/executor)
 qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/record trace/stream trace/text invariants
           simulation/simulator)

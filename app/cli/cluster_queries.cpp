@@ -66,8 +66,7 @@ QString roleName(const ServerStatus& server) {
 }
 
 QString zxidText(const ServerStatus& server, Protocol protocol) {
-    return traitsOf(protocol).hasSlots ? QString::number(server.lastZxid)
-                                       : QString::fromStdString(toString(Zxid{server.lastZxid}));
+    return QString::fromStdString(formatPosition(protocol, Zxid{server.lastZxid}));
 }
 
 QString uptimeText(qint64 ms) {

@@ -78,7 +78,7 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
         plan.weights = play->config.weights;
         plan.groups = play->config.groups;
         plan.settings = settingLinesOf(play->config) + plan.settings;  // The command line takes precedence.
-        if (plan.protocol != Protocol::Zab && !plan.apacheHome.isEmpty())
+        if (!traitsOf(plan.protocol).hasZooKeeperFormats && !plan.apacheHome.isEmpty())
             return Error{play->file, "Apache ZooKeeper supports only ZAB"};
     }
     if (!directory.emplace().isValid()) return fileError(QDir::tempPath(), directory->errorString());

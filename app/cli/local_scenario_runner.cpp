@@ -106,7 +106,7 @@ public:
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
         command::NodeRoles roles{m_model.state.membership(), leader(), {}, {}};
         for (const auto& [id, node] : m_model.state.nodes())
-            if (node.isAlive && node.zab.role == trace::Role::Following) roles.followers.insert(id);
+            if (node.isAlive && node.role == trace::Role::Following) roles.followers.insert(id);
         const auto found = command::select(roles, selection);
         return found ? *found : std::vector<NodeId>();
     }
@@ -114,7 +114,7 @@ public:
     NodeSet voters() const override { return m_model.state.membership().voters; }
     trace::Role role(NodeId node) const override {
         const NodeState& view = m_model.state.node(node);
-        return view.isAlive ? view.zab.role : trace::Role::Down;
+        return view.isAlive ? view.role : trace::Role::Down;
     }
     bool serving(NodeId node) const override {
         const NodeState& view = m_model.state.node(node);

@@ -624,14 +624,14 @@ void ArgumentParser::checkSubcommand() {
 
 void ArgumentParser::checkEnsemble() {
     CommandLineOptions& out = m_options;
-    out.protocol = parseProtocol(m_protocol.toStdString()).value_or(Protocol::Zab);
+    out.protocol = parseProtocol(m_protocol.toStdString()).value_or(DefaultProtocol);
     if (!traitsOf(out.protocol).hasLeader) {
         requireThat(!out.usesTemporaryCluster, u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
         forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
     }
-    requireThat(out.protocol == Protocol::Zab || !given("--restore"), u"--restore requires --protocol zab"_s);
+    requireThat(traitsOf(out.protocol).hasZooKeeperFormats || !given("--restore"), u"--restore requires --protocol zab"_s);
     if (given("--apache")) {
-        requireThat(out.protocol == Protocol::Zab, u"--apache requires --protocol zab"_s);
+        requireThat(traitsOf(out.protocol).hasZooKeeperFormats, u"--apache requires --protocol zab"_s);
         requireThat(out.listenAddress == QHostAddress::LocalHost,
                     u"--listen cannot be used with --apache, whose proxies accept only local connections"_s);
     }

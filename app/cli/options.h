@@ -56,7 +56,7 @@ struct ZnodeOptions {
 
 struct CommandLineOptions {
     Subcommand subcommand = Subcommand::None;
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     int voterCount = 3;     ///< number of voters, 1..9
     int observerCount = 0;  ///< number of observers, 0..9
     /// Client port of replica 1; defaults to the saved setting, or 2181 in headless mode.

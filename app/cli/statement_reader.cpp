@@ -179,7 +179,7 @@ std::optional<Error> StatementReader::play(const QList<qsizetype>& lineCounts) {
             lines << line.mid(indentOf(statement.first()));
     }
     using enum scenario::EnsembleCheck;
-    const auto check = m_ensemble.protocol == Protocol::Zab ? Keywords : KeywordsAndNodes;
+    const auto check = traitsOf(m_ensemble.protocol).hasReconfiguration ? Keywords : KeywordsAndNodes;
     auto parsed = scenario::parse(lines.join('\n').toStdString(), "stdin", {}, check);
     if (!parsed) return parsed.error();
     if (!parsed->branches.empty()) return Error{{}, "branches require a scenario file"};

@@ -29,7 +29,7 @@ struct ServerStatus {
 };
 
 struct ServersReport {
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     QString host;                 ///< The address to which clients connect.
     QList<ServerStatus> servers;  ///< Ordered by ID.
     /// The configuration has changed in a way that all servers must adopt at once, so a rolling restart cannot apply

@@ -6,6 +6,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/shell/run_files.h"
 
 namespace qs::app {
@@ -51,7 +52,7 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
 void BackendButton::updateText() {
     const int nodes = m_run.index.membership().allMembers().size();
     setText(m_info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
-                                                 .arg(m_run.index.liveState().slotLog() ? u"Multi-Paxos"_s : u"ZAB"_s)
+                                                 .arg(QString::fromUtf8(traitsOf(m_run.index.settings().protocol).name))
                                            : tr("Local cluster: %1").arg(abbreviated(m_info.clusterName)));
     if (!m_run.index.settings().coverage.isComplete())
         setText(tr("Apache ZooKeeper: %1").arg(abbreviated(m_info.clusterName)));
@@ -81,7 +82,7 @@ bool BackendButton::event(QEvent* event) {
                              ? tr("The nodes are simulated in this process using virtual time. The same seed and "
                                   "commands always produce the same run.")
                              : tr("The nodes are server processes on this computer and run in real time.");
-    const QString now = ensembleStatusText(index);
+    const QString now = presenterOf(index).statusText(index);
     const QString caveat = index.settings().coverage.isComplete()
                                ? bugDescription()
                                : tr("Roles, logs and data are inferred from the servers' network traffic. Inferred "

@@ -4,6 +4,7 @@
 #include <QMenu>
 #include <QMessageBox>
 
+#include "app/model/text/protocol_presenter.h"
 #include "app/shell/presenter_mode.h"
 #include "app/views/playback/fault_trigger.h"
 #include "app/workspaces/clusters/cluster_process.h"
@@ -30,26 +31,24 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     menu.setToolTipsVisible(true);
     menu.addActions(m_playback.actions());
     menu.addSeparator();
-    const bool isPaxos = m_context.run.index.settings().protocol == Protocol::Paxos;
-    menu.addAction(isPaxos ? tr("&Propose next value") : tr("&Write next value"), QKeySequence(u"Ctrl+Shift+W"_s), this,
+    const Protocol protocol = m_context.run.index.settings().protocol;
+    const ProtocolTraits& traits = traitsOf(protocol);
+    menu.addAction(traits.hasZnodes ? tr("&Write next value") : tr("&Propose next value"), QKeySequence(u"Ctrl+Shift+W"_s), this,
                    m_writeNext);
-    if (!isPaxos) {
+    if (traits.hasZnodes)
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
-        const bool hasSlots = traitsOf(m_context.run.index.settings().protocol).hasSlots;
-        QAction* atAck =
-            menu.addAction(hasSlots ? tr("Crash leader at next &ACCEPTED") : tr("Crash leader at next &ACK"),
-                           m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
-        QAction* votes = menu.addAction(
-            hasSlots ? tr("W&ithhold the best candidate's pre-votes") : tr("W&ithhold the best candidate's votes"),
-            m_faultTrigger, &FaultTrigger::holdBestCandidateVotes);
+    if (traits.hasLeader) {
+        const LeaderVocabulary words = leaderPresenterOf(protocol).vocabulary();
+        QAction* atAck = menu.addAction(words.crashAtAckAction, m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
+        QAction* votes = menu.addAction(words.withholdVotesAction, m_faultTrigger, &FaultTrigger::holdBestCandidateVotes);
         for (QAction* action : {atAck, votes})
             action->setVisible(m_info.capabilities.hasTimeControl);
-        addCommand(tr("F&reeze leader"), {}, command::inject(FaultKind::Frozen, {NodeSelector::leader()}));
     }
+    if (traits.hasZnodes) addCommand(tr("F&reeze leader"), {}, command::inject(FaultKind::Frozen, {NodeSelector::leader()}));
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
                command::Restart{{NodeSelector::all()}});
     addCommand(tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});
-    if (m_context.run.index.settings().protocol == Protocol::Zab) {
+    if (traits.hasReconfiguration) {
         menu.addSeparator();
         addCommand(tr("Add &voter"), {}, command::AddServer{false});
         addCommand(tr("Add o&bserver"), {}, command::AddServer{true});

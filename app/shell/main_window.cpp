@@ -261,7 +261,7 @@ void MainWindow::showExportDialog() {
 }
 
 void MainWindow::writeNext() {
-    if (m_run.index.settings().protocol == Protocol::Paxos) return m_proposing->proposeNextValue();
+    if (!traitsOf(m_run.index.settings().protocol).hasZnodes) return m_proposing->proposeNextValue();
     m_writer->writeNextValue();
 }
 

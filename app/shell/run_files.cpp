@@ -85,7 +85,7 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     m_save =
         menu.addAction(tr("&Save run..."), QKeySequence(u"Ctrl+Shift+S"_s), this, &RunFiles::scenarioTextRequested);
     // Bind the standard Save shortcut only for Paxos. With ZAB and the AP store, that shortcut saves a znode's data.
-    if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
+    if (hasRoles()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
     QAction* record = menu.addAction(tr("Save recor&ding..."), this, [this] {
@@ -379,7 +379,7 @@ void RunFiles::Confirmation::ask(const QString& title, const QString& text, cons
 }
 
 QString RunFiles::defaultFileName() const {
-    const QString ensemble = isPaxos() ? u"paxos"_s : u"%1-nodes"_s.arg(m_run.index.nodes().size());
+    const QString ensemble = hasRoles() ? u"paxos"_s : u"%1-nodes"_s.arg(m_run.index.nodes().size());
     return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }
 

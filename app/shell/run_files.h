@@ -81,7 +81,7 @@ public:
     void openScenarioFile(const QString& file, bool replay, std::size_t page = 1);
     void openRecentFile(const RecentFile& file);
     /// Starts a simulated ensemble with `voters` voters and default settings.
-    void startSimulator(int voters, Protocol protocol = Protocol::Zab);
+    void startSimulator(int voters, Protocol protocol = DefaultProtocol);
     /// Starts a Paxos ensemble with two proposers, three acceptors and one learner.
     void startPaxos();
     /// Starts an attempt at the challenge.
@@ -126,7 +126,7 @@ private:
     void fillRecent();
     void exportConfigs();
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
-    bool isPaxos() const { return m_run.index.settings().protocol == Protocol::Paxos; }
+    bool hasRoles() const { return traitsOf(m_run.index.settings().protocol).hasRoles; }
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     QString defaultFileName() const;
     /// Returns the names of the connected external clients.

@@ -109,7 +109,7 @@ QWidget* WindowPanels::makeClients() {
 }
 
 QWidget* WindowPanels::makeMessages() {
-    if (!isPaxos()) {
+    if (!hasRoles()) {
         return new NodeInboxPanel(m_index, m_state, m_context.sink, m_live);
     }
     auto* inbox = new PaxosInboxPanel(m_context);
@@ -177,8 +177,8 @@ QList<Panel> WindowPanels::describePanels() {
     // These panels are tables with five columns. The Messages panel of Paxos is a list.
     constexpr int TableExtraWidth = 240;
     for (Panel& panel : panels)
-        if (panel.name == u"events"_s || (panel.name == u"inbox"_s && !isPaxos())) panel.extraWidth = TableExtraWidth;
-    if (isPaxos()) {
+        if (panel.name == u"events"_s || (panel.name == u"inbox"_s && !hasRoles())) panel.extraWidth = TableExtraWidth;
+    if (hasRoles()) {
         const std::map<QString, QString> reasons{
             {u"znodes"_s, tr("Paxos chooses a single value and has no znodes.")},
             {u"clients"_s, tr("Paxos has no client connections. Click Propose to send a value to a proposer.")}};

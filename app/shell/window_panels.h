@@ -39,7 +39,7 @@ private:
     /// Opens the panel, switching to the Explore tab first if the current workspace has no sidebar.
     void reveal(const QString& name);
     bool hasRail() const { return m_frame.currentWorkspace().hasRail; }
-    bool isPaxos() const { return m_index.settings().protocol == Protocol::Paxos; }
+    bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
 
     const WindowInfo& m_info;
     const ViewContext& m_context;

@@ -1,35 +1,46 @@
 #include "engine/base/protocol.h"
 
+#include "engine/base/ballot.h"
 #include "engine/base/enum_names.h"
 
 namespace qs {
 
-std::string_view toString(Protocol v) {
-    switch (v) {
-        case Protocol::Zab:
-            return "zab";
-        case Protocol::Paxos:
-            return "paxos";
-        case Protocol::Eventual:
-            return "eventual";
-        case Protocol::MultiPaxos:
-            return "multipaxos";
-    }
-    return "?";
-}
-
-ProtocolTraits traitsOf(Protocol protocol) {
+const ProtocolTraits& traitsOf(Protocol protocol) {
+    static constexpr ProtocolTraits Zab{.keyword = "zab",
+                                        .name = "ZAB", .termName = "epoch", .positionName = "zxid",
+                                        .hasZnodes = true,
+                                        .hasLeader = true,
+                                        .hasReconfiguration = true,
+                                        .hasReadOnlyMode = true,
+                                        .hasZooKeeperFormats = true};
+    static constexpr ProtocolTraits Paxos{.keyword = "paxos", .name = "Paxos", .hasRoles = true};
+    static constexpr ProtocolTraits Eventual{.keyword = "eventual", .name = "AP store", .hasZnodes = true};
+    static constexpr ProtocolTraits MultiPaxos{
+        .keyword = "multipaxos", .name = "Multi-Paxos", .termName = "ballot", .positionName = "slot", .hasBallots = true, .hasZnodes = true, .hasLeader = true, .hasRequestLog = true};
+    static constexpr ProtocolTraits Unknown{.keyword = "?", .name = "?"};
     switch (protocol) {
         case Protocol::Zab:
-            return {.hasZnodes = true, .hasLeader = true};
+            return Zab;
         case Protocol::Paxos:
-            return {};
+            return Paxos;
         case Protocol::Eventual:
-            return {.hasZnodes = true};
+            return Eventual;
         case Protocol::MultiPaxos:
-            return {.hasZnodes = true, .hasLeader = true, .hasSlots = true};
+            return MultiPaxos;
     }
-    return {};
+    return Unknown;
+}
+
+std::string formatTerm(Protocol protocol, std::uint32_t number, NodeId leader) {
+    return traitsOf(protocol).hasBallots ? toString(Ballot::of(number, leader)) : std::to_string(number);
+}
+
+std::string formatPosition(Protocol protocol, Zxid position) {
+    return traitsOf(protocol).hasRequestLog ? std::to_string(position.value) : toString(position);
+}
+
+std::string_view toString(Protocol v) {
+    return traitsOf(v).keyword;
 }
 
 std::string_view toString(ProtocolVariant v) {

@@ -3,7 +3,10 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
+
+#include "engine/base/ids.h"
 
 namespace qs {
 
@@ -19,22 +22,48 @@ enum class Protocol : std::uint8_t {
 
 inline constexpr Protocol AllProtocols[] = {Protocol::Zab, Protocol::Paxos, Protocol::MultiPaxos, Protocol::Eventual};
 
-std::string_view toString(Protocol v);  ///< Returns "zab", "paxos", "eventual" or "multipaxos".
-/// Parses a protocol name. Returns nullopt if the name is unknown.
-std::optional<Protocol> parseProtocol(std::string_view text);
+/// The protocol of an ensemble that names none.
+inline constexpr Protocol DefaultProtocol = Protocol::Zab;
 
-/// What a protocol offers. Code that only needs a capability asks for it here instead of listing protocols.
+/// What a protocol offers. Code outside a protocol's own modules asks for a capability here, and does not test for the
+/// protocol (tests/tidy/protocols.py).
 struct ProtocolTraits {
+    std::string_view keyword;  ///< Selects the protocol in scenarios, options and zoo.cfg, such as "multipaxos".
+    std::string_view name;     ///< The untranslated name in messages, such as "Multi-Paxos".
+    std::string_view termName = {};     ///< What status lines call a leader's term.
+    std::string_view positionName = {};  ///< What they call a position in the log.
+    /// Whether a term is a Ballot, which includes its leader.
+    bool hasBallots = false;
     /// Whether ZooKeeper clients can connect, and read and write znodes.
     bool hasZnodes = false;
     /// Whether a leader orders all writes in one log. Sessions, watches, recipes, the S- invariants and server
     /// processes require this.
     bool hasLeader = false;
-    /// Whether that log consists of Paxos instances. It then has ballots and slots instead of epochs, and can have
-    /// gaps.
-    bool hasSlots = false;
+    /// Whether that log holds requests, which every server executes (engine/protocols/request_log). The zxid of a write
+    /// is then its position in the log, and every pair of servers is connected.
+    bool hasRequestLog = false;
+    /// Whether the nodes are proposers, acceptors and learners (PaxosRules), which agree on a single value.
+    bool hasRoles = false;
+    /// Whether servers can be added and removed.
+    bool hasReconfiguration = false;
+    /// Whether a server without a leader can serve reads.
+    bool hasReadOnlyMode = false;
+    /// Whether servers use the peer protocol and the files of Apache ZooKeeper.
+    bool hasZooKeeperFormats = false;
+
+    /// Whether every server accepts writes on its own.
+    constexpr bool isLeaderless() const { return hasZnodes && !hasLeader; }
 };
-ProtocolTraits traitsOf(Protocol protocol);
+const ProtocolTraits& traitsOf(Protocol protocol);
+
+/// Formats the term with this number and leader, such as "2" for an epoch or "2.1" for a ballot.
+std::string formatTerm(Protocol protocol, std::uint32_t number, NodeId leader);
+/// Formats a position in the log, such as "2:17" for a zxid or "17" in a request log.
+std::string formatPosition(Protocol protocol, Zxid position);
+
+std::string_view toString(Protocol v);  ///< Returns ProtocolTraits::keyword.
+/// Parses ProtocolTraits::keyword. Returns nullopt if the keyword is unknown.
+std::optional<Protocol> parseProtocol(std::string_view text);
 
 /// A deliberately broken version of a protocol that demonstrates why a rule is needed. Only the simulator supports
 /// variants.

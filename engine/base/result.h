@@ -1,6 +1,7 @@
 // Result<T> holds either a value or an Error. Use it for operations on external data, which can be invalid.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <variant>
@@ -43,5 +44,29 @@ public:
 private:
     std::variant<T, Error> m_data;
 };
+
+/// The result of an operation that has no value. `return {};` reports success.
+template <>
+class [[nodiscard]] Result<void> {
+public:
+    Result() = default;
+    Result(Error error) : m_error(std::move(error)) {}
+    bool ok() const { return !m_error; }
+    explicit operator bool() const = delete;
+    /// Requires: !ok().
+    const Error& error() const {
+        QS_CHECK(!ok());
+        return *m_error;
+    }
+
+private:
+    std::optional<Error> m_error;
+};
+
+/// Evaluates an expression of a Result type. If it has failed, returns its error from the enclosing function.
+#define QS_TRY(...)                                                         \
+    do {                                                                    \
+        if (const auto& tried = (__VA_ARGS__); !tried.ok()) return tried.error(); \
+    } while (false)
 
 }  // namespace qs

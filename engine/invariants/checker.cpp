@@ -170,6 +170,19 @@ std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol) {
     return CheckerSuite(settings).statuses();
 }
 
+std::string_view agreementCheckOf(Protocol protocol) {
+    switch (protocol) {
+        case Protocol::Zab:
+            return "Z-03";
+        case Protocol::Paxos:
+        case Protocol::MultiPaxos:
+            return "P-01";
+        case Protocol::Eventual:
+            return "A-02";
+    }
+    return {};
+}
+
 CheckerSuite::CheckerSuite(const trace::EnsembleSettings& settings)
     : m_shared(settings), m_comparesHistories(settings.protocol == Protocol::Zab) {
     for (auto& check : makeCheckers(settings, m_shared))

@@ -85,6 +85,8 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
 
 /// Returns the initial statuses of a protocol's checkers for a three-node ensemble.
 std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol);
+/// Returns the ID of the check that a scenario names with the word "agreement".
+std::string_view agreementCheckOf(Protocol protocol);
 
 /// A set of checkers applied to one ensemble's trace.
 class CheckerSuite {

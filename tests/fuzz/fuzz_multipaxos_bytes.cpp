@@ -4,6 +4,7 @@
 #include "engine/protocols/common/record_log.h"
 #include "engine/protocols/multipaxos/files.h"
 #include "engine/protocols/multipaxos/wire.h"
+#include "engine/protocols/request_log/snapshot_file.h"
 #include "tests/engine/protocols/multipaxos/samples.h"
 #include "tests/fuzz/target.h"
 
@@ -13,7 +14,7 @@ using namespace qs::multipaxos;
 namespace {
 
 std::vector<Message> decodeStream(std::string_view stream) {
-    WireDecoder decoder;
+    WireDecoder decoder(MultiPaxosFormats);
     std::vector<Message> out;
     for (const std::string_view half : {stream.substr(0, stream.size() / 2), stream.substr(stream.size() / 2)}) {
         decoder.feed(half);
@@ -21,7 +22,12 @@ std::vector<Message> decodeStream(std::string_view stream) {
             const auto item = decoder.next();
             if (!item) return out;
             if (!*item) break;
-            if (const auto* message = std::get_if<Message>(&**item)) out.push_back(*message);
+            if (const auto* snapshot = std::get_if<Snapshot>(&**item)) out.emplace_back(*snapshot);
+            if (const auto* frame = std::get_if<MessageFrame>(&**item)) {
+                const auto message = decodeMessage(*frame);
+                if (!message) return out;
+                out.push_back(*message);
+            }
         }
     }
     return out;
@@ -33,13 +39,13 @@ void executeVotes(ReplicatedState state, const std::map<Slot, Vote>& votes) {
 }
 
 void readConnection(std::string_view stream) {
-    const std::string greeting = std::string(WireMagic) + encodeFrame(Hello{samples::One, "voters 1"});
+    const std::string greeting = std::string(MultiPaxosFormats.wireMagic) + encodeHello(Hello{samples::One, "voters 1"}, MultiPaxosFormats);
     for (const Message& message :
-         decodeStream(stream.starts_with(WireMagic) ? stream : greeting + std::string(stream))) {
+         decodeStream(stream.starts_with(MultiPaxosFormats.wireMagic) ? stream : greeting + std::string(stream))) {
         describe(message);
         if (const auto* snapshot = std::get_if<Snapshot>(&message)) {
             executeVotes(*snapshot->state, samples::withVotes().votes);
-        } else if (!stream.starts_with(WireMagic)) {
+        } else if (!stream.starts_with(MultiPaxosFormats.wireMagic)) {
             const std::string frame = encodeFrame(message);
             QS_CHECK(encodeFrame(decodeStream(greeting + frame).at(0)) == frame);
         }
@@ -67,7 +73,7 @@ void fuzz::run(std::string_view bytes) {
     const unsigned kind = static_cast<unsigned char>(bytes.front()) % 5U;
     bytes.remove_prefix(1);
     if (kind < 2) return readConnection(kind == 0 ? std::string(bytes) : withChecksums(bytes));
-    if (kind == 4) return static_cast<void>(decodeSnapshot(bytes));
+    if (kind == 4) return static_cast<void>(decodeSnapshot(bytes, MultiPaxosFormats));
     const std::string file = kind == 2 ? std::string(bytes) : "QSPXLOG1" + withChecksums(bytes);
     if (const auto log = decodeLog(file, samples::withSession(), "owner"))
         executeVotes(log->state.snapshot, log->state.votes);

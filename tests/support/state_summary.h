@@ -16,8 +16,8 @@ inline QString summaryOf(const app::ClusterState& state) {
                    .arg(node.isAlive)
                    .arg(node.isFrozen)
                    .arg(node.isServing)
-                   .arg(static_cast<int>(node.zab.role))
-                   .arg(node.zab.epoch.value)
+                   .arg(static_cast<int>(node.role))
+                   .arg(node.term)
                    .arg(node.lastLoggedZxid.value)
                    .arg(node.tree.digest())
                    .arg(node.lastAppliedTxn.index);

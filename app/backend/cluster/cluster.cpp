@@ -270,7 +270,7 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
     if (isApache) marker.insert(u"apache"_s, apacheHome);
     if (auto error = saveJson(m_directory + NewMarkerName, marker)) return error;
     QStringList settings = plan.settings;
-    if (plan.protocol == Protocol::Zab && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
+    if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
     if (auto error = writeServerFiles(
             m_directory, {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}))
         return error;

@@ -35,7 +35,7 @@ namespace qs::app {
 struct ClusterPlan {
     int voters = 3;
     int observers = 0;
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     /// The client port of server 1, or 0 for Cluster::suggestPort(). The other servers use consecutive ports.
     quint16 clientPort = 0;
     bool checksPorts = true;  ///< Fail if a client port is in use.

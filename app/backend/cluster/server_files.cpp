@@ -87,7 +87,7 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
                       .arg(plan.limits.syncLimit);
     out += u"clientPortAddress=%1\n"_s.arg(clientHostOf(plan));
     out += QString::fromLatin1(CommonSettings);
-    if (plan.protocol == Protocol::MultiPaxos) out += u"consensus=multipaxos\n"_s;
+    if (plan.protocol != DefaultProtocol) out += u"consensus=%1\n"_s.arg(QString::fromUtf8(toString(plan.protocol)));
     out += u"dataDir=%1\nclientPort=%2\n"_s.arg(QString::fromStdString(config::escapedProperty(dataDir.toStdString())),
                                                 QString::number(plan.ports.at(server.value - 1U).clientPort));
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;

@@ -16,7 +16,7 @@ struct ServerFilesConfig {
     Membership membership;
     TimeLimits limits = {};
     std::vector<ServerPorts> ports = {};  ///< ordered by member ID
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     QStringList settings = {};                            ///< KEY=VALUE lines, which override the defaults
     QString clientAddress = QStringLiteral("127.0.0.1");  ///< listen address for clients
     /// The servers are Apache ZooKeeper behind proxies, which needs host names instead of addresses. See

@@ -129,7 +129,7 @@ std::optional<Error> findDifference(const ParsedServer& one, const ParsedServer&
     if (a.reconfigEnabled != b.reconfigEnabled) return differs(u"reconfigEnabled"_s);
     if (a.protocol != b.protocol) return differs(u"consensus"_s);
     // A server that has missed a reconfiguration gets the newer list when it starts.
-    if (a.reconfigEnabled && a.protocol == Protocol::Zab && a.ensemble.version != b.ensemble.version)
+    if (a.reconfigEnabled && traitsOf(a.protocol).hasReconfiguration && a.ensemble.version != b.ensemble.version)
         return std::nullopt;
     config::ServerList list = b.ensemble;
     list.version = a.ensemble.version;
@@ -235,7 +235,7 @@ Result<ServerSet> buildServerSet(const QString& directory, std::vector<ParsedSer
     const config::ZooConfig& common = findCommonConfig(all);
     ServerSet out;
     out.directory = directory;
-    out.isReconfigEnabled = common.reconfigEnabled && common.isEnsemble() && common.protocol == Protocol::Zab;
+    out.isReconfigEnabled = common.reconfigEnabled && common.isEnsemble() && traitsOf(common.protocol).hasReconfiguration;
     if (out.isReconfigEnabled) out.newestList = common.ensemble;
     out.membership = common.isEnsemble() ? common.ensemble.membership() : Membership::ofSize(1, 0);
     out.protocol = common.protocol;
@@ -309,7 +309,7 @@ QStringList ServerSet::urls(QUrl ServerEntry::*which) const {
 }
 
 Text ServerSet::fixedMembershipReason() const {
-    if (protocol != Protocol::Zab) return makeText<Phrase::MembershipChangeNeedsZab>();
+    if (!traitsOf(protocol).hasReconfiguration) return makeText<Phrase::MembershipChangeNeedsZab>();
     if (!ownsData) return makeText<Phrase::MembershipOfOwnFiles>();
     if (servers.size() == 1) return makeText<Phrase::MembershipOfStandalone>();
     return isReconfigEnabled ? Text() : makeText<Phrase::ReconfigIsDisabled>();

@@ -62,7 +62,7 @@ struct ServerSet {
     /// contain servers that are not members.
     Membership membership;
     TimeLimits limits;  ///< timeouts, with tickTime, initLimit and syncLimit taken from the zoo.cfg files
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< the listen address for clients
     bool ownsData = false;                                ///< Quorumscope created the data directories
     bool isReconfigEnabled = false;

@@ -166,12 +166,9 @@ std::string ServerSupervisor::statusText() const {
     std::string out;
     for (const auto& [server, s] : m_servers) {
         const control::Status& now = s.process->status();
-        const auto format = [&, id = server, isFrozen = s.process->isFrozen()](auto term) {
-            return trace::formatNodeStatus(id, now.role, term, m_trace.lastZxid(id), now.serving, isFrozen);
-        };
-        const bool hasBallots = now.phase >= trace::Phase::PreVote;
+        const trace::NodeProgress progress{now.role, now.epoch.value, now.leader, m_trace.lastZxid(server)};
         out += (out.empty() ? "" : "; ") +
-               (hasBallots ? format(Ballot::of(now.epoch.value, now.leader)) : format(now.epoch));
+               trace::formatNodeStatus(m_set.protocol, server, progress, now.serving, s.process->isFrozen());
     }
     return out;
 }

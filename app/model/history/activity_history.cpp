@@ -91,7 +91,7 @@ void ActivityHistory::applyToBands(const trace::Record& r) {
     const NodeSpan& node = m_intervals.spans(r.node).back();
     const auto* readOnly = trace::as<trace::ReadOnlyChanged>(r);
     if (node.seq != r.seq && !readOnly) return;
-    const bool wasReadOnly = m_before.node(r.node).zab.isReadOnly;
+    const bool wasReadOnly = m_before.node(r.node).isReadOnly;
     const ServiceState was = serviceOf(m_intervals.spanAt(r.node, r.seq - 1), wasReadOnly);
     const ServiceState now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly);
     if (now == was) return;

@@ -43,24 +43,24 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
     const auto closesLeaderConnection = [&](const trace::Record& earlier) {
         const auto* closed = trace::as<trace::ConnectionClosed>(earlier);
         return closed && earlier.node == r.node && closed->channel == trace::Channel::Quorum &&
-               closed->peer == before.zab.leader;
+               closed->peer == before.leader;
     };
     if (before.isServing && followsReconfiguration(r, records)) return StepDownReason::Reconfigured;
     if (cause && closesLeaderConnection(*cause)) return StepDownReason::ConnectionLost;
     // The simulator has no connections between Multi-Paxos nodes, and reports the crash instead.
-    if (cause && trace::as<trace::NodeKilled>(*cause) && cause->node == before.zab.leader)
+    if (cause && trace::as<trace::NodeKilled>(*cause) && cause->node == before.leader)
         return StepDownReason::ConnectionLost;
     // A Multi-Paxos leader leaves its ballot without a successor only if it is rejected or has lost its quorum.
-    if (before.zab.role == Role::Leading && before.zab.ballot()) return StepDownReason::QuorumLost;
+    if (before.role == Role::Leading && ballotOf(before)) return StepDownReason::QuorumLost;
     // The only command that acts directly on a Multi-Paxos follower is a connection reset.
-    if (before.isServing && before.zab.ballot() && cause && trace::as<trace::CommandIssued>(*cause))
+    if (before.isServing && ballotOf(before) && cause && trace::as<trace::CommandIssued>(*cause))
         return StepDownReason::ConnectionLost;
     // Check whether the role change happened at the same time as its cause. A refused connection leaves no record, so
     // its recorded cause is the event that triggered the connection attempt one round trip earlier.
     const bool isImmediate = cause && cause->at == r.at;
     const auto* fired = isImmediate ? trace::as<trace::TimerFired>(*cause) : nullptr;
-    if (fired) return reasonForTimeout(fired->timer, before.zab.role);
-    if (before.zab.role == Role::Leading) {
+    if (fired) return reasonForTimeout(fired->timer, before.role);
+    if (before.role == Role::Leading) {
         // A leader steps down before using the last counter value, because the next zxid would overflow into the epoch.
         const bool isExhausted = before.lastLoggedZxid.counter() + 1 == std::numeric_limits<std::uint32_t>::max();
         return isExhausted ? StepDownReason::ZxidRollover : StepDownReason::Unknown;
@@ -216,9 +216,9 @@ private:
             [&](const trace::BallotStarted&) { return stepIf(true); },
             [&](const trace::BallotAbandoned&) { return stepIf(true); },
             [&](const trace::BallotPromised& e) {
-                return stepIf(e.ballot.proposer() != m_r.node && e.ballot == node.zab.ballot());
+                return stepIf(e.ballot.proposer() != m_r.node && e.ballot == ballotOf(node));
             },
-            [&](const trace::SlotProposed& e) { return node.zab.phase == Phase::Accept ? slotProposed(e) : none(); },
+            [&](const trace::SlotProposed& e) { return node.phase == Phase::Accept ? slotProposed(e) : none(); },
             [&](const trace::SlotExecuted& e) { return stepIf(!e.hasEffect && !isExecutedBefore(e.slot)); },
             [&](const trace::Committed& e) {
                 const auto* multi = std::get_if<tree::MultiTxn>(&m_context.records.tables().txn(e.txn)->body);
@@ -318,7 +318,7 @@ private:
         const trace::MembershipTracker& before = m_before.membershipTracker();
         const std::uint64_t changed = (e.voters | e.observers) ^ before.committed().allMembers().bits();
         const bool isActivated = e.version > before.committedVersion() && changed != 0;
-        const bool isProposed = e.proposedVersion != Zxid{} && m_before.node(m_r.node).zab.role == Role::Leading &&
+        const bool isProposed = e.proposedVersion != Zxid{} && m_before.node(m_r.node).role == Role::Leading &&
                                 (e.proposedVoters != e.voters || e.proposedObservers != e.observers);
         std::optional<Caption> out = isActivated || isProposed ? make(CaptionKind::MembershipStep) : none();
         if (out) out->nodes = NodeSet{isActivated ? changed : 0};
@@ -347,7 +347,7 @@ private:
     /// Returns the caption for a node that stops running.
     std::optional<Caption> stopped(CaptionKind kind) const {
         std::optional<Caption> out = make(kind);
-        out->previousRole = m_before.node(m_r.node).zab.role;
+        out->previousRole = m_before.node(m_r.node).role;
         out->uncommittedProposalCount = m_before.uncommittedProposalCount(m_r.node);
         out->pendingWriteCount = m_context.clients.pendingWriteCountAt(m_r.node);
         return out;
@@ -480,16 +480,16 @@ private:
     std::optional<Caption> role(const trace::RoleChanged& e) const {
         const NodeState& node = m_before.node(m_r.node);
         if (e.role == Role::Looking) {
-            if (node.zab.role == Role::Looking) return none();
+            if (node.role == Role::Looking) return none();
             std::optional<Caption> out = make(CaptionKind::ElectionStarted);
-            out->previousRole = node.zab.role;
-            out->otherNode = node.zab.leader;
+            out->previousRole = node.role;
+            out->otherNode = node.leader;
             out->reason = stepDownReason(m_r, node, m_context.records);
             out->uncommittedProposalCount = m_before.uncommittedProposalCount(m_r.node);
             return out;
         }
-        if (e.role == Role::Leading && e.phase == Phase::Discovery && node.zab.role == Role::Looking) return elected();
-        if (node.zab.role != Role::Looking || (e.role != Role::Following && e.role != Role::Observing)) return none();
+        if (e.role == Role::Leading && e.phase == Phase::Discovery && node.role == Role::Looking) return elected();
+        if (node.role != Role::Looking || (e.role != Role::Following && e.role != Role::Observing)) return none();
         std::optional<Caption> out = make(CaptionKind::LeaderFound);
         out->otherNode = e.leader;
         return out;
@@ -497,10 +497,10 @@ private:
 
     std::optional<Caption> serving() const {
         const NodeState& node = m_before.node(m_r.node);
-        if (node.zab.role != Role::Following && node.zab.role != Role::Observing) return none();
+        if (node.role != Role::Following && node.role != Role::Observing) return none();
         std::optional<Caption> out = make(CaptionKind::LearnersJoined);
-        out->previousRole = node.zab.role;
-        out->otherNode = node.zab.leader;
+        out->previousRole = node.role;
+        out->otherNode = node.leader;
         return out;
     }
 

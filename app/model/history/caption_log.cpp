@@ -113,13 +113,13 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
         const NodeState& node = before.node(id);
         switch (older.kind) {
             case CaptionKind::ElectionStarted:
-                return node.zab.role == trace::Role::Looking && node.isAlive;
+                return node.role == trace::Role::Looking && node.isAlive;
             case CaptionKind::VotesChanged:
-                return node.zab.role == trace::Role::Looking && node.zab.vote.leader == older.otherNode;
+                return node.role == trace::Role::Looking && node.zab.vote.leader == older.otherNode;
             case CaptionKind::SyncChosen:
                 return node.isAlive && !node.isServing;
             case CaptionKind::LearnersJoined:
-                return node.isServing && node.zab.leader == older.otherNode;
+                return node.isServing && node.leader == older.otherNode;
             case CaptionKind::PaxosStep: {
                 const auto* accepted = trace::as<trace::ValueAccepted>(older.record);
                 return !accepted || before.paxos().node(id).promisedBallot == accepted->ballot;

@@ -77,7 +77,7 @@ private:
             return !m_isReplay && given && index.tables().text(issued->text) != m_automaticCommand;
         }
         const auto* proposed = trace::as<trace::Proposed>(record);
-        const auto* chosen = index.liveState().slotLog() ? trace::as<trace::Committed>(record) : nullptr;
+        const auto* chosen = traitsOf(index.settings().protocol).hasRequestLog ? trace::as<trace::Committed>(record) : nullptr;
         if (!proposed && !chosen) return false;
         const tree::Txn& txn = *index.tables().txn(proposed ? proposed->txn : chosen->txn);
         const bool ofSession = std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||

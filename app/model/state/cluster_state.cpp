@@ -24,9 +24,9 @@ ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace:
       m_histories(&histories),
       m_membership(settings.membership),
       m_paxos(settings.paxosRules),
-      m_isLeaderless(settings.protocol == Protocol::Eventual),
+      m_protocol(settings.protocol),
       m_store(settings.storeRules) {
-    if (traitsOf(settings.protocol).hasSlots) m_slotLog.emplace(settings.membership.voters);
+    if (settings.protocol == Protocol::MultiPaxos) m_slotLog.emplace(settings.membership.voters);
     for (const NodeId id : settings.membership.allMembers().nodes()) {
         NodeState& node = m_nodes[id];
         node.id = id;
@@ -83,14 +83,13 @@ NodeSet ClusterState::runningVoters() const {
 
 int ClusterState::uncommittedProposalCount(NodeId leader) const {
     if (!m_slotLog) return m_zab.uncommittedProposalCount(leader);
-    return node(leader).zab.role == trace::Role::Leading ? m_slotLog->openProposalCount(leader) : 0;
+    return node(leader).role == trace::Role::Leading ? m_slotLog->openProposalCount(leader) : 0;
 }
 
 std::string ClusterState::statusLine(NodeId id) const {
     const NodeState& n = node(id);
-    return m_slotLog
-               ? trace::formatNodeStatus(id, n.zab.role, n.zab.ballot(), n.lastAppliedZxid, n.isServing, n.isFrozen)
-               : trace::formatNodeStatus(id, n.zab.role, n.zab.epoch, n.lastLoggedZxid, n.isServing, n.isFrozen);
+    const Zxid position = traitsOf(m_protocol).hasRequestLog ? n.lastAppliedZxid : n.lastLoggedZxid;
+    return trace::formatNodeStatus(m_protocol, id, {n.role, n.term, n.leader, position}, n.isServing, n.isFrozen);
 }
 
 void ClusterState::endProcess(NodeState& node, trace::ExitKind how) {
@@ -215,7 +214,7 @@ void ClusterState::apply(const trace::Record& r) {
                    },
                    [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
                    [&](const trace::ServingStarted&) {
-                       if (m_isLeaderless) node.zab.role = trace::Role::Following;
+                       if (isLeaderless()) node.role = trace::Role::Following;
                    },
                    [&](const trace::InFamily<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
                    [&](const trace::InFamily<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
@@ -241,7 +240,8 @@ void ClusterState::apply(const trace::Record& r) {
                        m_zab.markJointQuorums(r.node, m_membership.configurationOf(r.node));
                    },
                    [&](const trace::Committed& e) {
-                       if (m_slotLog) noteWrite(e.txn);  // Multi-Paxos has no transaction before the slot is chosen.
+                       // A request log has no transaction before the commit.
+ if (traitsOf(m_protocol).hasRequestLog) noteWrite(e.txn);
                        m_zab.apply(r, node, tables, *m_histories);
                    },
                    [&](const trace::VersionStored& e) {
@@ -275,7 +275,7 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
         if (node.isAlive) node.tree = m_histories->treeAfter(log.lastAppliedTxn, *m_tables);
         const trace::TxnRef executed = node.isAlive ? log.lastAppliedTxn : log.lastCommittedTxn;
         if (m_slotLog) m_slotLog->setLastExecutedSlot(id, m_tables->zxid(executed).value);
-        const trace::TxnRef last = m_slotLog ? executed : log.lastLoggedTxn;
+        const trace::TxnRef last = traitsOf(m_protocol).hasRequestLog ? executed : log.lastLoggedTxn;
         if (m_tables->zxid(last) > m_tables->zxid(newest)) newest = last;
     }
     for (; newest && m_lastWrittenPath.empty(); newest = m_tables->previous(newest))

@@ -44,12 +44,24 @@ struct NodeState : trace::LogPosition {
     bool hasStarted = false;   ///< Whether the replica has ever been started.
     bool isAlive = false;
     bool isFrozen = false;
+    // The node's place in the protocol, which is reset when the process dies. A server without a leader, as in the AP
+    // store, is treated as a follower.
+    trace::Role role = trace::Role::Down;
+    trace::Phase phase = trace::Phase::None;
+    NodeId leader;           ///< The node itself if it is leading or a candidate, or null if it has no leader.
+    std::uint32_t term = 0;  ///< The number of that leader's term: an epoch, or the round of a ballot.
+    bool isReadOnly = false;  ///< Whether the node is serving reads without a leader.
     ZabNodeState zab;  ///< The ZAB state. It keeps its default value if the node runs another protocol.
     /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
     PersistentMap<std::string, std::vector<StoredVersion>> versions;
     std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
 };
+
+/// Returns the Multi-Paxos ballot that the node runs, follows or has promised. Unset if there is none.
+inline Ballot ballotOf(const NodeState& node) {
+    return node.phase > trace::Phase::PreVote ? Ballot::of(node.term, node.leader) : Ballot{};
+}
 
 /// A message that has been sent but not yet received.
 struct InFlightMessage {
@@ -116,8 +128,9 @@ public:
     /// uncommitted.
     const std::string& lastWrittenPath() const { return m_lastWrittenPath; }
 
+    Protocol protocol() const { return m_protocol; }
     /// Returns whether this is an AP store, which has no leader and accepts writes on every running node.
-    bool isLeaderless() const { return m_isLeaderless; }
+    bool isLeaderless() const { return traitsOf(m_protocol).isLeaderless(); }
     /// Returns the AP store's configuration, such as how many nodes take part in a request.
     const StoreRules& storeRules() const { return m_store; }
     /// Returns the Paxos state. It contains no nodes if the ensemble runs another protocol.
@@ -163,7 +176,7 @@ private:
     ZabState m_zab;
     std::optional<SlotState> m_slotLog;
     RecipeTracker m_recipes;
-    bool m_isLeaderless;
+    Protocol m_protocol;
     StoreRules m_store;
 };
 

@@ -32,8 +32,8 @@ void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, D
 NodeId leaderOf(const std::map<NodeId, NodeState>& nodes) {
     const NodeState* best = nullptr;
     for (const auto& [id, node] : nodes) {
-        if (!node.isServing || node.zab.role != trace::Role::Leading) continue;
-        if (!best || node.zab.epoch > best->zab.epoch) best = &node;
+        if (!node.isServing || node.role != trace::Role::Leading) continue;
+        if (!best || node.term > best->term) best = &node;
     }
     return best ? best->id : NodeId{};
 }
@@ -74,14 +74,13 @@ void ZabState::onAck(NodeId leader, NodeId from, Zxid zxid) {
 }
 
 void ZabState::changeRole(NodeState& node, const trace::RoleChanged& e) {
-    ZabNodeState& zab = node.zab;
-    if (zab.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch != zab.epoch))
+    if (node.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch.value != node.term))
         endLeadership(node.id);
-    if (e.role == trace::Role::Looking && zab.role != trace::Role::Looking) zab.peerVotes.clear();
-    zab.role = e.role;
-    zab.phase = e.phase;
-    zab.leader = e.leader;
-    zab.epoch = e.epoch;
+    if (e.role == trace::Role::Looking && node.role != trace::Role::Looking) node.zab.peerVotes.clear();
+    node.role = e.role;
+    node.phase = e.phase;
+    node.leader = e.leader;
+    node.term = e.epoch.value;
 }
 
 void ZabState::onDiskLost(NodeId node) {
@@ -175,7 +174,7 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                        if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);
                    },
                    [](const trace::PacketRejected&) {},
-                   [&](const trace::ReadOnlyChanged& e) { node.zab.isReadOnly = e.on; },
+                   [&](const trace::ReadOnlyChanged& e) { node.isReadOnly = e.on; },
                },
                r.event);
 }

@@ -1,4 +1,4 @@
-// The state of a ZAB ensemble, derived only from trace records: each replica's role and vote, and the progress of
+// The state of a ZAB ensemble, derived only from trace records: each replica's vote, and the progress of
 // recent proposals. ClusterState tracks processes, links and messages.
 #pragma once
 
@@ -20,21 +20,10 @@ struct VoteState {
     std::uint32_t round = 0;
 };
 
-/// The protocol state of one replica. It is reset when the process dies. Multi-Paxos has the same roles, and uses
-/// `leader` and `epoch` for the proposer and the round of a ballot.
+/// The election state of one replica. It is reset when the process dies.
 struct ZabNodeState {
-    trace::Role role = trace::Role::Down;
-    trace::Phase phase = trace::Phase::None;
-    /// The node's leader, which is the node itself if it is leading, or null if it has none. An AP store server is
-    /// treated as a follower with no leader.
-    NodeId leader;
-    Epoch epoch;
-    bool isReadOnly = false;                ///< Whether the node is serving reads without a leader.
     VoteState vote;                         ///< The node's latest vote. Meaningful only while LOOKING.
     std::map<NodeId, VoteState> peerVotes;  ///< The latest vote from each peer since entering LOOKING.
-
-    /// Returns the Multi-Paxos ballot that the node runs, follows or has promised. Unset if there is none.
-    Ballot ballot() const { return phase > trace::Phase::PreVote ? Ballot::of(epoch.value, leader) : Ballot{}; }
 };
 
 struct ProposalState {

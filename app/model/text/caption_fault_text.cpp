@@ -9,7 +9,7 @@
 #include "app/model/text/fault_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
-#include "app/model/text/slot_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "engine/base/check.h"
 
 namespace qs::app {
@@ -77,13 +77,12 @@ private:
     QString node() const { return nodeDisplayName(m_c.node, m_index.tables()); }
     const trace::ActiveFaults& faults() const { return m_index.shownState().faults(); }
     Fault fault() const { return trace::toFault(m_c.event<trace::FaultChanged>(), m_index.tables()); }
-    QString status() const { return ensembleStatusText(m_index); }
+    QString status() const { return presenterOf(m_index).statusText(m_index); }
     bool isLeaderless() const { return m_index.shownState().isLeaderless(); }
-    /// Whether the protocol relies on FIFO connections. Multi-Paxos tolerates any order.
-    bool needsOrder() const { return !m_index.shownState().slotLog(); }
+    bool needsOrder() const { return presenterOf(m_index).hasOrderedLinks(); }
     QString orderingNote() const {
         return needsOrder() ? tr("A connection guarantees message order, but not delivery time.")
-                            : tr("Multi-Paxos is safe however late a message arrives.");
+                            : tr("%1 is safe however late a message arrives.").arg(fromLatin1(traitsOf(m_index.settings().protocol).name));
     }
     QString deliveryNote() const {
         return needsOrder() ? tr("Queued messages arrive in order unless their connection was closed.")
@@ -132,7 +131,7 @@ private:
         if (how == trace::ExitKind::Shutdown) title = tr("Node %1 was shut down");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
         if (m_c.previousRole == Role::Leading && m_c.uncommittedProposalCount > 0)
-            what = uncommittedProposalsText(m_c, m_index);
+            what = leaderPresenterOf(m_index.settings().protocol).uncommittedProposalsText(m_c.uncommittedProposalCount);
         if (m_c.pendingWriteCount > 0)
             what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWriteCount);
         return {title.arg(node()), what, status()};
@@ -183,11 +182,10 @@ private:
     template <class Predicate>
     bool hasQuorumOf(Predicate predicate) const {
         const PaxosRules& paxos = m_index.settings().paxosRules;
-        const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
         NodeSet matching;
-        for (const auto& [id, node] : m_index.nodes())
-            if ((node.isVoter || isPaxos) && predicate(id)) matching.insert(id);
-        return isPaxos ? paxos.isQuorum(matching) : m_index.membership().isQuorum(matching);
+        for (const NodeId voter : m_index.membership().voters.nodes())
+            if (predicate(voter)) matching.insert(voter);
+        return paxos.acceptors.empty() ? m_index.membership().isQuorum(matching) : paxos.isQuorum(matching);
     }
 
     /// Describes how the slow or stalled disk affects the rest of the ensemble.

@@ -6,6 +6,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/caption_fault_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::app {
 
@@ -60,7 +61,7 @@ private:
     QString nodes() const { return nodesPhrase(m_c.nodes, m_tables); }
     bool single() const { return m_c.nodes.size() == 1; }
     QString text(trace::TextRef ref) const { return toQString(m_tables.text(ref)); }
-    QString status() const { return ensembleStatusText(m_index); }
+    QString status() const { return presenterOf(m_index).statusText(m_index); }
 
     /// Returns why the Paxos safety guarantee does not apply to this run, or an empty string if it does.
     QString unsafeReason() const {

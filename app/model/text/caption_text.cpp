@@ -7,10 +7,9 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/text/caption_fault_text.h"
-#include "app/model/text/caption_paxos_text.h"
 #include "app/model/text/caption_recipe_text.h"
 #include "app/model/text/paxos_text.h"
-#include "app/model/text/slot_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"
 
 namespace qs::app {
@@ -106,7 +105,7 @@ private:
     bool single() const { return m_c.nodes.size() == 1; }
     QString nodes() const { return nodeListPhrase(m_c.nodes); }
     int voters() const { return m_membership.voters.size(); }
-    QString status() const { return ensembleStatusText(m_index); }
+    QString status() const { return presenterOf(m_index).statusText(m_index); }
 
     // --- Elections -------------------------------------------------------------------------------------------------
 
@@ -126,7 +125,7 @@ private:
                 return (single() ? tr("It received nothing from node %1 for %2 s.")
                                  : tr("They received nothing from node %1 for %2 s."))
                     .arg(otherNode(),
-                         seconds(VirtualTime{limits.syncTimeout().us / (m_index.shownState().slotLog() ? 2 : 1)}));
+                         seconds(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
             case StepDownReason::ConnectionLost:
                 return tr("The connection to the leader, node %1, was closed.").arg(otherNode());
             case StepDownReason::SyncTimeout:
@@ -157,7 +156,7 @@ private:
         if (m_c.reason == StepDownReason::Reconfigured) what = tr("The new configuration does not include it.");
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
-                m_c.uncommittedProposalCount == 0 ? status() : uncommittedProposalsText(m_c, m_index)};
+                m_c.uncommittedProposalCount == 0 ? status() : leaderPresenterOf(m_index.settings().protocol).uncommittedProposalsText(m_c.uncommittedProposalCount)};
     }
 
     CaptionText votesChanged() const {
@@ -468,16 +467,16 @@ private:
     QString nodeService() const {
         const NodeState& view = m_index.node(m_c.node);
         if (!view.isAlive || view.isFrozen) return tr("Node %1 is not responding.").arg(node());
-        if (view.zab.isReadOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
+        if (view.isReadOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
         if (!view.isServing) return tr("Node %1 has no leader and is not serving clients.").arg(node());
         if (m_index.shownState().isLeaderless())
             return (m_index.shownState().storeRules().isAlwaysAvailable()
                         ? tr("Node %1 responds without contacting other nodes.")
                         : tr("Node %1 responds after contacting other replicas."))
                 .arg(node());
-        if (view.zab.leader == m_c.node) return tr("Node %1 is the leader and orders all writes.").arg(node());
+        if (view.leader == m_c.node) return tr("Node %1 is the leader and orders all writes.").arg(node());
         return tr("Node %1 serves reads and forwards writes to the leader, node %2.")
-            .arg(node(), toQString(view.zab.leader));
+            .arg(node(), toQString(view.leader));
     }
 
     CaptionText watchFired() const {
@@ -501,10 +500,7 @@ private:
 }  // namespace
 
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
-    if (index.settings().protocol == Protocol::Paxos)
-        if (const auto text = paxosCaptionText(caption, index)) return *text;
-    if (index.shownState().slotLog())
-        if (const auto text = slotCaptionText(caption, index)) return *text;
+    if (const auto text = presenterOf(index).captionOf(caption, index)) return *text;
     return CaptionFormatter(caption, index, requests).format();
 }
 

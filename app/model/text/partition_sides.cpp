@@ -67,10 +67,10 @@ bool canWrite(const PartitionSide& side, const ClusterState& state, const Member
     if (state.isLeaderless()) return side.runningVoters.size() >= state.storeRules().writeQuorum;
     for (const NodeId leader : side.runningVoters.nodes()) {
         const NodeState& view = state.node(leader);
-        if (view.zab.role != trace::Role::Leading || !view.isServing) continue;
+        if (view.role != trace::Role::Leading || !view.isServing) continue;
         NodeSet followers;
         for (const NodeId node : side.runningVoters.nodes())
-            if (state.node(node).zab.leader == leader) followers.insert(node);
+            if (state.node(node).leader == leader) followers.insert(node);
         if (membership.isQuorum(followers)) return true;
     }
     return false;
@@ -86,14 +86,14 @@ SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const M
     if (membership.isQuorum(side.runningVoters)) {
         // A Multi-Paxos node keeps its clients while it looks for a leader.
         const bool noticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
-            return !isServing(node) || state.node(node).zab.role == trace::Role::Looking;
+            return !isServing(node) || state.node(node).role == trace::Role::Looking;
         });
         return noticed ? SideStatus::Electing : SideStatus::LostLeader;
     }
     const std::vector<NodeId> nodes = side.nodes.nodes();
     if (std::ranges::any_of(nodes, isServing)) return SideStatus::CannotCommit;
     const bool reads = std::ranges::any_of(
-        nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).zab.isReadOnly; });
+        nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isReadOnly; });
     return reads ? SideStatus::ReadOnly : SideStatus::NoQuorum;
 }
 
@@ -179,7 +179,7 @@ std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membe
         side.status = stateOf(side, state, membership);
         side.isLeaderless = state.isLeaderless();
         side.hasElectedLeader = std::ranges::any_of(side.runningVoters.nodes(), [&state](NodeId id) {
-            return state.node(id).zab.role == trace::Role::Leading && !state.node(id).isServing;
+            return state.node(id).role == trace::Role::Leading && !state.node(id).isServing;
         });
         sides.push_back(side);
     }

@@ -3,7 +3,6 @@
 #include <QCoreApplication>
 
 #include "app/model/store/text.h"
-#include "app/model/text/write_availability_text.h"
 
 namespace qs::app {
 
@@ -109,10 +108,10 @@ PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables) 
     return PaxosText(state, tables).status();
 }
 
-QString ensembleStatusText(const TraceIndex& index) {
-    if (index.settings().protocol == Protocol::Paxos)
-        return asSentence(paxosStatus(index.shownState(), index.tables()).text);
-    return writeAvailabilityText(index.shownState(), index.membership());
+Ballot effectivePromise(const ClusterState& state, NodeId acceptor) {
+    const PaxosNodeState& node = state.paxos().node(acceptor);
+    if (state.node(acceptor).isAlive) return node.minAcceptableBallot();
+    return state.paxos().rules().variant == ProtocolVariant::VolatilePromises ? node.acceptedBallot : node.promisedBallot;
 }
 
 }  // namespace qs::app

@@ -25,8 +25,8 @@ struct PaxosStatus {
 };
 PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables);
 
-/// Returns a one-sentence status of the ensemble at the displayed time. For ZAB, it names the leader and the nodes that
-/// accept writes. For Paxos, it names the chosen value.
-QString ensembleStatusText(const TraceIndex& index);
+/// Returns the ballot below which the acceptor rejects messages. If it is down, returns the promise that it will recover
+/// from disk.
+Ballot effectivePromise(const ClusterState& state, NodeId acceptor);
 
 }  // namespace qs::app

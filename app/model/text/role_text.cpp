@@ -15,12 +15,12 @@ public:
             return node.wasShutDown ? tr("Stopped") : node.hasStarted ? tr("Crashed") : tr("Not started");
         if (node.isFrozen) return tr("Frozen");
         if (node.standing == NodeState::Standing::Joining) return tr("Joining");
-        switch (node.zab.role) {
+        switch (node.role) {
             case trace::Role::Looking:
-                if (node.zab.ballot() && node.zab.leader == node.id) return tr("Candidate");
+                if (ballotOf(node) && node.leader == node.id) return tr("Candidate");
                 return node.isVoter ? tr("LOOKING") : tr("No leader");
             case trace::Role::Following:
-                if (node.zab.leader) return tr("FOLLOWING");
+                if (node.leader) return tr("FOLLOWING");
                 return store.isAlwaysAvailable() ? tr("Serves locally") : tr("Serves with peers");
             case trace::Role::Leading:
                 return node.isServing ? tr("LEADING") : tr("Prospective leader");
@@ -47,10 +47,10 @@ QStringList allRoleLabels() {
     out << roleText(node);
     node.isAlive = true;
     for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {
-        node.zab.role = role;
+        node.role = role;
         out << roleText(node);
     }
-    node.zab.role = Leading;
+    node.role = Leading;
     node.isServing = true;
     out << roleText(node);
     node.isFrozen = true;

@@ -147,13 +147,6 @@ std::optional<CaptionText> slotCaptionText(const Caption& caption, const TraceIn
     return SlotText(caption, index).format();
 }
 
-QString uncommittedProposalsText(const Caption& caption, const TraceIndex& index) {
-    const int count = caption.uncommittedProposalCount;
-    return index.shownState().slotLog()
-               ? SlotText::tr("Its %n open proposal(s) may still be chosen, or be overruled.", nullptr, count)
-               : SlotText::tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, count);
-}
-
 QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables) {
     const QString text = abbreviated(toQString(tables.text(label)), 80);
     if (text == u"createSession") return TxnText::summarize(tree::CreateSessionTxn{});

@@ -11,9 +11,6 @@ namespace qs::app {
 /// the ensemble runs Multi-Paxos.
 std::optional<CaptionText> slotCaptionText(const Caption& caption, const TraceIndex& index);
 
-/// Says what may happen to the open proposals of a leader that has stopped leading, in the protocol's terms.
-QString uncommittedProposalsText(const Caption& caption, const TraceIndex& index);
-
 /// Returns a few characters that identify a log entry, such as "/a=1", "no-op" or "new session".
 QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables);
 /// Describes a message without naming its kind, such as "slot 5 in 1.3: /a=1". May be empty.

@@ -4,6 +4,7 @@
 
 #include "app/model/history/caption.h"
 #include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::app {
 
@@ -29,7 +30,7 @@ public:
             return tr("The leader, node %1, can reach only %2. Writes cannot commit.")
                 .arg(toQString(leader), minorityVotersText(linked, m_membership));
         const NodeSet served = servedBy(leader);
-        if (!m_membership.isQuorum(served) && !m_state.slotLog()) return electedText(leader);
+        if (!m_membership.isQuorum(served) && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
         if (served == m_membership.allMembers())
             return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
@@ -50,9 +51,7 @@ private:
     }
 
     QString electedText(NodeId leader) const {
-        return (m_state.slotLog() ? tr("Node %1 will accept writes once it has recovered the open slots.")
-                                  : tr("Node %1 is elected and will accept writes once a quorum syncs."))
-            .arg(leader.value);
+        return leaderPresenterOf(m_state.protocol()).vocabulary().electedText.arg(leader.value);
     }
 
     QString noLeaderText() const {
@@ -63,7 +62,7 @@ private:
             const NodeState& node = m_state.node(id);
             const bool reaches = m_membership.isQuorum(reachableVoters(id, m_state, m_state.cutLinks()));
             hasConnectedQuorum = hasConnectedQuorum || reaches;
-            if (reaches && node.zab.role == trace::Role::Leading) elected = id;
+            if (reaches && node.role == trace::Role::Leading) elected = id;
         }
         if (!m_membership.isQuorum(running))
             return tr("Writes are unavailable with only %1.").arg(minorityVotersText(running, m_membership));
@@ -80,7 +79,7 @@ private:
         NodeSet out;
         for (const auto& [id, node] : m_state.nodes()) {
             const bool cut = m_state.cutLinks().contains({id, leader}) || m_state.cutLinks().contains({leader, id});
-            if (node.isAlive && !node.isFrozen && node.isServing && node.zab.leader == leader && !cut) out.insert(id);
+            if (node.isAlive && !node.isFrozen && node.isServing && node.leader == leader && !cut) out.insert(id);
         }
         return out;
     }

@@ -122,8 +122,8 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     box->setToolTip(tr("Enter node IDs separated by commas, or select from the list"));
-    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
-    if (isPaxos) {
+    const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
+    if (hasRoles) {
         box->addItem(tr("proposers"), u"proposers"_s);
         box->addItem(tr("acceptors"), u"acceptors"_s);
         box->addItem(tr("learners"), u"learners"_s);
@@ -146,7 +146,7 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     listNodes();
     connect(&m_index, &TraceIndex::membershipChanged, box, listNodes);
     const QString firstNode = nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
-    setNodes(box, !isPaxos ? first : first == u"leader" ? firstNode : u"all"_s);
+    setNodes(box, !hasRoles ? first : first == u"leader" ? firstNode : u"all"_s);
     connect(box, &QComboBox::currentTextChanged, this, &FaultPalette::refresh);
     connect(box->lineEdit(), &QLineEdit::returnPressed, this, &FaultPalette::apply);
     return box;

@@ -109,7 +109,7 @@ using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
     if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
     if (timer.dueAt < index.now()) return true;
-    if (index.settings().protocol != Protocol::Paxos) return false;
+    if (!traitsOf(index.settings().protocol).hasRoles) return false;
     const PaxosState& paxos = index.shownState().paxos();
     const PaxosNodeState& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);

@@ -8,6 +8,7 @@
 #include <QPushButton>
 #include <QTreeView>
 
+#include "app/model/text/protocol_presenter.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -28,8 +29,7 @@ NodeInboxPanel::NodeInboxPanel(const TraceIndex& index, ViewState& view, Command
         tr("ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so "
            "later violations are marked as outside the fault model."));
     m_column->addWidget(m_outOfModel);
-    // Multi-Paxos tolerates lost and duplicated messages.
-    if (index.liveState().slotLog()) m_outOfModel->hide();
+    if (!presenterOf(index).hasOrderedLinks()) m_outOfModel->hide();
     m_column->addWidget(m_hint);
     m_column->addWidget(m_tree, 1);
     setUpTree();

@@ -11,6 +11,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/ui/style/icons.h"
 #include "engine/trace/command/command.h"
 
@@ -155,12 +156,12 @@ CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const 
     const Caption* caption = shownCaption(seq);
     if (!caption)
         return {
-            {}, m_index.records().firstSeq() > 1 ? ensembleStatusText(m_index) : tr("Nothing has happened yet."), {}};
+            {}, m_index.records().firstSeq() > 1 ? presenterOf(m_index).statusText(m_index) : tr("Nothing has happened yet."), {}};
     const CaptionText text = app::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
     // Omit the explanation if the Paxos view already shows the same text as its headline.
     const bool isHeadline =
-        m_index.settings().protocol == Protocol::Paxos && text.explanation == ensembleStatusText(m_index);
+        traitsOf(m_index.settings().protocol).hasRoles && text.explanation == presenterOf(m_index).statusText(m_index);
     const QString why = isHeadline || m_state.isAwaitingPrediction() ? QString() : text.explanation;
     return {tr("%1.", "a title before its sentence").arg(text.title), text.summary,
             violationText.isEmpty() ? why : violationText};
@@ -173,9 +174,9 @@ QString CaptionController::latestViolationText(quint64 seq) const {
         std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.recordSeq <= seq; });
     if (newest == all.rend()) return {};
     // Paxos lessons refer to the invariants as safety rules.
-    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
+    const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
     return asSentence(
-        (isPaxos ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
+        (hasRoles ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
 }
 
 /// Describes a command. Commands are the root cause of most events.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::app {
 
@@ -58,7 +59,7 @@ void FaultTrigger::killLeaderAtNextAck() {
     const QString message =
         tr("Node %1, the leader, will crash when it receives the next %2.")
             .arg(toQString(leader),
-                 fromLatin1(toString(m_index.liveState().slotLog() ? MessageKind::Accepted : MessageKind::Ack)));
+                 fromLatin1(toString(leaderPresenterOf(m_index.settings().protocol).vocabulary().ack)));
     emit m_live.noticePosted(message);
     arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message);
 }
@@ -72,14 +73,14 @@ void FaultTrigger::holdBestCandidateVotes() {
     command::MessageSelector votes;
     votes.from = {NodeSelector::of(best)};
     votes.to = {NodeSelector::all()};
-    const bool hasSlots = m_index.liveState().slotLog() != nullptr;
-    votes.kind = hasSlots ? MessageKind::PreVote : MessageKind::Notification;
+    const bool isMesh = traitsOf(m_index.settings().protocol).hasRequestLog;
+    votes.kind = leaderPresenterOf(m_index.settings().protocol).vocabulary().vote;
     const NodeId leader = m_index.liveState().leader();
     std::vector<command::Command> now{command::hold(votes)};
-    // The simulator has no connections between Multi-Paxos nodes, so it cannot reset them.
-    if (leader && hasSlots)
+    // The simulator cannot reset the connections between servers with a request log.
+    if (leader && isMesh)
         now.push_back(command::inject(FaultKind::Cut, {NodeSelector::of(leader)}, {NodeSelector::all()}, true));
-    if (leader && !hasSlots) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
+    if (leader && !isMesh) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
     m_sink.submitAll(now);
     emit m_live.noticePosted(
         leader
@@ -99,7 +100,7 @@ void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::
     command::MessageSelector proposals;
     proposals.from = {NodeSelector::of(leader)};
     proposals.to = {NodeSelector::all()};
-    proposals.kind = m_index.liveState().slotLog() ? MessageKind::Accept : MessageKind::Proposal;
+    proposals.kind = leaderPresenterOf(m_index.settings().protocol).vocabulary().proposal;
     proposals.path = path;
     const QString message =
         tr("Node %1, the leader, will be isolated when it proposes the write.").arg(toQString(leader));
@@ -149,7 +150,7 @@ void FaultTrigger::checkGoal() {
 /// voters can lead.
 NodeId FaultTrigger::bestCandidate() const {
     const auto rank = [](const NodeState& n) {
-        return std::tuple(n.zab.epoch, std::max(n.lastLoggedZxid, n.lastAppliedZxid), n.id);
+        return std::tuple(n.term, std::max(n.lastLoggedZxid, n.lastAppliedZxid), n.id);
     };
     const NodeState* best = nullptr;
     int candidates = 0;

@@ -287,7 +287,7 @@ void PlaybackController::pauseIfNewCaption() {
 void PlaybackController::step() {
     if (!canControlTime() || leaveHistory()) return;
     if (!speedSetting().paused) return setPaused(true);
-    if (speedSetting().manualDelivery && m_index.settings().protocol == Protocol::Paxos) return stepManually();
+    if (speedSetting().manualDelivery && traitsOf(m_index.settings().protocol).hasRoles) return stepManually();
     emit stepMessageRequested();
 }
 

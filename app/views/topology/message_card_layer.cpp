@@ -211,7 +211,7 @@ void MessageCardLayer::updateCaptionMessages() {
     m_captionMessages.clear();
     m_arrived.clear();
     const Caption* caption =
-        m_index.isLive() || !isPaxos() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
+        m_index.isLive() || !hasRoles() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
     if (!caption) return;
     // If the cursor is on a command, the command has not caused any messages yet, so there is nothing to highlight.
     if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shownState().seq()))) return;
@@ -247,12 +247,12 @@ std::vector<MessageCardLayer::Stack> MessageCardLayer::stackMessages(const Topol
             const auto same = std::ranges::find_if(stacks, [&](const Stack& stack) {
                 const InFlightMessage& first = *stack.first;
                 if (first.from != flight.from || first.message.to != flight.message.to) return false;
-                return isPaxos() ? isDuplicate(first, flight, time) : first.isBlocked == flight.isBlocked;
+                return hasRoles() ? isDuplicate(first, flight, time) : first.isBlocked == flight.isBlocked;
             });
             if (same != stacks.end()) {
                 ++same->count;
                 if (flight.sentSeq == m_highlighted) same->first = &flight;
-            } else if (!isPaxos() || stacks.size() < MaxCards) {
+            } else if (!hasRoles() || stacks.size() < MaxCards) {
                 stacks.push_back({&flight, 1});
             }
         }
@@ -282,14 +282,14 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     for (const auto& [flight, count] : stacks) {
         // Formatting and measuring are slow, so reuse the pill of the previous frame.
         const auto was = std::ranges::find(before, flight->sentSeq, &PlacedCard::sentSeq);
-        const bool isKnown = !isPaxos() && was != before.end() && was->messageCount == count;
+        const bool isKnown = !hasRoles() && was != before.end() && was->messageCount == count;
         PlacedCard card{flight->sentSeq, {}, count, isKnown ? was->text : messageLabel(flight->message), false, 0};
         if (!isKnown && count > 1)
-            card.text += isPaxos() ? QStringLiteral(" ×%1").arg(count) : QStringLiteral(" +%1").arg(count - 1);
-        const QSizeF size = isPaxos()                               ? sizeOf(card.text, *flight)
+            card.text += hasRoles() ? QStringLiteral(" ×%1").arg(count) : QStringLiteral(" +%1").arg(count - 1);
+        const QSizeF size = hasRoles()                               ? sizeOf(card.text, *flight)
                             : isKnown && m_pillScale == fontScale() ? was->preferredBox.size()
                                                                     : pillSize(card.text);
-        card.preferredBox = isPaxos()
+        card.preferredBox = hasRoles()
                                 ? boxAt(linkLine(layout, {flight->from, flight->message.to}), size, progressOf(*flight))
                                 : pillAt(layout, *flight, size, progressOf(*flight));
         if (!moves(*flight) && keepPosition(card, before)) {
@@ -300,8 +300,8 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     }
     m_pillScale = fontScale();
     for (auto& [flight, card] : others) {
-        if (!isPaxos()) positionPill(card, *flight, layout, progressOf(*flight));
-        if (!isPaxos() || positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
+        if (!hasRoles()) positionPill(card, *flight, layout, progressOf(*flight));
+        if (!hasRoles() || positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
             m_cards.push_back(std::move(card));
         } else if (card.sentSeq == highlighted && !m_cards.empty()) {
             // The highlighted message did not fit among the cards that kept their positions, so place all cards again.
@@ -331,7 +331,7 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
 }
 
 void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
-    if (!isPaxos()) {
+    if (!hasRoles()) {
         // Cards are in order of placement. Paint the dots, which come last, below the pills.
         for (auto card = m_cards.rbegin(); card != m_cards.rend(); ++card)
             if (const InFlightMessage* flight = findMessage(card->sentSeq)) paintPillOrDot(p, *card, *flight, theme);

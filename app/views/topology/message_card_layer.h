@@ -76,7 +76,7 @@ private:
         int count;
     };
 
-    bool isPaxos() const { return m_index.settings().protocol == Protocol::Paxos; }
+    bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
     std::vector<Stack> stackMessages(const TopologyScene& scene, VirtualTime time) const;
     void positionPill(PlacedCard& card, const InFlightMessage& flight, const TopologyLayout& layout,
                       qreal progress) const;

@@ -33,54 +33,12 @@ public:
         return out;
     }
 
-    /// Describes the node's state, one sentence per entry.
-    QStringList describe(NodeId id) const {
-        const PaxosNodeItem node = nodeItem(id);
-        QStringList out;
-        const bool isAlive = m_state.node(id).isAlive;
-        if (m_rules.proposers.contains(id) && isAlive) {
-            out << (node.requestedValue ? tr("A client requested the value %1.").arg(node.requestedValue.name)
-                                        : tr("No client has requested a value."));
-            if (node.proposedValue) {
-                out << tr("Proposing %1 in ballot %2.").arg(node.proposedValue.name, node.ballot);
-            } else if (!node.ballot.isEmpty()) {
-                out << tr("Collecting promises for ballot %1.").arg(node.ballot);
-            }
-        }
-        if (m_rules.acceptors.contains(id)) {
-            out << (node.promisedBallot.isEmpty() && !isAlive ? tr("No promise is stored on disk.")
-                    : node.promisedBallot.isEmpty()           ? tr("No promise made yet.")
-                    : !isAlive
-                        ? tr("The promise to reject ballots below %1 is stored on disk.").arg(node.promisedBallot)
-                    : node.isPersistingPromise
-                        ? tr("Promising to reject ballots below %1. The reply is sent once the promise is on disk.")
-                              .arg(node.promisedBallot)
-                        : tr("Promised to reject ballots below %1.").arg(node.promisedBallot));
-            if (node.isValueUnreadable) {
-                out << tr("The accepted value is unreadable.");
-            } else {
-                out << (node.acceptedValue
-                            ? tr("Accepted %1 in ballot %2.").arg(node.acceptedValue.name, node.acceptedBallot)
-                            : tr("No value accepted."));
-            }
-        }
-        if (node.learnedValue) out << tr("Learned that %1 was chosen.").arg(node.learnedValue.name);
-        if (!node.learnedValue && isAlive && m_rules.learners.contains(id))
-            out << tr("Has not learned the chosen value yet.");
-        return out;
-    }
-
 private:
     IndexedPaxosValue value(trace::TextRef ref) const {
         return ref.index == 0 ? IndexedPaxosValue()
                               : IndexedPaxosValue{toQString(m_tables.text(ref)), m_paxos.indexOf(ref)};
     }
     static QString ballotText(Ballot ballot) { return ballot ? toQString(ballot) : QString(); }
-
-    /// Returns the promise that a crashed acceptor will recover from disk when it restarts.
-    Ballot onDisk(const PaxosNodeState& node) const {
-        return m_rules.variant == ProtocolVariant::VolatilePromises ? node.acceptedBallot : node.promisedBallot;
-    }
 
     PaxosNodeItem nodeItem(NodeId id) const {
         const PaxosNodeState& node = m_paxos.node(id);
@@ -90,7 +48,7 @@ private:
         out.requestedValue = value(node.requestedValue);
         out.proposedValue = value(node.proposedValue);
         out.ballot = ballotText(node.ballot);
-        out.promisedBallot = ballotText(m_state.node(id).isAlive ? node.minAcceptableBallot() : onDisk(node));
+        out.promisedBallot = ballotText(effectivePromise(m_state, id));
         out.isPersistingPromise = bool(node.pendingPromise);
         out.acceptedValue = value(node.acceptedValue);
         out.acceptedBallot = ballotText(node.acceptedBallot);
@@ -166,10 +124,6 @@ private:
 
 PaxosScene buildPaxosScene(const TraceIndex& index) {
     return PaxosSceneBuilder(index).make(index);
-}
-
-QString paxosNodeToolTip(NodeId node, const TraceIndex& index) {
-    return PaxosSceneBuilder(index).describe(node).join(u'\n');
 }
 
 }  // namespace qs::app

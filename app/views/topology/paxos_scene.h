@@ -55,7 +55,5 @@ struct PaxosScene {
 };
 
 PaxosScene buildPaxosScene(const TraceIndex& index);
-/// Returns the tooltip that describes the node's state. The ensemble must be running Paxos.
-QString paxosNodeToolTip(NodeId node, const TraceIndex& index);
 
 }  // namespace qs::app

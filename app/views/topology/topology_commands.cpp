@@ -63,7 +63,7 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
     const QString reason = m_sink.disabledReason(command);
     // The tooltip shows the command, which identifies nodes by number. Omit the command for Paxos, where the view shows
     // node names instead.
-    const bool hasNumbers = m_index.settings().protocol != Protocol::Paxos;
+    const bool hasNumbers = !traitsOf(m_index.settings().protocol).hasRoles;
     action->setToolTip(!reason.isEmpty() ? reason : hasNumbers ? commandText(command) : QString());
     action->setEnabled(enabled && reason.isEmpty());
     QObject::connect(action, &QAction::triggered, action, [this, command] { m_sink.submit(command); });
@@ -96,12 +96,12 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
         });
     }
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
-    if (m_index.settings().protocol != Protocol::Zab) return;
+    if (!traitsOf(m_index.settings().protocol).hasReconfiguration) return;
     addCommand(menu, tr("Remove from ensemble"), command::RemoveServer{command::selectNode(node.id)}, true);
 }
 
 void TopologyCommands::fillBackgroundMenu(QMenu& menu) const {
-    if (m_index.settings().protocol != Protocol::Zab) return;
+    if (!traitsOf(m_index.settings().protocol).hasReconfiguration) return;
     menu.setToolTipsVisible(true);
     addCommand(menu, tr("Add voter"), command::AddServer{false}, true);
     addCommand(menu, tr("Add observer"), command::AddServer{true}, true);
@@ -160,7 +160,7 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     const bool waits = first != m_index.inFlightMessages().end();
     command::Deliver deliver{messages};
     // A lesson recognizes a delivery by its message type.
-    if (waits && m_index.settings().protocol == Protocol::Paxos) deliver.messages.kind = first->second.message.kind;
+    if (waits && traitsOf(m_index.settings().protocol).hasRoles) deliver.messages.kind = first->second.message.kind;
     addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::hold(messages), !held);
     addCommand(menu, tr("Release messages"), command::release(messages), held);
     addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));

@@ -199,7 +199,7 @@ void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (const auto client = m_commands.clientMenuCallback ? m_canvas.clientOf(hit) : std::nullopt) {
         m_commands.fillClientMenu(*menu, *client);
-    } else if (hit.message && m_index.settings().protocol == Protocol::Paxos) {
+    } else if (hit.message && traitsOf(m_index.settings().protocol).hasRoles) {
         m_commands.fillMessageMenu(*menu, *hit.message);
     } else if (const auto item = hit.nodeOrLink(); item || byKey) {
         if (item) setFocused(*item);

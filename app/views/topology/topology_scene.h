@@ -4,36 +4,19 @@
 
 #include <QString>
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <vector>
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/model/text/partition_sides.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/views/topology/client_cards.h"
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/message_visibility_filter.h"
 #include "app/views/topology/paxos_scene.h"
 
 namespace qs::app {
-
-/// The data that a node's card shows.
-struct NodeCardData {
-    struct Field {
-        QString label;
-        QString value;
-        bool isCommitPoint = false;
-        bool operator==(const Field&) const = default;
-    };
-
-    std::array<Field, 2> fields;  ///< The last and the committed zxid or, in an AP store, the origin of the value.
-    QString path;                 ///< The displayed znode. Empty if there is none, or if the node's data is not loaded.
-    QString value;                ///< The node's value of that znode. Empty if the znode does not exist there.
-    bool isValueNew = false;      ///< Whether the value has just changed.
-    bool isInferred = false;      ///< Whether the data is inferred from network traffic.
-    bool operator==(const NodeCardData&) const = default;
-};
 
 struct NodeItem {
     NodeId id;
@@ -75,26 +58,6 @@ struct LinkItem {
         return std::ranges::any_of(faults, [](const LinkFault& fault) { return !fault.isScenarioHold; });
     }
     bool operator==(const LinkItem&) const = default;
-};
-
-/// One voter in the quorum tally of a proposal.
-struct TallyVoter {
-    NodeId id;
-    bool isLogged = false;
-    bool isAcknowledged = false;  ///< The leader knows that the voter has the proposal on disk.
-    bool isUnreachable = false;   ///< The voter is down, or a link between the voter and the leader is cut.
-    bool operator==(const TallyVoter&) const = default;
-};
-
-/// The quorum tally of a proposal.
-struct ProposalItem {
-    trace::TxnRef txn;  ///< 0 for Multi-Paxos.
-    NodeId leader;
-    QString title;         ///< The zxid and state, such as "2:1 committed".
-    QString ackCountText;  ///< The ACKs that the leader has received, such as "2 of 5 ACKs, 3 required".
-    std::vector<TallyVoter> voters;
-    bool isCommitted = false;
-    bool operator==(const ProposalItem&) const = default;
 };
 
 struct PartitionSideItem {

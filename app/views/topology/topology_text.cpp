@@ -6,8 +6,8 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/model/text/record_text.h"
-#include "app/views/topology/paxos_scene.h"
 #include "app/views/topology/timer_arcs.h"
 
 namespace qs::app {
@@ -15,49 +15,6 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 // --- Labels --------------------------------------------------------------------------------------------------------
-
-QString TopologyText::nodeDetailText(const NodeState& n) {
-    if (const Ballot ballot = n.zab.ballot()) return tr("ballot %1").arg(toQString(ballot));
-    if (!n.isAlive || n.zab.role == trace::Role::Down || n.zab.role == trace::Role::Looking) return {};
-    if (n.zab.phase == trace::Phase::Discovery) return tr("discovery");
-    if (n.zab.phase == trace::Phase::Synchronization) return tr("syncing");
-    return n.zab.epoch == Epoch{} ? QString() : tr("epoch %1").arg(n.zab.epoch.value);  // an AP store has no epochs
-}
-
-QString TopologyText::voteLabel(const NodeState& n) {
-    return tr("votes for %1").arg(n.zab.vote.leader.value);
-}
-
-QString TopologyText::proposalTitle(const ProposalState& p) {
-    if (p.closesSession) return tr("close session");
-    return (p.isCommitted ? tr("%1 committed") : tr("%1 proposed")).arg(toQString(p.zxid));
-}
-
-QString TopologyText::ackCountLabel(const ProposalState& p, const Membership& membership) {
-    const auto share = [&p](NodeSet of) {
-        return tr("%1 of %2").arg(p.durablyAckedBy().intersect(of).size()).arg(of.size());
-    };
-    if (!p.newVoters.empty()) return tr("old: %1, new: %2").arg(share(p.oldVoters), share(p.newVoters));
-    const int acks = p.durablyAckedBy().intersect(membership.voters).size();
-    const int voters = membership.voters.size();
-    // Only a deliberately broken protocol sends an ACK before its fsync.
-    if (const int received = p.ackedBy.intersect(membership.voters).size();
-        p.isCommitted && received > acks && !membership.isQuorum(p.durablyAckedBy()))
-        return tr("%1 ACKs, only %2 on disk").arg(received).arg(acks);
-    // With weights or groups, a quorum has no fixed size.
-    if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
-    return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
-}
-
-QString TopologyText::slotTitle(std::uint64_t slot, bool isChosen) {
-    return (isChosen ? tr("slot %1 chosen") : tr("slot %1 proposed")).arg(slot);
-}
-
-QString TopologyText::voteCountLabel(int votes, const Membership& membership) {
-    const int voters = membership.voters.size();
-    if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 votes").arg(votes).arg(voters);
-    return tr("%1 of %2 votes, %3 required").arg(votes).arg(voters).arg(voters / 2 + 1);
-}
 
 QString TopologyText::formatOffset(VirtualTime span) {
     return span.us < 0 ? tr("-%1 ms").arg(millisecondsText(VirtualTime{-span.us}))
@@ -112,95 +69,14 @@ QString TopologyText::formatNodes(NodeSet set) {
 
 // --- Tooltips ------------------------------------------------------------------------------------------------------
 
-QString TopologyText::summarizeNode(const NodeState& n) {
-    if (!n.isAlive) return tr("Node %1 is down. Data synced to its disk is preserved.").arg(n.id.value);
-    if (n.isFrozen)
-        return tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(n.id.value);
-    if (const Ballot ballot = n.zab.ballot()) {
-        const QString pattern = n.zab.role == trace::Role::Leading   ? tr("Node %1 is the leader of ballot %2.")
-                                : n.zab.role != trace::Role::Looking ? tr("Node %1 follows the leader of ballot %2.")
-                                : n.zab.leader == n.id               ? tr("Node %1 collects promises for ballot %2.")
-                                                                     : tr("Node %1 has promised ballot %2.");
-        return pattern.arg(toQString(n.id), toQString(ballot));
-    }
-    switch (n.zab.role) {
-        case trace::Role::Leading:
-            return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.")
-                .arg(n.id.value)
-                .arg(n.zab.epoch.value)
-                .arg(toQString(n.lastLoggedZxid));
-        case trace::Role::Following:
-        case trace::Role::Observing:
-            return tr("Node %1 is following node %2 in epoch %3. Its last zxid is %4.")
-                .arg(n.id.value)
-                .arg(n.zab.leader.value)
-                .arg(n.zab.epoch.value)
-                .arg(toQString(n.lastLoggedZxid));
-        case trace::Role::Looking:
-            return n.zab.vote.leader
-                       ? tr("Node %1 is LOOKING in election round %2 and is voting for node %3 (last zxid %4).")
-                             .arg(n.id.value)
-                             .arg(n.zab.vote.round)
-                             .arg(n.zab.vote.leader.value)
-                             .arg(toQString(n.zab.vote.zxid))
-                       : tr("Node %1 is looking for a leader.").arg(n.id.value);
-        case trace::Role::Down:
-            break;
-    }
-    return tr("Node %1").arg(n.id.value);
-}
-
-/// Lists the last transactions in the node's log, oldest first, and the last one applied.
-QString TopologyText::describeLog(const NodeState& n, const trace::Tables& tables) {
-    constexpr qsizetype MaxEntries = 4;
-    QStringList last;
-    trace::TxnRef at = n.lastLoggedTxn;
-    for (; at && last.size() < MaxEntries; at = tables.previous(at))
-        last.prepend(toQString(tables.zxid(at)));
-    if (last.isEmpty()) return tr("The log is empty.");
-    if (at) last.prepend(u"..."_s);
-    const QString text = last.join(u", "_s);
-    if (!n.isAlive) return tr("On disk: %1").arg(text);
-    if (n.lastAppliedZxid >= tables.zxid(n.lastLoggedTxn)) return tr("Log: %1 (all applied)").arg(text);
-    return tr("Log: %1 (applied up to %2)").arg(text, toQString(n.lastAppliedZxid));
-}
-
-/// Lists the LOOKING node's own vote and the votes it has received in its current election round, one line per
-/// candidate.
-QStringList TopologyText::describeVotes(const NodeState& n, const Membership& membership) {
-    if (!n.isAlive || n.zab.role != trace::Role::Looking || !n.zab.vote.leader) return {};
-    std::map<std::pair<NodeId, Zxid>, NodeSet> voters;
-    voters[{n.zab.vote.leader, n.zab.vote.zxid}].insert(n.id);
-    for (const auto& [peer, vote] : n.zab.peerVotes)
-        if (peer != n.id && vote.leader && vote.round == n.zab.vote.round)
-            voters[{vote.leader, vote.zxid}].insert(peer);
-    QStringList out;
-    for (const auto& [candidate, who] : voters) {
-        const QString line = membership.isQuorum(who) ? tr("Votes for node %1 (last zxid %2): %3 (quorum)")
-                                                      : tr("Votes for node %1 (last zxid %2): %3 (no quorum)");
-        out << line.arg(candidate.first.value).arg(toQString(candidate.second), nodeListText(who));
-    }
-    return out;
-}
-
 QStringList TopologyText::describeState(const NodeState& n, const TraceIndex& index) {
     QStringList lines;
-    if (index.settings().protocol == Protocol::Paxos) {
-        const QString name = nodeDisplayName(n.id, index.tables());
-        if (!n.isAlive) lines << tr("Node %1 is down. Data synced to its disk is preserved.").arg(name);
-        if (n.isFrozen)
-            lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
-        return lines << paxosNodeToolTip(n.id, index);
-    }
-    lines << summarizeNode(n) << describeVotes(n, index.membership());
-    if (const SlotState* log = index.shownState().slotLog()) {
-        lines << tr("Last accepted slot: %1. Last executed slot: %2.")
-                     .arg(log->node(n.id).lastAcceptedSlot)
-                     .arg(log->node(n.id).lastExecutedSlot);
-    } else {
-        lines << describeLog(n, index.tables());
-    }
-    if (n.isAlive) {
+    const QString name = nodeDisplayName(n.id, index.tables());
+    if (!n.isAlive) lines << tr("Node %1 is down. Data synced to its disk is preserved.").arg(name);
+    if (n.isFrozen)
+        lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
+    lines << presenterOf(index).describeNode(n, index);
+    if (n.isAlive && traitsOf(index.settings().protocol).hasZnodes) {
         const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
         lines << tr("Data tree digest: %1").arg(folded, 8, 16, QLatin1Char('0'));
     }
@@ -292,10 +168,10 @@ QString TopologyText::partitionToolTip(const QString& age) {
 
 QString TopologyText::toolTip(DirectedLink link, const TraceIndex& index) {
     const auto [from, to] = link;
-    const bool isPaxos = index.settings().protocol == Protocol::Paxos || index.shownState().slotLog();
-    const QString open = isPaxos ? tr("Link %1 → %2: messages may be dropped, duplicated or reordered.")
+    const bool isUnordered = !presenterOf(index).hasOrderedLinks();
+    const QString open = isUnordered ? tr("Link %1 → %2: messages may be dropped, duplicated or reordered.")
                                  : tr("Link %1 → %2: a FIFO channel.");
-    const QString cut = isPaxos ? tr("Link %1 → %2 is cut. Messages are queued.")
+    const QString cut = isUnordered ? tr("Link %1 → %2 is cut. Messages are queued.")
                                 : tr("Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.");
     const QString text = (index.isLinkCut(from, to) ? cut : open)
                              .arg(nodeDisplayName(from, index.tables()), nodeDisplayName(to, index.tables()));

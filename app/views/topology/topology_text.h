@@ -14,20 +14,6 @@ namespace qs::app {
 class TopologyText {
     Q_DECLARE_TR_FUNCTIONS(TopologyText)
 public:
-    /// Returns the second line of the node's label: its ballot or epoch, or its current phase while the epoch is being
-    /// established. May be empty.
-    static QString nodeDetailText(const NodeState& node);
-    /// Describes the vote of a LOOKING node. The node must have voted.
-    static QString voteLabel(const NodeState& node);
-    /// Returns a title such as "2:1 committed" or "2:1 proposed", or "close session" for a transaction that closes a
-    /// session.
-    static QString proposalTitle(const ProposalState& proposal);
-    /// Returns the number of ACKs that the leader has counted, such as "2 of 5 ACKs, 3 required". More voters may have
-    /// the proposal on disk, but only ACKs count toward the commit.
-    static QString ackCountLabel(const ProposalState& proposal, const Membership& membership);
-    /// The counterparts of proposalTitle() and ackCountLabel() for Multi-Paxos.
-    static QString slotTitle(std::uint64_t slot, bool isChosen);
-    static QString voteCountLabel(int votes, const Membership& membership);
     /// Formats a signed duration in milliseconds, such as "+12 ms" or "-0.4 ms".
     static QString formatOffset(VirtualTime span);
     /// Formats a duration in whole seconds, such as "119 s". Durations of two minutes or more use whole minutes, such
@@ -37,7 +23,6 @@ public:
     /// Returns a node's tooltip: a summary, followed by the votes it has received, its log, its tree digest, its
     /// faults, and the timers from timerArcs().
     static QString toolTip(const NodeState& node, const TraceIndex& index, VirtualTime now);
-    static QString summarizeNode(const NodeState& node);
     /// Returns a message's tooltip. `isManual` is true during manual delivery.
     static QString toolTip(const InFlightMessage& flight, const TraceIndex& index, VirtualTime now,
                            bool isManual = false);
@@ -54,8 +39,6 @@ public:
 private:
     /// Describes the node's role and data, one line per entry.
     static QStringList describeState(const NodeState& node, const TraceIndex& index);
-    static QString describeLog(const NodeState& node, const trace::Tables& tables);
-    static QStringList describeVotes(const NodeState& node, const Membership& membership);
     static QString describeTimer(TimerKind kind);
     static QString formatNodes(NodeSet set);
 };

@@ -67,7 +67,7 @@ QString clusterStateText(const ClusterStatus& status) {
 
 QString protocolTitle(const ClusterStatus& status) {
     if (status.isApache) return u"Apache ZooKeeper"_s;
-    return traitsOf(status.report.protocol).hasSlots ? u"Multi-Paxos"_s : u"ZAB"_s;
+    return QString::fromUtf8(traitsOf(status.report.protocol).name);
 }
 
 ClusterList::ClusterList(QWidget* parent) : QListWidget(parent) {

@@ -62,8 +62,7 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
             toQString(trace::toString(server.role)),
             port,
             QString::number(server.pid),
-            traitsOf(m_status.report.protocol).hasSlots ? QString::number(server.lastZxid)
-                                                        : toQString(Zxid{server.lastZxid}),
+            QString::fromStdString(formatPosition(m_status.report.protocol, Zxid{server.lastZxid})),
             QString::number(server.connectionCount),
             tr("%1 MiB").arg(server.residentBytes >> 20),
             minutes == 0   ? tr("%1 s").arg(server.uptimeMs / 1000)

@@ -176,7 +176,7 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
         "now would cause its loss. Outside a partition, writes overwritten by a concurrent write are counted "
         "separately, because clients cannot distinguish that from an ordinary overwrite.");
     out.isError = lostCount > 0;
-    if (isReconciling(state) && system.plan.config.protocol == Protocol::Eventual) {
+    if (isReconciling(state) && traitsOf(system.plan.config.protocol).isLeaderless()) {
         out.value = CompareText::tr("...", "unknown");
         out.details = CompareText::tr("the sides are exchanging writes");
     } else if (metrics.atRiskWriteCount > 0) {

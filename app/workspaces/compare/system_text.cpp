@@ -81,9 +81,17 @@ SystemTexts SystemTexts::forStore(const StoreRules& rules) {
 }
 
 SystemTexts textsOf(const compare::SystemPlan& system) {
-    const ProtocolTraits traits = traitsOf(system.config.protocol);
-    if (!traits.hasLeader) return SystemTexts::forStore(system.config.eventualSettings.rules);
-    return traits.hasSlots ? SystemTexts::forMultiPaxos(system) : SystemTexts::forZab(system);
+    switch (system.config.protocol) {
+        case Protocol::Zab:
+            return SystemTexts::forZab(system);
+        case Protocol::MultiPaxos:
+            return SystemTexts::forMultiPaxos(system);
+        case Protocol::Eventual:
+            return SystemTexts::forStore(system.config.eventualSettings.rules);
+        case Protocol::Paxos:  // It has no znodes to compare.
+            break;
+    }
+    return {};
 }
 
 }  // namespace

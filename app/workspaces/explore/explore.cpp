@@ -22,7 +22,7 @@ struct Explore {
 Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& writer, ProposalController& proposing,
                            const Challenge& challenge) {
     Workspace out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
-    if (context.run.index.settings().protocol == Protocol::Paxos) {
+    if (traitsOf(context.run.index.settings().protocol).hasRoles) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
         };

@@ -38,7 +38,7 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index) {
     add(index.shownState().lastWrittenPath());
     for (const auto& [id, node] : index.nodes()) {
         node.versions.forEachFrom(std::string(), [&add](const auto& path, const auto&) { return add(path); });
-        const trace::TxnRef last = index.shownState().slotLog() ? node.lastAppliedTxn : node.lastLoggedTxn;
+        const trace::TxnRef last = traitsOf(index.settings().protocol).hasRequestLog ? node.lastAppliedTxn : node.lastLoggedTxn;
         walkHistoryBackward(last, index.tables(), [&add](const tree::Txn&, const tree::TxnBody& change) {
             return add(tree::pathOf(change));
         });
@@ -153,7 +153,7 @@ void ExploreView::showMode() {
     const bool isSequence = m_state.isSequenceDiagramShown();
     const Protocol protocol = m_index.settings().protocol;
     (isSequence ? m_sequenceButton : m_topologyButton)->setChecked(true);
-    m_pings->setVisible(protocol != Protocol::Paxos && !m_branches.comparison());
+    m_pings->setVisible(traitsOf(protocol).hasZnodes && !m_branches.comparison());
     m_znodeButton->setVisible(!isSequence && traitsOf(protocol).hasZnodes && !m_branches.comparison());
 }
 

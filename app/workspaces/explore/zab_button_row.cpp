@@ -3,6 +3,7 @@
 #include <QAction>
 #include <QMenu>
 
+#include "app/model/text/protocol_presenter.h"
 #include "app/ui/widgets/large_button.h"
 
 namespace qs::app {
@@ -52,10 +53,7 @@ QMenu* ZabButtonRow::makePartitionMenu() {
         QAction* action = menu->addAction(tr("Isolate the leader during a &write"), &m_context.live,
                                           &LiveStatus::divergingWriteRequested);
         action->setObjectName(u"divergingWrite"_s);
-        action->setToolTip(
-            m_context.run.index.liveState().slotLog()
-                ? tr("Only the leader accepts the write. After the next election, click Heal to see its slot replaced.")
-                : tr("Only the leader logs the write. After the next election, click Heal to see it truncated."));
+        action->setToolTip(leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
     }
     return menu;
 }

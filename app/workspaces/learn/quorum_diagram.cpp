@@ -63,10 +63,10 @@ QList<QuorumRow> QuorumDiagram::paxosQuorums(const TraceIndex& index) {
 }
 
 void QuorumDiagram::showLatestQuorums(const TraceIndex& index) {
-    const bool isPaxos = index.settings().protocol == Protocol::Paxos;
-    m_rows = isPaxos ? paxosQuorums(index) : zabQuorums(index);
+    const bool hasRoles = traitsOf(index.settings().protocol).hasRoles;
+    m_rows = hasRoles ? paxosQuorums(index) : zabQuorums(index);
     m_voters.clear();
-    for (const NodeId node : (isPaxos ? index.settings().paxosRules.acceptors : index.membership().voters).nodes())
+    for (const NodeId node : (hasRoles ? index.settings().paxosRules.acceptors : index.membership().voters).nodes())
         m_voters[node] = nodeDisplayName(node, index.tables());
     QStringList lines;
     for (const QuorumRow& row : m_rows)

@@ -141,7 +141,7 @@ void EnsembleForm::setOptions(const EnsembleOptions& value) {
     }
     if (currentWidget() == m_paxos || currentWidget() == m_store) setCurrentIndex(0);
     const simulator::SimulatorConfig& simulator = value.simulatorConfig;
-    m_multiPaxos->setChecked(traitsOf(simulator.protocol).hasSlots);
+    m_multiPaxos->setChecked(simulator.protocol == Protocol::MultiPaxos);
     m_voters->setValue(simulator.voterCount);
     m_observers->setValue(simulator.observerCount);
     m_port.checkBox->setChecked(value.clientPort != 0);

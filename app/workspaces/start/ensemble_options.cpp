@@ -14,8 +14,8 @@ QString scenarioEnsembleLine(const EnsembleOptions& options) {
 
 std::optional<QString> shellCommand(const EnsembleOptions& options) {
     simulator::SimulatorConfig expressible;
-    const bool hasSlots = traitsOf(options.simulatorConfig.protocol).hasSlots;
-    if (hasSlots) expressible.protocol = Protocol::MultiPaxos;
+    const Protocol protocol = options.simulatorConfig.protocol;
+    if (traitsOf(protocol).hasLeader) expressible.protocol = protocol;
     expressible.voterCount = options.simulatorConfig.voterCount;
     expressible.observerCount = options.simulatorConfig.observerCount;
     expressible.seed = options.simulatorConfig.seed;
@@ -26,7 +26,7 @@ std::optional<QString> shellCommand(const EnsembleOptions& options) {
                              .arg(expressible.observerCount)
                              .arg(expressible.seed)
                              .arg(options.clientPort) +
-                         (hasSlots ? u" --protocol multipaxos"_s : QString());
+                         (protocol != DefaultProtocol ? u" --protocol "_s + QString::fromUtf8(toString(protocol)) : QString());
     return options.startsPaused ? line + u" --paused"_s : line;
 }
 
@@ -43,7 +43,7 @@ void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options) {
     settings.setValue(u"newEnsemble/line"_s, scenarioEnsembleLine(options));
     // Paxos does not support external clients, so saving Paxos options must not overwrite the stored preference for
     // external clients.
-    if (options.simulatorConfig.protocol != Protocol::Paxos)
+    if (traitsOf(options.simulatorConfig.protocol).hasZnodes)
         settings.setValue(u"newEnsemble/externalClients"_s, options.clientPort != 0);
     settings.setValue(u"newEnsemble/paused"_s, options.startsPaused);
 }

@@ -33,6 +33,36 @@ std::vector<DurableOp> DurableState::operations() const {
     return out;
 }
 
+std::vector<DurableOp> DurableState::operationsSince(const DurableState& earlier) const {
+    const overload isKnown{
+        [&](const SaveVote& saved) {
+            return saved.slot < earlier.snapshot.firstOpenSlot() || saved.vote.ballot <= earlier.ballotIn(saved.slot);
+        },
+        [&](const SavePromise& saved) { return saved.ballot <= earlier.promised; },
+        [](const SaveBootNumber&) { return true; },
+    };
+    std::vector<DurableOp> out = operations();
+    std::erase_if(out, [&](const DurableOp& op) { return std::visit(isKnown, op); });
+    return out;
+}
+
+bool DurableState::hasLost(const DurableState& earlier) const {
+    return promised < earlier.promised || boot < earlier.boot ||
+           std::ranges::any_of(earlier.votes, [this](const auto& vote) {
+               return vote.first >= snapshot.firstOpenSlot() && ballotIn(vote.first) < vote.second.ballot;
+           });
+}
+
+Ballot DurableState::ballotIn(Slot slot) const {
+    const auto vote = votes.find(slot);
+    return vote == votes.end() ? Ballot{} : vote->second.ballot;
+}
+
+const Entry* entryOf(const DurableOp& op) {
+    const auto* saved = std::get_if<SaveVote>(&op);
+    return saved ? saved->vote.entry.get() : nullptr;
+}
+
 std::optional<trace::EmittedEvent> describeDurable(const DurableOp& op) {
     if (const auto* promise = std::get_if<SavePromise>(&op)) return {{trace::BallotPromised{promise->ballot}}};
     const auto* saved = std::get_if<SaveVote>(&op);

@@ -3,14 +3,14 @@
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/protocols/common/record_log.h"
-#include "engine/zookeeper/codec/snapshot.h"
 
 namespace qs::multipaxos {
 
 namespace {
 
+constexpr const char* LogFileName = MultiPaxosFormats.logFile;
+constexpr const char* SnapshotFileName = MultiPaxosFormats.snapshotFile;
 constexpr std::string_view LogMagic = "QSPXLOG1";
-constexpr std::string_view SnapshotMagic = "QSPXSNP1";
 constexpr std::int32_t BootRecord = 0;
 constexpr std::int32_t PromiseRecord = 1;
 constexpr std::int32_t VoteRecord = 2;
@@ -89,6 +89,17 @@ std::string encodeRecord(const ChosenVotes& chosen) {
     return protocols::encodeRecord(w.bytes());
 }
 
+std::string encodeRecords(std::span<const Persist> persists) {
+    std::string out;
+    const SaveVote* lastVote = nullptr;
+    for (const Persist& persist : persists) {
+        if (const auto* vote = std::get_if<SaveVote>(&persist.op)) lastVote = vote;
+        out += encodeRecord(persist.op);
+    }
+    if (lastVote) out += encodeRecord(lastVote->chosen);
+    return out;
+}
+
 std::string encodeLog(const DurableState& state, std::string_view owner) {
     codec::JuteWriter header;
     header.writeInt32(HeaderRecord);
@@ -101,9 +112,9 @@ std::string encodeLog(const DurableState& state, std::string_view owner) {
     return std::string(LogMagic) + protocols::encodeRecordBatch(records);
 }
 
-Result<DecodedLog> decodeLog(std::string_view bytes, const ReplicatedState& snapshot, std::string_view owner) {
+Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const ReplicatedState& snapshot, std::string_view owner) {
     if (!bytes.starts_with(LogMagic)) return Error{LogFileName, "not a Multi-Paxos log file of version 1"};
-    DecodedLog out{{snapshot}};
+    DecodedLog<DurableState> out{{snapshot}};
     std::optional<LogHeader> header;
     const auto apply = [&](std::string_view content) { return applyRecord(content, out.state, header); };
     const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), LogFileName, apply);
@@ -119,27 +130,6 @@ Result<DecodedLog> decodeLog(std::string_view bytes, const ReplicatedState& snap
     if (header->ensembleId != 0 && header->ensembleId != snapshot.ensembleId)
         return Error{SnapshotFileName,
                      fmt::format("the snapshot belongs to a different ensemble than {}", LogFileName)};
-    return out;
-}
-
-void writeSnapshot(const ReplicatedState& state, const std::function<bool(std::string_view)>& sink) {
-    codec::JuteWriter header;
-    writeStateWithoutTree(header, state);
-    if (sink(std::string(SnapshotMagic) + protocols::encodeRecordBatch(header.bytes())))
-        codec::writeSnapshot(state.tree, sink);
-}
-
-Result<ReplicatedState> decodeSnapshot(std::string_view bytes) {
-    if (!bytes.starts_with(SnapshotMagic)) return Error{SnapshotFileName, "not a Multi-Paxos snapshot of version 1"};
-    const std::string_view header = protocols::decodeRecordBatch(bytes.substr(SnapshotMagic.size()));
-    codec::JuteReader r(header);
-    ReplicatedState out = readStateWithoutTree(r);
-    if (!r.ok()) return Error{fmt::format("{}, byte {}", SnapshotFileName, SnapshotMagic.size()), "corrupt header"};
-    const std::size_t treeOffset = SnapshotMagic.size() + protocols::BatchHeaderBytes + header.size();
-    auto tree = codec::decodeSnapshot(bytes.substr(treeOffset), out.lastTxn->zxid);
-    if (!tree)
-        return Error{fmt::format("{}, in the tree at byte {}", SnapshotFileName, treeOffset), tree.error().message()};
-    out.tree = std::move(tree).value();
     return out;
 }
 

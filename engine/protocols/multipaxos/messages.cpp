@@ -41,4 +41,9 @@ trace::EmittedEvent describe(const Message& message) {
     return std::visit(toEvent, message);
 }
 
+const Entry* entryOf(const Message& message) {
+    const auto* accept = std::get_if<Accept>(&message);
+    return accept ? accept->entry.get() : nullptr;
+}
+
 }  // namespace qs::multipaxos

@@ -4,10 +4,17 @@
 #include <map>
 #include <vector>
 
-#include "engine/protocols/multipaxos/replicated_state.h"
-#include "engine/trace/record/emitted_event.h"
+#include "engine/protocols/request_log/consensus.h"
 
 namespace qs::multipaxos {
+
+using namespace request_log;
+
+/// An entry that an acceptor has accepted, and the ballot in which it did so.
+struct Vote {
+    Ballot ballot;
+    EntryPtr entry;
+};
 
 // --- Phase 1, once for all slots -----------------------------------------------------------------------------------
 
@@ -44,10 +51,6 @@ struct Reject {
 
 // --- Phase 2, for each slot ----------------------------------------------------------------------------------------
 
-/// Passes a client's request to the leader.
-struct Forward {
-    RequestPtr request;
-};
 struct Accept {
     Ballot ballot;
     Slot slot = 0;
@@ -85,7 +88,7 @@ struct HeartbeatReply {
 
 // --- Catching up ---------------------------------------------------------------------------------------------------
 
-/// Asks for the chosen entries from `firstOpen` on.
+/// Asks for the chosen entries from `firstOpen` on. The response is a Snapshot if the receiver no longer has them.
 struct Ask {
     Slot firstOpen = 0;
 };
@@ -94,15 +97,13 @@ struct Entries {
     Slot first = 0;
     std::vector<EntryPtr> entries;
 };
-/// The response to an Ask for entries that the sender no longer has.
-struct Snapshot {
-    std::shared_ptr<const ReplicatedState> state;
-};
 
 using Message = std::variant<PreVote, Prepare, Promise, PromiseKeepAlive, Reject, Forward, Accept, Accepted, Chosen,
                              Heartbeat, HeartbeatReply, Ask, Entries, Snapshot>;
 
 /// Returns the MessageSent event for `message`. The driver adds the receiver and the time.
 trace::EmittedEvent describe(const Message& message);
+/// Returns the entry that the message proposes, or null if it proposes none.
+const Entry* entryOf(const Message& message);
 
 }  // namespace qs::multipaxos

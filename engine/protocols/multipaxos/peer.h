@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/protocols/multipaxos/election.h"
-#include "engine/protocols/multipaxos/forwarder.h"
+#include "engine/protocols/request_log/forwarder.h"
 #include "engine/protocols/multipaxos/learner.h"
 #include "engine/protocols/multipaxos/proposer.h"
 

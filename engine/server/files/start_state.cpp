@@ -62,7 +62,7 @@ replica::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId
     out.sessionSecret = config.sessionSecret;
     out.passwordHashAlgorithm = config.passwordHashAlgorithm;
     out.leaderServesClients = config.leaderServes;
-    out.readOnlyMode = config.readOnlyModeEnabled && config.protocol == Protocol::Zab;
+    out.readOnlyMode = config.readOnlyModeEnabled && traitsOf(config.protocol).hasReadOnlyMode;
     out.containerCheckInterval = config.containerCheckInterval;
     out.minSessionTimeoutMs = config.minSessionTimeoutMs;
     out.maxSessionTimeoutMs = config.maxSessionTimeoutMs;

@@ -4,7 +4,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
-#include "engine/protocols/multipaxos/wire.h"
+#include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/files/log.h"
 #include "engine/zookeeper/codec/jute.h"
 
@@ -158,8 +158,9 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
         [this, stream, in](std::string_view bytes) {
             *in += bytes;
             std::size_t used = 0;
-            const auto handshake = in->starts_with(multipaxos::WireMagic)
-                                       ? Error{{}, "the peer runs Multi-Paxos, but this server runs ZAB"}
+            const std::optional<Protocol> other = registry::protocolOfConnection(*in);
+            const auto handshake = other
+                                       ? Error{{}, fmt::format("the peer runs {}, but this server runs ZAB", traitsOf(*other).name)}
                                        : codec::readElectionHandshake(*in, used);
             if (!handshake) {
                 logLine(LogLevel::Warn,

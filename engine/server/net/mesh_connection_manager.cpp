@@ -23,11 +23,12 @@ constexpr std::size_t MaxBacklogBytes = std::size_t{256} << 20U;
 }  // namespace
 
 MeshConnectionManager::MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, NodeId self,
-                                             const LinkFaults& faults, Callbacks callbacks)
+                                             const request_log::Formats& formats, const LinkFaults& faults, Callbacks callbacks)
     : m_loop(loop),
       m_config(config),
       m_self(self),
-      m_members(multipaxos::describeMembers(config.ensemble.membership())),
+      m_formats(formats),
+      m_members(request_log::describeMembers(config.ensemble.membership())),
       m_faults(faults),
       m_callbacks(std::move(callbacks)),
       m_keepAliveTimer(loop) {
@@ -73,7 +74,7 @@ void MeshConnectionManager::adopt(const StreamPtr& stream, NodeId dialed) {
     if (m_links.size() >= m_peers.size() + MaxUnidentifiedLinks)
         close(std::ranges::find_if(m_links, [](const auto& link) { return !link.second.peer; })->first);
     const std::uint32_t connection = ++m_lastConnection;
-    Link& link = m_links.emplace(connection, Link{stream, dialed}).first->second;
+    Link& link = m_links.emplace(connection, Link{stream, dialed, request_log::WireDecoder(m_formats)}).first->second;
     const auto onBytes = [this, connection](std::string_view bytes) {
         Link& source = m_links.at(connection);
         source.silentIntervals = 0;
@@ -85,11 +86,11 @@ void MeshConnectionManager::adopt(const StreamPtr& stream, NodeId dialed) {
 }
 
 void MeshConnectionManager::sendHello(Link& link, bool isFirst) {
-    const std::string frame = multipaxos::encodeFrame({m_self, m_members, m_callbacks.ensembleId()});
-    write(link, std::string(isFirst ? multipaxos::WireMagic : "") + frame);
+    const std::string frame = request_log::encodeHello({m_self, m_members, m_callbacks.ensembleId()}, m_formats);
+    write(link, std::string(isFirst ? m_formats.wireMagic : "") + frame);
 }
 
-void MeshConnectionManager::onHello(std::uint32_t connection, const multipaxos::Hello& hello) {
+void MeshConnectionManager::onHello(std::uint32_t connection, const request_log::Hello& hello) {
     Link& link = m_links.at(connection);
     const auto peer = m_peers.find(hello.sender);
     if (peer == m_peers.end() || (link.peer ? link.peer != hello.sender : hello.sender < m_self))
@@ -111,7 +112,7 @@ void MeshConnectionManager::onHello(std::uint32_t connection, const multipaxos::
     peer->second.connection = connection;
     peer->second.redialDelay = MinRedialDelay;
     applyFaults(link);
-    m_callbacks.onInput(protocols::ConnectionUp{hello.sender, connection});
+    m_callbacks.onConnectionUp({hello.sender, connection});
 }
 
 void MeshConnectionManager::refuse(std::uint32_t connection, const std::string& reason) {
@@ -133,11 +134,11 @@ void MeshConnectionManager::close(std::uint32_t connection) {
     Peer& peer = m_peers.at(link.peer);
     if (peer.connection != connection) return;
     peer.connection = 0;
-    m_callbacks.onInput(protocols::ConnectionDown{link.peer, connection});
+    m_callbacks.onConnectionDown({link.peer, connection});
 }
 
 void MeshConnectionManager::resetConnection(NodeId id) {
-    if (const auto peer = m_peers.find(id); peer != m_peers.end()) close(peer->second.connection);
+    close(connectionTo(id));
 }
 
 /// Counts intervals instead of measuring time, so that a server that was frozen first reads what has arrived.
@@ -188,12 +189,15 @@ void MeshConnectionManager::processFrames(std::uint32_t connection) {
         }
         auto next = link.decoder.next();
         if (!next) return refuse(connection, next.error().message());
-        std::optional<multipaxos::WireDecoder::Item> item = std::move(next).value();
+        std::optional<request_log::WireDecoder::Item> item = std::move(next).value();
         if (!item) return;
-        if (auto* message = std::get_if<multipaxos::Message>(&*item)) {
-            m_callbacks.onInput(multipaxos::Received{link.peer, connection, std::move(*message)});
+        if (const auto* frame = std::get_if<request_log::MessageFrame>(&*item)) {
+            const Result<void> handled = m_callbacks.onMessage(connection, *frame);
+            if (!handled.ok()) return refuse(connection, handled.error().message());
+        } else if (auto* snapshot = std::get_if<request_log::Snapshot>(&*item)) {
+            m_callbacks.onSnapshot(link.peer, connection, std::move(*snapshot));
         } else {
-            onHello(connection, std::get<multipaxos::Hello>(*item));
+            onHello(connection, std::get<request_log::Hello>(*item));
         }
     }
 }
@@ -217,20 +221,18 @@ bool MeshConnectionManager::resumePausedConnections() {
 
 // --- Sending -------------------------------------------------------------------------------------------------------
 
-void MeshConnectionManager::send(NodeId to, const multipaxos::Message& message) {
-    const auto peer = m_peers.find(to);
-    if (peer == m_peers.end() || peer->second.connection == 0) return;
-    const std::uint32_t connection = peer->second.connection;
+std::uint32_t MeshConnectionManager::connectionTo(NodeId id) const {
+    const auto peer = m_peers.find(id);
+    return peer == m_peers.end() ? 0 : peer->second.connection;
+}
+
+void MeshConnectionManager::sendSnapshot(std::uint32_t connection, const request_log::Snapshot& snapshot) {
     Link& link = m_links.at(connection);
-    if (const auto* snapshot = std::get_if<multipaxos::Snapshot>(&message)) {
-        if (link.snapshot) return;
-        link.snapshot.emplace(*snapshot);
-        link.stream->setDrainedCallback(
-            [this, connection] { asio::post(m_loop, [this, connection] { continueSnapshot(connection); }); });
-        return continueSnapshot(connection);
-    }
-    m_callbacks.onSent(to, connection, message);
-    write(link, multipaxos::encodeFrame(message));
+    if (link.snapshot) return;
+    link.snapshot.emplace(snapshot);
+    link.stream->setDrainedCallback(
+        [this, connection] { asio::post(m_loop, [this, connection] { continueSnapshot(connection); }); });
+    continueSnapshot(connection);
 }
 
 /// Runs whenever the kernel has accepted all data, so the transfer uses little memory and does not delay heartbeats.
@@ -240,7 +242,7 @@ void MeshConnectionManager::continueSnapshot(std::uint32_t connection) {
     Link& link = it->second;
     write(link, link.snapshot->nextFrame());
     if (!link.snapshot->isDone()) return;
-    m_callbacks.onSent(link.peer, connection, link.snapshot->snapshot());
+    m_callbacks.onSnapshotSent(link.peer, connection, link.snapshot->snapshot());
     link.snapshot.reset();
     link.stream->setDrainedCallback(nullptr);
 }

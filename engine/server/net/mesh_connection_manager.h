@@ -1,12 +1,11 @@
-// Manages the connections between Multi-Paxos servers. Each pair of servers has one, on the election port of the server
-// with the lower ID. The other server dials it until it succeeds. Both close a connection that has been silent for
-// syncLimit ticks. A message for a server without a connection is dropped, which the protocol allows.
+// Manages the connections between servers with a request log. Each pair of servers has one, on the election port of the
+// server with the lower ID. The other server dials it until it succeeds. Both close a connection that has been silent
+// for syncLimit ticks.
 #pragma once
 
 #include <set>
 
-#include "engine/protocols/multipaxos/effects.h"
-#include "engine/protocols/multipaxos/wire.h"
+#include "engine/protocols/request_log/wire.h"
 #include "engine/server/control/link_name.h"
 #include "engine/server/net/link_faults.h"
 #include "engine/server/net/stream.h"
@@ -17,23 +16,30 @@ namespace qs::server {
 class MeshConnectionManager {
 public:
     struct Callbacks {
-        /// Receives a message, a ConnectionUp or a ConnectionDown.
-        std::function<void(multipaxos::Input&&)> onInput;
-        /// Called when the last frame of a message has been buffered. Messages arrive in the order of these calls.
-        std::function<void(NodeId to, std::uint32_t connection, const multipaxos::Message&)> onSent;
+        std::function<void(const protocols::ConnectionUp&)> onConnectionUp;
+        std::function<void(const protocols::ConnectionDown&)> onConnectionDown;
+        /// Decodes and handles a message. If that fails, the connection is refused.
+        std::function<Result<void>(std::uint32_t connection, const request_log::MessageFrame&)> onMessage;
+        std::function<void(NodeId from, std::uint32_t connection, request_log::Snapshot&&)> onSnapshot;
+        /// Called when the last frame of a snapshot has been buffered. It arrives after the messages sent until then.
+        std::function<void(NodeId to, std::uint32_t connection, const request_log::Snapshot&)> onSnapshotSent;
         /// Returns false to pause reading until resumePausedConnections() is called.
         std::function<bool()> canReceive;
-        std::function<std::uint64_t()> ensembleId;  ///< See multipaxos::ReplicatedState::ensembleId.
+        std::function<std::uint64_t()> ensembleId;  ///< See request_log::ReplicatedState::ensembleId.
         /// Requests a call to flush().
         std::function<void()> flushSoon;
     };
 
     MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, NodeId self,
-                          const LinkFaults& faults, Callbacks callbacks);
+                          const request_log::Formats& formats, const LinkFaults& faults, Callbacks callbacks);
     /// Opens the port and starts dialing. Returns an error message, or an empty string on success.
     std::string listen();
-    /// Buffers the message until flush().
-    void send(NodeId to, const multipaxos::Message& message);
+    /// Returns the open connection to `peer`, or 0 if there is none.
+    std::uint32_t connectionTo(NodeId peer) const;
+    /// Buffers the frame until flush().
+    void send(std::uint32_t connection, std::string&& frame) { write(m_links.at(connection), std::move(frame)); }
+    /// Starts to send the snapshot, unless the connection is already sending one.
+    void sendSnapshot(std::uint32_t connection, const request_log::Snapshot& snapshot);
     /// Sends the buffered messages, and disconnects a peer that has fallen too far behind.
     void flush();
     /// Processes the messages that have waited for Callbacks::canReceive. Returns true if some are still waiting.
@@ -48,8 +54,8 @@ private:
     struct Link {
         StreamPtr stream;
         NodeId peer;  ///< On an accepted connection, unset until the first Hello has arrived.
-        multipaxos::WireDecoder decoder = {};
-        std::optional<multipaxos::SnapshotEncoder> snapshot = {};  ///< The snapshot that is being sent.
+        request_log::WireDecoder decoder;
+        std::optional<request_log::SnapshotEncoder> snapshot = {};  ///< The snapshot that is being sent.
         int silentIntervals = 0;                                   ///< The keepalive intervals without received data.
         bool isPaused = false;
     };
@@ -65,7 +71,7 @@ private:
     void adopt(const StreamPtr& stream, NodeId dialed);
     void sendHello(Link& link, bool isFirst);
     void processFrames(std::uint32_t connection);
-    void onHello(std::uint32_t connection, const multipaxos::Hello& hello);
+    void onHello(std::uint32_t connection, const request_log::Hello& hello);
     void refuse(std::uint32_t connection, const std::string& reason);
     void close(std::uint32_t connection);
     void applyFaults(const Link& link) const;
@@ -76,7 +82,8 @@ private:
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;
     NodeId m_self;
-    std::string m_members;  ///< See multipaxos::Hello::members.
+    const request_log::Formats& m_formats;
+    std::string m_members;  ///< See request_log::Hello::members.
     const LinkFaults& m_faults;
     Callbacks m_callbacks;
     std::unique_ptr<Listener> m_listener;

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <utility>
 
+#include "engine/protocols/request_log/snapshot_file.h"
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/snapshot.h"
 
@@ -29,44 +30,46 @@ bool syncsLog(const storage::FileOp& op) {
     return sync && sync->name.starts_with(storage::LogPrefix);
 }
 
-// What DiskThread needs to know about each protocol.
+// What DiskThread needs to know about ZAB. The templates describe a request log.
 
 using ChunkSink = std::function<bool(std::string_view)>;
+using storage::RequestLogStore;
 
 bool isLogEntry(const zab::Persist& persist) {
     return std::holds_alternative<zab::AppendTxn>(persist.op);
 }
-bool isLogEntry(const multipaxos::Persist& persist) {
-    return std::holds_alternative<multipaxos::SaveVote>(persist.op);
+bool isLogEntry(const auto& persist) {
+    return entryOf(persist.op) != nullptr;
 }
 bool replacesHistory(const zab::Persist& persist) {
     return std::holds_alternative<zab::SaveSnapshot>(persist.op) ||
            std::holds_alternative<zab::TruncateLog>(persist.op);
 }
-bool replacesHistory(const multipaxos::Persist&) {
+bool replacesHistory(const auto&) {
     return false;
 }
 bool hasOpenLog(const storage::Store& store) {
     return store.hasOpenLog();
 }
-bool hasOpenLog(const storage::VoteStore&) {
+bool hasOpenLog(const auto&) {
     return true;
 }
 void beginSnapshot(storage::Store&, const zab::Snapshot&) {}
-void beginSnapshot(storage::VoteStore& store, const multipaxos::DurableState& checkpoint) {
+void beginSnapshot(auto& store, const auto& checkpoint) {
     store.beginSnapshot(checkpoint);
 }
 Zxid lastZxidOf(const zab::Snapshot& snapshot) {
     return snapshot.zxid();
 }
-Zxid lastZxidOf(const multipaxos::DurableState& checkpoint) {
+Zxid lastZxidOf(const auto& checkpoint) {
     return checkpoint.snapshot.tree.lastZxid();
 }
-void encodeSnapshotTo(const ChunkSink& sink, const zab::Snapshot& snapshot) {
+void encodeSnapshotTo(const ChunkSink& sink, const storage::Store&, const zab::Snapshot& snapshot) {
     codec::writeSnapshot(snapshot.tree, sink);
 }
-void encodeSnapshotTo(const ChunkSink& sink, const multipaxos::DurableState& checkpoint) {
-    multipaxos::writeSnapshot(checkpoint.snapshot, sink);
+template <class Consensus>
+void encodeSnapshotTo(const ChunkSink& sink, const RequestLogStore<Consensus>&, const auto& checkpoint) {
+    request_log::writeSnapshot(checkpoint.snapshot, Consensus::FileAndWireFormats, sink);
 }
 
 }  // namespace
@@ -200,7 +203,7 @@ template <class Store>
 void DiskThread<Store>::writeSnapshot(const SnapshotPtr& snapshot) {
     const Zxid zxid = lastZxidOf(*snapshot);
     const std::string problem = writeSnapshotFile(storage::temporarySnapshotName(zxid), [&](const ChunkSink& sink) {
-        encodeSnapshotTo([&](std::string_view piece) { return !m_abandonSnapshot && sink(piece); }, *snapshot);
+        encodeSnapshotTo([&](std::string_view piece) { return !m_abandonSnapshot && sink(piece); }, m_store, *snapshot);
     });
     {
         const std::lock_guard lock(m_mutex);
@@ -289,6 +292,8 @@ bool DiskThread<Store>::write(std::vector<Work>& work) {
 }
 
 template class DiskThread<storage::Store>;
-template class DiskThread<storage::VoteStore>;
+#define QS_INSTANTIATE(Consensus) template class DiskThread<RequestLogStore<Consensus>>;
+QS_FOR_EACH_CONSENSUS_MODULE(QS_INSTANTIATE)
+#undef QS_INSTANTIATE
 
 }  // namespace qs::server

@@ -15,7 +15,7 @@
 #include "engine/server/files/data_directory.h"
 #include "engine/server/process/group_commit_policy.h"
 #include "engine/server/replica/statistics.h"
-#include "engine/server/storage/vote_store.h"
+#include "engine/server/storage/request_log_store.h"
 #include "engine/trace/record/disk_faults.h"
 
 namespace qs::server {
@@ -61,7 +61,7 @@ private:
     DiskTimings m_times;  ///< guarded by m_timesMutex
 };
 
-/// `Store` is storage::Store or storage::VoteStore.
+/// `Store` is storage::Store or a storage::RequestLogStore.
 template <class Store>
 class DiskThread : public DiskWriter {
 public:

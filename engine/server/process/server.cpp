@@ -10,7 +10,7 @@
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
 #include "engine/server/process/environment.h"
-#include "engine/server/process/multipaxos_server.h"
+#include "engine/server/process/request_log_server.h"
 #include "engine/server/process/tree_memory.h"
 #include "engine/server/process/zab_server.h"
 
@@ -75,8 +75,9 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     }
     reserveTreeMemory(files.largestSnapshotBytes());
     Startup startup{loop, std::move(config), replica, std::move(files), std::move(supervisor), std::move(recorder)};
-    return startup.config.protocol == Protocol::Zab ? ZabServer::start(startup, scope)
-                                                    : MultiPaxosServer::start(startup);
+    if (!traitsOf(startup.config.protocol).hasRequestLog) return ZabServer::start(startup, scope);
+    return std::visit([&]<class Consensus>(Consensus) { return RequestLogServer<Consensus>::start(startup); },
+                      registry::consensusModuleOf(startup.config.protocol));
 }
 
 Server::Server(Startup& startup, replica::Replica&& replica)
@@ -181,8 +182,8 @@ VirtualTime Server::now() const {
 
 void Server::feed(const replica::Input& input) {
     if (!m_failure.empty()) return;
-    const bool isProtocolInput =
-        std::holds_alternative<zab::Input>(input) || std::holds_alternative<multipaxos::Input>(input);
+    // The inputs of each protocol form a variant of their own.
+    const bool isProtocolInput = std::visit([](const auto& each) { return requires { each.index(); }; }, input);
     if (m_recorder && !isProtocolInput) m_recorder->updateClock();
     const VirtualTime at = now();
     if (std::exchange(m_originReadMs, at.ms()) != at.ms()) m_originMs = wallMs() - at.ms();
@@ -222,11 +223,8 @@ void Server::execute(replica::Effect& effect) {
                    },
                    [&](replica::ClientSend& e) { m_clients.send(std::move(e)); },
                    [&](replica::ClientClose& e) { m_clients.close(e.connection); },
-                   [&](const replica::EnvironmentRequest& e) { replyWithEnvironment(e); },
-                   [&](OneOf<zab::Send, zab::Persist, zab::Dial, zab::CloseConnection, zab::EnsembleChanged,
-                             zab::RestartReplica, multipaxos::Send, multipaxos::Persist> auto&) {
-                       executeProtocolEffect(effect);
-                   },
+                   [&](replica::EnvironmentRequest& e) { replyWithEnvironment(e); },
+                   [&](auto&) { executeProtocolEffect(effect); },
                },
                effect);
 }
@@ -302,14 +300,7 @@ void Server::updateStatus() {
     m_status = now;
     flushTrace();
     if (m_supervisor.onStatus) m_supervisor.onStatus(now);
-    if (sameRole) return;
-    std::string line = fmt::format("{}, {}", now.role, now.phase);
-    if (m_config.protocol == Protocol::MultiPaxos) {
-        if (now.leader) line += fmt::format(", ballot {}", Ballot::of(now.epoch.value, now.leader));
-        return logLine(LogLevel::Info, fmt::format("{}, last executed slot {}", line, now.lastZxid.value));
-    }
-    if (now.leader) line += fmt::format(", leader {}, epoch {}", now.leader, now.epoch);
-    logLine(LogLevel::Info, fmt::format("{}, last zxid {:#x}", line, now.lastZxid.value));
+    if (!sameRole) logLine(LogLevel::Info, fmt::format("{}, {}{}", now.role, now.phase, describeProgress(now)));
 }
 
 /// Schedules one flush after all pending inputs, so that their output is sent together.

@@ -1,6 +1,6 @@
 // A server process. It runs the same replica::Replica as the simulator, but with real sockets, a real disk and the
 // monotonic clock. One thread runs the event loop, and DiskThread uses two more. This class handles clients, timers,
-// the trace and the supervisor. ZabServer and MultiPaxosServer add the peer connections and the files.
+// the trace and the supervisor. ZabServer and RequestLogServer add the peer connections and the files.
 #pragma once
 
 #include <array>
@@ -116,6 +116,8 @@ private:
     virtual void executeProtocolEffect(replica::Effect& effect) = 0;
     /// Called after every step. Returns the protocol's status.
     virtual control::Status afterStep() = 0;
+    /// Returns what the log says about a new status after its role and phase, such as ", leader 2, epoch 3".
+    virtual std::string describeProgress(const control::Status& status) const = 0;
     /// Submits the buffered disk writes and sends the buffered peer messages.
     virtual void flushProtocol() = 0;
 

@@ -44,16 +44,12 @@ void TraceRecorder::onRecovered(const storage::RecoveryResult& found) {
     m_persists.recordRecovery(m_self, found.state, false, m_journal);
 }
 
-void TraceRecorder::onRecovered(const storage::RecoveredVotes& found) {
+void TraceRecorder::onRecovered(const request_log::ReplicatedState& snapshot, request_log::Slot lastSlot, bool hadTornWrite) {
     updateClock();
     m_journal.setCause(m_started);
-    const multipaxos::ReplicatedState& snapshot = found.state.snapshot;
-    m_journal.write(m_self, Event{trace::DiskRead{snapshot.tree.lastZxid(), Zxid{found.state.lastSlot()}, 1,
-                                                  found.hadTornWrite, false}});
+    m_journal.write(m_self, Event{trace::DiskRead{snapshot.tree.lastZxid(), Zxid{lastSlot}, 1, hadTornWrite, false}});
     if (snapshot.lastTxn)
         m_lastExecuted = m_journal.internTxn(snapshot.lastTxn, {}, std::make_shared<const tree::Tree>(snapshot.tree));
-    for (const multipaxos::DurableOp& op : found.state.operations())
-        if (const auto event = multipaxos::describeDurable(op)) m_journal.write(m_self, *event);
 }
 
 void TraceRecorder::onReceived(NodeId from, std::uint32_t connection, MessageKind kind) {
@@ -90,9 +86,9 @@ void TraceRecorder::onConnectionClosed(NodeId peer, std::uint32_t connection) {
 
 void TraceRecorder::onPersistsDurable(std::uint64_t id) {
     m_persists.recordDurable(m_self, id, m_journal);
-    for (; !m_pendingVotes.empty() && m_pendingVotes.front().persist.id <= id; m_pendingVotes.pop_front()) {
-        m_journal.setCause(m_pendingVotes.front().cause);
-        if (const auto event = multipaxos::describeDurable(m_pendingVotes.front().persist.op))
+    for (; !m_pendingWrites.empty() && m_pendingWrites.front().id <= id; m_pendingWrites.pop_front()) {
+        m_journal.setCause(m_pendingWrites.front().cause);
+        if (const auto& event = m_pendingWrites.front().whenDurable)
             m_journal.setCause(m_journal.write(m_self, *event));
     }
 }
@@ -108,8 +104,8 @@ void TraceRecorder::onPacketSent(NodeId to, std::uint32_t connection, const zab:
     writeSent(std::move(described), to, link->second);
 }
 
-void TraceRecorder::onMessageSent(NodeId to, std::uint32_t connection, const multipaxos::Message& message) {
-    writeSent(multipaxos::describe(message), to, m_links.at(connection));
+void TraceRecorder::onMessageSent(NodeId to, std::uint32_t connection, trace::EmittedEvent described) {
+    writeSent(std::move(described), to, m_links.at(connection));
 }
 
 void TraceRecorder::writeSent(trace::EmittedEvent described, NodeId to, const Link& link) {
@@ -149,8 +145,8 @@ void TraceRecorder::onPersistSubmitted(const zab::Persist& persist) {
     m_persists.recordSubmitted(m_self, persist, m_journal);
 }
 
-void TraceRecorder::onPersistSubmitted(const multipaxos::Persist& persist) {
-    m_pendingVotes.push_back({persist, m_journal.cause()});
+void TraceRecorder::onPersistSubmitted(std::uint64_t id, std::optional<trace::EmittedEvent> whenDurable) {
+    m_pendingWrites.push_back({id, std::move(whenDurable), m_journal.cause()});
 }
 
 void TraceRecorder::onTimerSet(const zab::SetTimer& set) {
@@ -166,7 +162,7 @@ void TraceRecorder::onEventEmitted(const trace::EmittedEvent& what) {
     const bool called = std::holds_alternative<trace::ClientCall>(what.event);
     // If several client requests arrive together, do not record one request as the cause of the next.
     if (called && m_journal.cause() == m_lastCall) m_journal.setCause(0);
-    if (what.txn && m_setting.protocol == Protocol::MultiPaxos) {
+    if (what.txn && traitsOf(m_setting.protocol).hasRequestLog) {
         const bool isNext = m_journal.tables().zxid(m_lastExecuted).value + 1 == what.txn->zxid.value;
         m_lastExecuted = m_journal.internTxn(what.txn, isNext ? m_lastExecuted : trace::TxnRef{});
     }
@@ -203,8 +199,8 @@ void TraceRecorder::startNewStream() {
     next.setTime(m_journal.now());
     m_persists.switchJournal(next, m_journal.tables(), m_committed);
     if (m_lastExecuted) m_lastExecuted = next.internTxn(m_journal.tables().txn(m_lastExecuted), {});
-    for (PendingVote& vote : m_pendingVotes)
-        vote.cause = 0;
+    for (PendingWrite& write : m_pendingWrites)
+        write.cause = 0;
     m_journal = std::move(next);
     ++m_stream;
     for (auto& [timer, setBy] : m_timers)

@@ -2,6 +2,7 @@
 // output format is described in engine/server/control/channel.h.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -11,7 +12,7 @@
 #include "engine/server/control/link_name.h"
 #include "engine/server/control/trigger_filter.h"
 #include "engine/server/replica/replica.h"
-#include "engine/server/storage/vote_store.h"
+#include "engine/server/storage/recover.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace qs::server {
@@ -30,7 +31,8 @@ public:
     /// Records what the process found on disk, using one timestamp for all records. Until the next updateClock(), all
     /// records have the process start as their cause.
     void onRecovered(const storage::RecoveryResult& found);
-    void onRecovered(const storage::RecoveredVotes& found);
+    /// The same for a request log. The caller then records the durable operations with onEventEmitted().
+    void onRecovered(const request_log::ReplicatedState& snapshot, request_log::Slot lastSlot, bool hadTornWrite);
     /// Sets the time of subsequent records to now and clears their cause.
     void updateClock();
 
@@ -58,9 +60,10 @@ public:
 
     // The following functions record replica effects, snapshots and fatal errors.
     void onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
-    void onMessageSent(NodeId to, std::uint32_t connection, const multipaxos::Message& message);
+    void onMessageSent(NodeId to, std::uint32_t connection, trace::EmittedEvent described);
     void onPersistSubmitted(const zab::Persist& persist);
-    void onPersistSubmitted(const multipaxos::Persist& persist);
+    /// `whenDurable` is recorded once the disk write `id` is durable.
+    void onPersistSubmitted(std::uint64_t id, std::optional<trace::EmittedEvent> whenDurable);
     void onTimerSet(const zab::SetTimer& set);
     void onTimerCanceled(TimerKind timer);
     /// Records a trace event from the replica. If the event is a client request and no cause is set, the event becomes
@@ -92,8 +95,9 @@ private:
         std::uint32_t received = 0;  ///< number of messages received on the connection
     };
 
-    struct PendingVote {
-        multipaxos::Persist persist;
+    struct PendingWrite {
+        std::uint64_t id = 0;
+        std::optional<trace::EmittedEvent> whenDurable;
         std::uint64_t cause = 0;
     };
 
@@ -118,8 +122,8 @@ private:
     std::string m_taken;  ///< The last result of takeSections(). Its memory is reused.
     std::optional<trace::StreamWriter> m_writer;
     zab::PersistTracer m_persists;
-    std::deque<PendingVote> m_pendingVotes;  ///< the Multi-Paxos disk writes that are not durable yet
-    trace::TxnRef m_lastExecuted;            ///< the transaction of the last executed Multi-Paxos slot
+    std::deque<PendingWrite> m_pendingWrites;  ///< the disk writes of a request log that are not durable yet
+    trace::TxnRef m_lastExecuted;            ///< the transaction of the last executed slot of a request log
     /// Maps each running timer to the sequence number of its TimerSet record, or to 0 if that record is in an earlier
     /// stream.
     std::map<TimerKind, std::uint64_t> m_timers;

@@ -249,6 +249,11 @@ control::Status ZabServer::afterStep() {
             m_replica.serving()};
 }
 
+std::string ZabServer::describeProgress(const control::Status& status) const {
+    const std::string leader = status.leader ? fmt::format(", leader {}, epoch {}", status.leader, status.epoch) : "";
+    return fmt::format("{}, last zxid {:#x}", leader, status.lastZxid.value);
+}
+
 void ZabServer::flushProtocol() {
     // After a failure, the pending writes may include a configuration that saveConfigVersions() has not recorded.
     if (!m_pendingPersists.empty() && failureReason().empty()) m_disk->submit(m_pendingPersists);

@@ -28,6 +28,7 @@ private:
     void onTimerFired(TimerKind timer) override;
     void executeProtocolEffect(replica::Effect& effect) override;
     control::Status afterStep() override;
+    std::string describeProgress(const control::Status& status) const override;
     void flushProtocol() override;
 
     void feedPeerInput(zab::Input&& input);

@@ -8,9 +8,6 @@ namespace qs::replica {
 Replica::Replica(const ReplicaConfig& config, const zab::DurableState& durable, VirtualTime now)
     : Replica(config, ZabReplication(config.peer, durable), now) {}
 
-Replica::Replica(const ReplicaConfig& config, const multipaxos::DurableState& durable, VirtualTime now)
-    : Replica(config, MultiPaxosReplication(config, durable), now) {}
-
 Replica::Replica(const ReplicaConfig& config, AnyReplication&& replication, VirtualTime now)
     : m_config(config),
       m_now(now),
@@ -18,11 +15,6 @@ Replica::Replica(const ReplicaConfig& config, AnyReplication&& replication, Virt
       m_replication(std::move(replication)),
       m_sessions(config, now),
       m_admin(now) {}
-
-const multipaxos::Peer* Replica::multiPaxosPeer() const {
-    const auto* multiPaxos = std::get_if<MultiPaxosReplication>(&m_replication);
-    return multiPaxos ? &multiPaxos->peer() : nullptr;
-}
 
 StepContext Replica::context(Effects& out) {
     Replication& protocol = std::visit([](Replication& each) -> Replication& { return each; }, m_replication);
@@ -45,7 +37,13 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
     std::visit(
         overload{
             [&](const zab::Input& m) { std::get<ZabReplication>(m_replication).step(m, ctx); },
-            [&](const multipaxos::Input& m) { std::get<MultiPaxosReplication>(m_replication).step(m, ctx); },
+            [&]<class Message>(const request_log::InputOf<Message>& m) {
+                const auto feed = [&](auto& protocol) {
+                    if constexpr (requires { protocol.step(m, ctx); }) return protocol.step(m, ctx);
+                    QS_CHECK(false);
+                };
+                std::visit(feed, m_replication);
+            },
             [&](const ClientOpened& m) { m_connections.open(m, ctx); },
             [&](const ClientReceived& m) { m_connections.receive(m.connection, m.bytes, ctx); },
             [&](const ClientClosed& m) { m_connections.remove(m.connection, makeText<Phrase::ClientClosed>(), ctx); },

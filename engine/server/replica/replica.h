@@ -10,7 +10,7 @@
 #include "engine/server/replica/access_control.h"
 #include "engine/server/replica/admin_commands.h"
 #include "engine/server/replica/client_connections.h"
-#include "engine/server/replica/multipaxos_replication.h"
+#include "engine/server/replica/request_log_replication.h"
 #include "engine/server/replica/read_path.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
@@ -19,11 +19,16 @@
 
 namespace qs::replica {
 
+template <class... Consensus>
+using ReplicationWith = std::variant<ZabReplication, RequestLogReplication<Consensus>...>;
+using AnyReplication = registry::WithConsensusModules<ReplicationWith>;
+
 class Replica {
 public:
-    /// The type of `durable` selects the protocol. `now` is the start time of the process.
+    /// `now` is the start time of the process.
+    Replica(const ReplicaConfig& config, AnyReplication&& replication, VirtualTime now);
+    /// Creates a replica that runs ZAB.
     Replica(const ReplicaConfig& config, const zab::DurableState& durable, VirtualTime now);
-    Replica(const ReplicaConfig& config, const multipaxos::DurableState& durable, VirtualTime now);
 
     void start(Effects& out);
     void step(const Input& input, VirtualTime now, Effects& out);
@@ -36,12 +41,20 @@ public:
         if (m_config.traceLevel != Off) m_config.traceLevel = on ? Full : Protocol;
     }
 
+    NodeId id() const { return m_config.peer.self; }
     /// Requires: the replica runs ZAB.
     const zab::Peer& peer() const { return std::get<ZabReplication>(m_replication).peer(); }
-    /// Returns null unless the replica runs Multi-Paxos.
-    const multipaxos::Peer* multiPaxosPeer() const;
+    /// Requires: the replica runs this consensus module.
+    template <class Consensus>
+    const typename Consensus::Peer& peerOf() const {
+        return std::get<RequestLogReplication<Consensus>>(m_replication).peer();
+    }
+    const AnyReplication& anyReplication() const { return m_replication; }
+    const Replication& replication() const {
+        return std::visit([](const Replication& each) -> const Replication& { return each; }, m_replication);
+    }
     const tree::Tree& tree() const { return replication().tree(); }
-    bool acceptsLearners() const { return !multiPaxosPeer() && peer().acceptsLearners(); }
+    bool acceptsLearners() const { return replication().acceptsLearners(); }
     bool serving() const { return replication().isServing(); }
     /// The number of client requests that have no reply yet.
     std::size_t outstandingRequestCount() const { return m_connections.outstandingRequestCount(); }
@@ -89,12 +102,6 @@ public:
     }
 
 private:
-    using AnyReplication = std::variant<ZabReplication, MultiPaxosReplication>;
-
-    Replica(const ReplicaConfig& config, AnyReplication&& replication, VirtualTime now);
-    const Replication& replication() const {
-        return std::visit([](const Replication& each) -> const Replication& { return each; }, m_replication);
-    }
     StepContext context(Effects& out);
     void runDeferredWork(StepContext& ctx);
 

@@ -49,6 +49,9 @@ public:
     /// Whether the server has no leader and serves only reads.
     virtual bool isReadOnly() const { return false; }
     virtual ReplicationStatus status() const = 0;
+    virtual trace::NodeProgress progress() const = 0;
+    /// Whether other servers can open connections to this one in order to follow it.
+    virtual bool acceptsLearners() const { return false; }
     /// Whether clients may open read-write sessions on this server.
     bool acceptsClients(const ReplicaConfig& config) const {
         return isServing() && (config.leaderServesClients || config.isStandalone || !isLeader());

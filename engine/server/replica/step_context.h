@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/base/overload.h"
-#include "engine/protocols/multipaxos/effects.h"
+#include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/replica/replica_config.h"
 #include "engine/server/replica/statistics.h"
 #include "engine/server/replica/work_budget.h"
@@ -37,9 +37,11 @@ struct Reconfigure {
     std::string members;  ///< comma-separated "server.N=..." entries
     std::uint64_t fromVersion = 0;
 };
+template <class... Consensus>
+using InputWith = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession,
+                               Reconfigure, DropResponse, typename Consensus::Input...>;
 /// A replica accepts the inputs of its own protocol only.
-using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession,
-                           multipaxos::Input, Reconfigure, DropResponse>;
+using Input = registry::WithConsensusModules<InputWith>;
 
 using protocols::ClientClose;
 using protocols::ClientSend;
@@ -50,14 +52,12 @@ struct EnvironmentRequest {
     ConnectionId connection;
     std::string adminCommand;
 };
-using Effect = std::variant<zab::Send, zab::Persist, protocols::SetTimer, protocols::CancelTimer, protocols::Dial,
+template <class... Consensus>
+using EffectWith = std::variant<zab::Send, zab::Persist, protocols::SetTimer, protocols::CancelTimer, protocols::Dial,
                             protocols::CloseConnection, protocols::Emit, zab::RestartReplica, zab::EnsembleChanged,
-                            ClientSend, ClientClose, EnvironmentRequest, multipaxos::Send, multipaxos::Persist>;
+                            ClientSend, ClientClose, EnvironmentRequest, typename Consensus::Send..., typename Consensus::Persist...>;
+using Effect = registry::WithConsensusModules<EffectWith>;
 using Effects = std::vector<Effect>;
-
-/// The effects that a replica never has if it runs ZAB.
-template <class T>
-concept MultiPaxosEffect = OneOf<T, multipaxos::Send, multipaxos::Persist>;
 
 class AccessControl;
 class AdminCommands;

@@ -28,7 +28,7 @@ public:
     /// Returns the maximum work for a read that completes in one step.
     std::size_t maxReadWorkUnits() const { return std::min(m_slice, SIZE_MAX / 8) * 8; }
     bool exceedsReadWorkLimit(std::size_t work) const { return work > maxReadWorkUnits(); }
-    /// Returns how many bytes a protocol may have in flight to one peer. See multipaxos::Config::windowBytes.
+    /// Returns how many bytes a protocol may have in flight to one peer. See request_log::Config::windowBytes.
     std::size_t windowBytes() const { return maxReadWorkUnits(); }
     bool isLargeFrame(std::size_t bytes) const { return bytes > m_slice / 2; }
     /// Returns true if in-flight writes totaling `bytes` form a backlog, so that no further write should be admitted.

@@ -14,6 +14,8 @@ namespace qs::replica {
 
 class ZabReplication final : public Replication {
 public:
+    using Input = zab::Input;
+
     ZabReplication(const zab::Config& config, const zab::DurableState& durable) : m_peer(config, durable) {}
 
     /// Handles an input from the driver.
@@ -40,6 +42,10 @@ public:
     bool canPropose() const override { return m_peer.canPropose(); }
     bool isReadOnly() const override { return m_readOnly; }
     ReplicationStatus status() const override;
+    trace::NodeProgress progress() const override {
+        return {m_peer.role(), m_peer.epoch().value, {}, m_peer.core().history().lastZxid()};
+    }
+    bool acceptsLearners() const override { return m_peer.acceptsLearners(); }
     /// While serving, the zxid is at least (epoch, 0), even if the epoch has no transaction yet.
     Zxid servedZxid() const override;
     bool hasDeferredWork() const override { return m_leader.hasDeferredWork(); }

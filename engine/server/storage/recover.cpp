@@ -7,7 +7,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
-#include "engine/protocols/multipaxos/files.h"
+#include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/storage/gap_checker.h"
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/file_window.h"
@@ -93,9 +93,9 @@ private:
     void classifyFiles() {
         std::string marker;
         for (const std::string& name : m_names) {
-            if (name == multipaxos::LogFileName || name == multipaxos::SnapshotFileName)
-                fail(name,
-                     {{}, "this is Multi-Paxos data. Set consensus=multipaxos in zoo.cfg, or use an empty directory"});
+            if (const request_log::Formats* other = registry::formatsOfFile(name))
+                fail(name, {{}, fmt::format("this is {} data. Set consensus={} in zoo.cfg, or use an empty directory",
+                                            traitsOf(other->protocol).name, other->protocol)});
             const auto install = zxidFromName(name, InstallSnapshotPrefix);
             const auto limit = zxidFromName(name, TruncatePrefix);
             if (!install && !limit) continue;

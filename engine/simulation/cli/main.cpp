@@ -247,7 +247,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
     if (!args.out.empty()) result.shrinkFailures(MaxFailuresToShrink);
     std::string replay = std::string(Program) + " fuzz --replicas " + std::to_string(args.options.replicaCount);
-    if (args.options.protocol != Protocol::Zab) replay += " --protocol " + args.protocol;
+    if (args.options.protocol != DefaultProtocol) replay += " --protocol " + args.protocol;
     if (args.options.isProductionOnly) replay += " --production";
     if (args.options.useRecipes) replay += " --recipes";
     if (!mutant.empty()) replay += " --mutant " + mutant;

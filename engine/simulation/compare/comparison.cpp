@@ -55,7 +55,7 @@ ComparedSystem::ComparedSystem(const SystemPlan& plan)
     : m_plan(plan),
       m_simulator(plan.config),
       m_suite(m_simulator.ensembleSettings()),
-      m_lineage(plan.config.protocol == Protocol::Eventual && plan.config.eventualSettings.rules.keepsSiblings),
+      m_lineage(traitsOf(plan.config.protocol).isLeaderless() && plan.config.eventualSettings.rules.keepsSiblings),
       m_distances(plan.config.membership(), plan.config.latency) {
     collectTrace();
 }

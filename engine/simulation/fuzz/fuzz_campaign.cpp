@@ -88,7 +88,7 @@ FuzzResult runFuzzCampaign(const FuzzOptions& options) {
             out.addMetaCheckFailure(
                 "M-01", seed, out.metaChecks.checkDeterminism(out.traceHashes.at(seed), fuzzWithSeed(one).traceHash));
         if ((seed - options.firstSeed) % ShrinkSelfTestInterval == 0 && wanted("M-05") &&
-            options.protocol == Protocol::Zab)
+            options.protocol == DefaultProtocol)
             out.addMetaCheckFailure("M-05", seed, out.metaChecks.runShrinkSelfTest(seed));
         const bool found = !out.failures.empty() && out.failures.back().violatedCheckId == options.targetCheckId;
         if (found || seed == UINT64_MAX) break;

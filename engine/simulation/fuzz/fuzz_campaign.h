@@ -17,7 +17,7 @@ namespace qs::fuzz {
 struct SeedOptions {
     std::uint64_t seed = 1;
     int replicaCount = 3;  ///< The number of voters or acceptors, 1 to 9.
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     /// If set, violations of all other trace checks are ignored. This is useful because one fault often violates
     /// several checks, and a run ends at the first violation. The fuzzer's own checks, such as "durability", are always
     /// reported.
@@ -62,7 +62,7 @@ struct FuzzTotals {
 struct SeedResult {
     std::uint64_t seed = 0;
     int replicaCount = 3;
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     FuzzTotals totals;
     /// The ID of the first violated check, or empty if there was no violation. Besides trace check IDs, the value can
     /// be "burst", "durability", "linearizability", "liveness" or "internal".
@@ -78,8 +78,8 @@ struct SeedResult {
     /// nearly always elected. AP store and recipe runs need only MinResponses responses. Paxos runs and runs with a
     /// violation are always valid.
     bool hasTooLittleActivity() const {
-        if (protocol == Protocol::Paxos) return false;
-        if (useRecipes || protocol == Protocol::Eventual)
+        if (!traitsOf(protocol).hasZnodes) return false;
+        if (useRecipes || !traitsOf(protocol).hasLeader)
             return violatedCheckId.empty() && totals.acknowledgedOperations < MinResponses;
         const bool sameLeader = replicaCount > 2 && totals.leaderChanges < 1;
         return violatedCheckId.empty() && (totals.acknowledgedOperations < 50 || totals.epochChanges < 2 || sameLeader);
@@ -92,7 +92,7 @@ struct FuzzOptions {
     std::uint64_t firstSeed = 1;
     std::uint64_t lastSeed = 20;
     int replicaCount = 3;
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     /// The ID of the check to look for (see SeedOptions::onlyCheckId). The first violation of that check ends the
     /// campaign. If empty, all seeds run.
     std::string targetCheckId = {};
@@ -104,7 +104,7 @@ struct FuzzOptions {
 
 struct FuzzResult {
     int replicaCount = 3;
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     std::uint64_t seedCount = 0;
     FuzzTotals totals;
     std::vector<std::uint64_t> lowActivitySeeds;

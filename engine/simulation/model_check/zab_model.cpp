@@ -376,7 +376,7 @@ std::string ZabModel::status(const State& state) const {
     for (const NodeId id : m_ids) {
         if (!out.empty()) out += "; ";
         const zab::Peer* peer = node(state, id).peer();
-        out += peer ? trace::formatNodeStatus(id, peer->role(), peer->epoch(), peer->core().history().lastZxid(),
+        out += peer ? trace::formatNodeStatus(Protocol::Zab, id, {peer->role(), peer->epoch().value, {}, peer->core().history().lastZxid()},
                                               peer->serving(), false)
                     : toString(id) + " down";
     }

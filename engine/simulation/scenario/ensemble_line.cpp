@@ -270,7 +270,7 @@ void readEnsemble(LineReader& in, simulator::SimulatorConfig& config) {
     const Token word = in.nextToken("zab, paxos, multipaxos or eventual");
     const std::optional<Protocol> protocol = parseProtocol(word.text);
     if (!protocol) in.failExpected(word, "zab, paxos, multipaxos or eventual");
-    config.protocol = protocol.value_or(Protocol::Zab);
+    config.protocol = protocol.value_or(DefaultProtocol);
     EnsembleReader(in, config).readAll();
 }
 

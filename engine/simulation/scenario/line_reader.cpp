@@ -38,7 +38,7 @@ std::string missingNode(const simulator::SimulatorConfig& ensemble, const comman
     const NodeSet& voters = whole.membership.voters;
     whole.leader = voters.nodes().front();
     whole.followers = voters;
-    if (ensemble.protocol == Protocol::Paxos) whole.paxos = ensemble.paxosSettings.rules;
+    if (traitsOf(ensemble.protocol).hasRoles) whole.paxos = ensemble.paxosSettings.rules;
     command::NodeSelection named = nodes;
     named.excluded.clear();  // Ignore exclusions, because a name that is bound at run time may refer to any node.
     const auto found = command::select(whole, named);

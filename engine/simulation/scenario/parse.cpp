@@ -314,24 +314,15 @@ private:
     }
 
     std::string checkId(LineReader& in) {
-        struct Known {
-            std::vector<trace::CheckerStatus> checks;
-            std::string agreement;
-        };
-        static const std::map<Protocol, Known> all{
-            {Protocol::Zab, {invariants::initialStatuses(Protocol::Zab), "Z-03"}},
-            {Protocol::Paxos, {invariants::initialStatuses(Protocol::Paxos), "P-01"}},
-            {Protocol::MultiPaxos, {invariants::initialStatuses(Protocol::MultiPaxos), "P-01"}},
-            {Protocol::Eventual, {invariants::initialStatuses(Protocol::Eventual), "A-02"}}};
         const Protocol protocol = m_out.config.protocol;
-        const Known& known = all.at(protocol);
+        const std::vector<trace::CheckerStatus> checks = invariants::initialStatuses(protocol);
         const Token t = in.nextToken("a check ID such as Z-01");
-        if (t.text == "agreement") return known.agreement;
+        if (t.text == "agreement") return std::string(invariants::agreementCheckOf(protocol));
         if (t.text == "linearizable" && traitsOf(protocol).hasLeader) return "S-01";
         const auto is = [&](const trace::CheckerStatus& c) { return c.id == t.text; };
-        if (std::ranges::none_of(known.checks, is))
+        if (std::ranges::none_of(checks, is))
             in.failExpected(
-                t, fmt::format("a check ID such as {} (see `quorumscope-sim list checks`)", known.checks.front().id));
+                t, fmt::format("a check ID such as {} (see `quorumscope-sim list checks`)", checks.front().id));
         return t.text;
     }
 

@@ -9,21 +9,12 @@ namespace qs::simulator {
 
 namespace {
 
-/// Returns true if the payload carries a transaction or a proposed request that changes a znode matching the pattern.
-bool carriesTxnAbout(const NetworkPayload& payload, std::string_view pattern) {
-    const auto* message = std::get_if<Message>(&payload);
-    const auto* accept =
-        message ? std::get_if<multipaxos::Accept>(std::get_if<multipaxos::Message>(&message->content)) : nullptr;
-    if (const multipaxos::ClientRequest* request = accept ? accept->entry->request() : nullptr)
-        return !request->path().empty() && tree::affectsPath(tree::DeleteTxn{std::string(request->path())}, pattern);
-    return message && message->txn && tree::affectsPath(message->txn->body, pattern);
-}
-
 bool matches(const MessagePattern& p, const InFlightMessage& f) {
-    const bool concerns = std::holds_alternative<Message>(f.payload) ||
+    const auto* message = std::get_if<Message>(&f.payload);
+    const bool concerns = message ||
                           (p.kind == trace::MessageKind::End && std::holds_alternative<FinPacket>(f.payload));
     return concerns && f.from == p.from && f.to == p.to && (!p.kind || *p.kind == f.kind) &&
-           (!p.zxid || *p.zxid == f.zxid) && (p.path.empty() || carriesTxnAbout(f.payload, p.path)) &&
+           (!p.zxid || *p.zxid == f.zxid) && (p.path.empty() || (message && affectsPath(*message, p.path))) &&
            (p.sentSeq == 0 || p.sentSeq == f.sentSeq);
 }
 

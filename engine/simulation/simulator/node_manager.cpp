@@ -48,10 +48,10 @@ NodeId NodeManager::leader() const {
 
 command::NodeRoles NodeManager::nodeRoles() const {
     command::NodeRoles out{membership(), leader(), {}, {}};
-    if (m_config.protocol == Protocol::Paxos) out.paxos = m_config.paxosSettings.rules;
+    if (traitsOf(m_config.protocol).hasRoles) out.paxos = m_config.paxosSettings.rules;
     for (const auto& [id, node] : m_nodes)
         if (node.process && node.process->status().role == trace::Role::Following) out.followers.insert(id);
-    if (m_config.protocol != Protocol::Eventual || out.followers.empty()) return out;
+    if (!traitsOf(m_config.protocol).isLeaderless() || out.followers.empty()) return out;
     // This protocol has no leader, so "leader" selects the live node with the highest ID.
     out.leader = out.followers.nodes().back();
     out.followers.erase(out.leader);

@@ -28,10 +28,10 @@ std::vector<std::uint32_t> PeerConnections::openAt(NodeId id) {
     return out;
 }
 
-/// Multi-Paxos servers keep a connection between each pair. Their messages are simulated as datagrams, which allows
+/// Each pair of servers with a request log is connected. Their messages are simulated as datagrams, which allows
 /// every order that connections do, and the processes are notified when a connection opens or closes.
 bool PeerConnections::isMesh() const {
-    return m_nodes->config().protocol == Protocol::MultiPaxos;
+    return traitsOf(m_nodes->config().protocol).hasRequestLog;
 }
 
 bool PeerConnections::areConnected(NodeId a, NodeId b) const {

@@ -4,7 +4,6 @@
 
 #include "engine/base/format.h"
 #include "engine/base/rng.h"
-#include "engine/protocols/multipaxos/wire.h"
 #include "engine/server/wire/peer_packets.h"
 
 namespace qs::simulator {
@@ -41,19 +40,24 @@ eventual::Config storeConfigOf(const SimulatorConfig& config, NodeId self, Virtu
 
 ProtocolStateMachine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
                                  const StartupState& durable, const SavedConfiguration& saved, VirtualTime now) {
-    if (config.protocol == Protocol::Paxos) {
+    if (const auto* state = std::get_if<paxos::PaxosDurableState>(&durable)) {
         const paxos::Config own{self, config.paxosSettings.rules, config.paxosSettings.backoff,
                                 config.paxosSettings.retryInterval, config.seed};
-        return paxos::Node(own, std::get<paxos::PaxosDurableState>(durable));
+        return paxos::Node(own, *state);
     }
-    if (config.protocol == Protocol::Eventual)
-        return eventual::Store(storeConfigOf(config, self, wallClockOffset), std::get<eventual::Durable>(durable), now);
-    if (config.protocol == Protocol::MultiPaxos)
-        return replica::Replica(replicaConfigOf(config, self, wallClockOffset, saved, now),
-                                std::get<multipaxos::DurableState>(durable), now);
-    return replica::Replica(replicaConfigOf(config, self, wallClockOffset, saved, now),
-                            std::get<zab::DurableState>(durable), now);
+    if (const auto* state = std::get_if<eventual::Durable>(&durable))
+        return eventual::Store(storeConfigOf(config, self, wallClockOffset), *state, now);
+    const replica::ReplicaConfig own = replicaConfigOf(config, self, wallClockOffset, saved, now);
+    if (const auto* state = std::get_if<zab::DurableState>(&durable)) return replica::Replica(own, *state, now);
+    const auto withRequestLog = [&]<class Consensus>(Consensus) {
+        const auto& state = std::get<typename Consensus::DurableState>(durable);
+        return replica::Replica(own, replica::RequestLogReplication<Consensus>(own, state), now);
+    };
+    return std::visit(withRequestLog, registry::consensusModuleOf(config.protocol));
 }
+
+template <class Content>
+concept RequestLogMessage = std::is_constructible_v<Content, request_log::Forward>;
 
 std::string describePaxos(const paxos::Node& node) {
     const auto quotedValue = [](const std::optional<paxos::Proposal>& p) {
@@ -77,7 +81,7 @@ replica::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId sel
     replica::ReplicaConfig out;
     out.peer.self = self;
     out.peer.membership = config.membership();
-    if ((config.protocol == Protocol::Zab || config.isProduction) && config.weights.empty() && config.groups.empty()) {
+    if ((traitsOf(config.protocol).hasReconfiguration || config.isProduction) && config.weights.empty() && config.groups.empty()) {
         out.peer.ensemble =
             saved
                 ? saved
@@ -116,36 +120,9 @@ replica::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion) 
     return {text, fromVersion.value};
 }
 
-Send EffectList::wrap(zab::Send& send) {
-    trace::EmittedEvent record = zab::describe(send.message);
-    return {send.to, send.connection, send.afterPersistId,
-            Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), {}, std::move(send.message)}};
-}
-
-Send EffectList::wrap(paxos::Send& send) {
-    trace::EmittedEvent record = paxos::describe(send.message);
-    return {
-        send.to, send.connection, send.afterPersistId,
-        Message{std::get<trace::MessageSent>(record.event), nullptr, std::move(record.text), std::move(send.message)}};
-}
-
-Send EffectList::wrap(multipaxos::Send& send) {
-    trace::EmittedEvent record = multipaxos::describe(send.message);
-    return {
-        send.to, send.connection, send.afterPersistId,
-        Message{std::get<trace::MessageSent>(record.event), nullptr, std::move(record.text), std::move(send.message)}};
-}
-
-Send EffectList::wrap(eventual::Send& send) {
-    trace::EmittedEvent record = eventual::describe(send.message);
-    return {send.to, send.connection, send.afterPersistId,
-            Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), std::move(record.text),
-                    std::move(send.message)}};
-}
-
 SimulatedProcess::SimulatedProcess(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
                                    const StartupState& durable, const SavedConfiguration& saved, VirtualTime now)
-    : m_machine(makeMachine(config, self, wallClockOffset, durable, saved, now)), m_isRestart(now.us > 0) {}
+    : m_machine(makeMachine(config, self, wallClockOffset, durable, saved, now)), m_protocol(config.protocol), m_isRestart(now.us > 0) {}
 
 void SimulatedProcess::start(EffectList& out) {
     std::visit(overload{
@@ -157,21 +134,10 @@ void SimulatedProcess::start(EffectList& out) {
 }
 
 void SimulatedProcess::step(protocols::Received<Message>&& received, VirtualTime now, EffectList& out) {
-    std::visit(overload{
-                   [&](zab::PeerMessage& m) {
-                       step(zab::Received{received.from, received.connection, std::move(m)}, now, out);
-                   },
-                   [&](paxos::Message& m) {
-                       step(paxos::Received{received.from, 0, std::move(m)}, now, out);
-                   },
-                   [&](multipaxos::Message& m) {
-                       step(multipaxos::Received{received.from, 0, std::move(m)}, now, out);
-                   },
-                   [&](eventual::Message& m) {
-                       step(eventual::Received{received.from, 0, std::move(m)}, now, out);
-                   },
-               },
-               received.message.content);
+    const auto feed = [&]<class Content>(Content& content) {
+        step(protocols::Received<Content>{received.from, received.connection, std::move(content)}, now, out);
+    };
+    std::visit(feed, received.message.content);
 }
 
 void SimulatedProcess::setClock(const SimulatorConfig& config, VirtualTime wallClockOffset) {
@@ -179,13 +145,12 @@ void SimulatedProcess::setClock(const SimulatorConfig& config, VirtualTime wallC
     if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
 }
 
-/// Only ZAB and Multi-Paxos have roles. Every server of the AP store counts as a follower. A Paxos node counts as an
+/// Only a replica has a role. Every server of the AP store counts as a follower. A Paxos node counts as an
 /// observer, so that neither `leader` nor `followers` selects it.
 ProcessStatus SimulatedProcess::status() const {
     if (!replica()) return {store() ? trace::Role::Following : trace::Role::Observing, {}, true};
-    if (const multipaxos::Peer* peer = multiPaxosPeer()) return {peer->role(), peer->ballot().value, serving()};
-    const zab::Peer& peer = replica()->peer();
-    return {peer.role(), peer.epoch().value, serving()};
+    const trace::NodeProgress progress = replica()->replication().progress();
+    return {progress.role, Ballot::of(progress.term, progress.leader).value, serving()};
 }
 
 std::string SimulatedProcess::describe(bool frozen) const {
@@ -193,12 +158,7 @@ std::string SimulatedProcess::describe(bool frozen) const {
     if (store())
         return fmt::format("{} serving {} versions{}", store()->config().self, store()->versions().size(), suffix);
     if (!replica()) return describePaxos(std::get<paxos::Node>(m_machine)) + suffix;
-    if (const multipaxos::Peer* peer = multiPaxosPeer())
-        return trace::formatNodeStatus(peer->config().self, peer->role(), peer->ballot(), peer->state().tree.lastZxid(),
-                                       serving(), frozen);
-    const zab::Peer& peer = replica()->peer();
-    return trace::formatNodeStatus(peer.core().config.self, peer.role(), peer.epoch(), peer.core().history().lastZxid(),
-                                   serving(), frozen);
+    return trace::formatNodeStatus(m_protocol, replica()->id(), replica()->replication().progress(), serving(), frozen);
 }
 
 const tree::Tree* SimulatedProcess::tree() const {
@@ -225,18 +185,33 @@ zab::SnapshotPtr SimulatedProcess::snapshotUpTo(Zxid zxid) const {
 // --- Protocol properties -------------------------------------------------------------------------------------------
 
 WireSize wireSizeOf(const Message& message) {
-    if (const auto* peer = std::get_if<zab::PeerMessage>(&message.content)) {
-        const auto* packet = std::get_if<zab::QuorumPacket>(peer);
-        return packet ? WireSize{wire::encodeQuorumPacket(*packet, true, {}).size(), true} : WireSize{};
-    }
-    const auto* multiPaxos = std::get_if<multipaxos::Message>(&message.content);
-    if (!multiPaxos) return {};
-    const auto* snapshot = std::get_if<multipaxos::Snapshot>(multiPaxos);
-    if (!snapshot) return {multipaxos::encodeFrame(*multiPaxos).size(), true};
-    WireSize out;
-    for (multipaxos::SnapshotEncoder encoder(*snapshot); !encoder.isDone();)
-        out.bytes += encoder.nextFrame().size();
-    return out;
+    const overload sizeOf{
+        [](const zab::PeerMessage& content) {
+            const auto* packet = std::get_if<zab::QuorumPacket>(&content);
+            return packet ? WireSize{wire::encodeQuorumPacket(*packet, true, {}).size(), true} : WireSize{};
+        },
+        [](const RequestLogMessage auto& content) {
+            const auto* snapshot = std::get_if<request_log::Snapshot>(&content);
+            if (!snapshot) return WireSize{encodeFrame(content).size(), true};
+            WireSize out;
+            for (request_log::SnapshotEncoder encoder(*snapshot); !encoder.isDone();)
+                out.bytes += encoder.nextFrame().size();
+            return out;
+        },
+        [](const OneOf<paxos::Message, eventual::Message> auto&) { return WireSize{}; },
+    };
+    return std::visit(sizeOf, message.content);
+}
+
+bool affectsPath(const Message& message, std::string_view pattern) {
+    const auto proposedEntry = []<class Content>(const Content& content) -> const request_log::Entry* {
+        if constexpr (RequestLogMessage<Content>) return entryOf(content);
+        return nullptr;
+    };
+    const request_log::Entry* entry = std::visit(proposedEntry, message.content);
+    if (const request_log::ClientRequest* request = entry ? entry->request() : nullptr)
+        return !request->path().empty() && tree::affectsPath(tree::DeleteTxn{std::string(request->path())}, pattern);
+    return message.txn && tree::affectsPath(message.txn->body, pattern);
 }
 
 bool opensSession(const Message& message, const trace::Interner& known) {
@@ -247,8 +222,9 @@ bool opensSession(const Message& message, const trace::Interner& known) {
 
 TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     TimeLimits out;
-    if (config.protocol == Protocol::Paxos || config.protocol == Protocol::Eventual) {
-        out.tick = config.protocol == Protocol::Paxos ? config.paxosSettings.retryInterval
+    const ProtocolTraits& traits = traitsOf(config.protocol);
+    if (!traits.hasLeader) {
+        out.tick = traits.hasRoles ? config.paxosSettings.retryInterval
                                                       : config.eventualSettings.antiEntropyInterval;
         // One round trip at up to 120% of the latency each way, plus up to 8 fsyncs.
         out.connectTimeout = VirtualTime{(config.latency.us * 240 + config.fsyncTime.us * 960) / 100};
@@ -258,9 +234,9 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     out.initLimit = config.initLimit;
     out.syncLimit = config.syncLimit;
     out.finalizeWait = config.finalizeWait;
-    // Multi-Paxos repeats its pre-votes without backing off.
+    // Only ZAB backs off when it repeats its votes.
     out.maxNotificationInterval =
-        config.protocol == Protocol::MultiPaxos ? config.tickTime : zab::Config{}.maxNotificationInterval;
+        traits.hasRequestLog ? config.tickTime : zab::Config{}.maxNotificationInterval;
     // A connection attempt and its reply each take up to 120% of the latency.
     const VirtualTime dial = zab::Learner::RedialDelay + VirtualTime{config.latency.us * 240 / 100};
     // An upper bound on the consecutive fsyncs that a leader and its followers need.

@@ -16,11 +16,14 @@
 
 namespace qs::simulator {
 
-/// MessageContent is a protocol-specific message. StartupState is the state that a process starts with, as recovered by
-/// the protocol's storage (storage.h).
-using MessageContent = std::variant<zab::PeerMessage, paxos::Message, multipaxos::Message, eventual::Message>;
-using StartupState =
-    std::variant<zab::DurableState, paxos::PaxosDurableState, multipaxos::DurableState, eventual::Durable>;
+template <class... Consensus>
+using MessageWith = std::variant<zab::PeerMessage, paxos::Message, eventual::Message, typename Consensus::Message...>;
+template <class... Consensus>
+using StateWith = std::variant<zab::DurableState, paxos::PaxosDurableState, eventual::Durable, typename Consensus::DurableState...>;
+/// A message of any protocol.
+using MessageContent = registry::WithConsensusModules<MessageWith>;
+/// The state that a process starts with, as recovered by the protocol's storage (storage.h).
+using StartupState = registry::WithConsensusModules<StateWith>;
 
 /// A message between replicas. `content` is opaque to the network and the trace.
 struct Message {
@@ -56,25 +59,24 @@ public:
     /// protocol's own operation type.
     template <class Handler>
     void forEach(const Handler& handler) {
-        const auto pass = [&](auto& e) { handler(e); };
-        const auto send = [&](auto& e) {
-            Send packet = wrap(e);
-            handler(packet);
+        const overload pass{
+            [&]<class Content>(protocols::Send<Content>& e) {
+                trace::EmittedEvent sent = describe(e.message);
+                Send packet{e.to, e.connection, e.afterPersistId,
+                            Message{std::get<trace::MessageSent>(sent.event), std::move(sent.txn), std::move(sent.text),
+                                    std::move(e.message)}};
+                handler(packet);
+            },
+            // This effect never occurs, because a simulated replica always starts with its full history.
+            [](zab::RestartReplica&) {},
+            [&](auto& e) { handler(e); },
         };
-        for (replica::Effect& effect : m_replicaEffects) {
-            std::visit(overload{
-                           [&](zab::Send& e) { send(e); },
-                           [&](multipaxos::Send& e) { send(e); },
-                           // This effect never occurs, because a simulated replica always starts with its full history.
-                           [](zab::RestartReplica&) {},
-                           pass,
-                       },
-                       effect);
-        }
+        for (replica::Effect& effect : m_replicaEffects)
+            std::visit(pass, effect);
         for (paxos::Effect& effect : m_paxosEffects)
-            std::visit(overload{[&](paxos::Send& e) { send(e); }, pass}, effect);
+            std::visit(pass, effect);
         for (eventual::Effect& effect : m_storeEffects)
-            std::visit(overload{[&](eventual::Send& e) { send(e); }, pass}, effect);
+            std::visit(pass, effect);
     }
     void clear() {
         m_replicaEffects.clear();
@@ -84,10 +86,6 @@ public:
 
 private:
     friend class SimulatedProcess;
-    static Send wrap(zab::Send& send);
-    static Send wrap(paxos::Send& send);
-    static Send wrap(multipaxos::Send& send);
-    static Send wrap(eventual::Send& send);
     replica::Effects m_replicaEffects;
     paxos::Effects m_paxosEffects;
     eventual::Effects m_storeEffects;
@@ -96,7 +94,7 @@ private:
 /// The state of a process, as reported to commands and expectations.
 struct ProcessStatus {
     trace::Role role = trace::Role::Down;
-    std::uint64_t term = 0;  ///< The epoch or ballot. Of two leaders, the newer one has the higher term.
+    std::uint64_t term = 0;  ///< Of two leaders, the newer one has the higher value.
     bool serving = false;
 };
 
@@ -124,17 +122,15 @@ public:
     template <class Input>
     void step(Input&& input, VirtualTime now, EffectList& out) {
         if (auto* server = std::get_if<replica::Replica>(&m_machine)) {
-            if constexpr (std::is_constructible_v<multipaxos::Input, Input>) {
-                if (server->multiPaxosPeer())
-                    return server->step(
-                        replica::Input(std::in_place_type<multipaxos::Input>, std::forward<Input>(input)), now,
-                        out.m_replicaEffects);
-            }
-            if constexpr (std::is_constructible_v<zab::Input, Input>)
-                server->step(replica::Input(std::in_place_type<zab::Input>, std::forward<Input>(input)), now,
-                             out.m_replicaEffects);
-            else if constexpr (std::is_constructible_v<replica::Input, Input>)
-                server->step(std::forward<Input>(input), now, out.m_replicaEffects);
+            const auto feed = [&]<class Replication>(const Replication&) {
+                using Own = typename Replication::Input;
+                if constexpr (std::is_constructible_v<Own, Input>)
+                    server->step(replica::Input(std::in_place_type<Own>, std::forward<Input>(input)), now,
+                                 out.m_replicaEffects);
+                else if constexpr (std::is_constructible_v<replica::Input, Input>)
+                    server->step(std::forward<Input>(input), now, out.m_replicaEffects);
+            };
+            std::visit(feed, server->anyReplication());
         } else if (auto* paxosNode = std::get_if<paxos::Node>(&m_machine)) {
             if constexpr (std::is_constructible_v<paxos::Input, Input>)
                 paxosNode->step(std::forward<Input>(input), out.m_paxosEffects);
@@ -170,18 +166,18 @@ public:
     ConfigurationChange configuration() const {
         return {replica()->peer().core().ensemble(), replica()->peer().core().proposedEnsemble()};
     }
-    /// Returns null unless the process runs Multi-Paxos.
-    const multipaxos::Peer* multiPaxosPeer() const { return replica() ? replica()->multiPaxosPeer() : nullptr; }
+    /// Returns null unless the protocol has a leader.
+    const replica::Replica* replica() const { return std::get_if<replica::Replica>(&m_machine); }
 
 private:
-    const replica::Replica* replica() const { return std::get_if<replica::Replica>(&m_machine); }
     const eventual::Store* store() const { return std::get_if<eventual::Store>(&m_machine); }
 
     ProtocolStateMachine m_machine;
+    Protocol m_protocol;
     bool m_isRestart;
 };
 
-/// Returns the settings of a ZAB or Multi-Paxos node that starts at `now` on its own clock.
+/// Returns the settings of a replica that starts at `now` on its own clock.
 replica::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
                                        const SavedConfiguration& saved, VirtualTime now);
 
@@ -192,6 +188,8 @@ struct WireSize {
     bool blocksLink = false;
 };
 WireSize wireSizeOf(const Message& message);
+/// Returns true if the message carries a transaction or a proposed request that changes a znode matching `pattern`.
+bool affectsPath(const Message& message, std::string_view pattern);
 /// Returns true if the message is part of creating a session. `known` must contain the ensemble's transactions.
 bool opensSession(const Message& message, const trace::Interner& known);
 /// Returns the election and sync time limits for an ensemble with this configuration.

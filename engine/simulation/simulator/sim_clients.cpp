@@ -225,7 +225,7 @@ void SimClients::onResponse(SimClient& c, const client::Response& response) {
     // An AP store server needs no quorum, so an unsent request means that the client could not reach any server.
     NodeSet running;
     for (const auto& [id, node] : m_nodes->all())
-        if (node.isRunning() && m_nodes->config().protocol != Protocol::Eventual) running.insert(id);
+        if (node.isRunning() && !traitsOf(m_nodes->config().protocol).isLeaderless()) running.insert(id);
     const trace::AbandonReason outcome =
         client::abandonReasonOf(named, m_nodes->membership(), running, m_network->cutLinks());
     m_journal->write(named.server,

@@ -14,7 +14,7 @@ namespace qs::simulator {
 struct Simulation {
     explicit Simulation(const SimulatorConfig& config)
         : network(Rng(config.seed), Rng(config.seed ^ 0xfa17ULL), config.latency, config.bandwidth), nodes(config) {
-        if (config.protocol == Protocol::Paxos) journal.setPaxosRoles(config.paxosSettings.rules);
+        if (traitsOf(config.protocol).hasRoles) journal.setPaxosRoles(config.paxosSettings.rules);
         attachParts();
     }
     Simulation(const Simulation& other)

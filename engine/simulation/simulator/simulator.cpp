@@ -8,7 +8,7 @@
 namespace qs::simulator {
 
 Membership SimulatorConfig::membership() const {
-    if (protocol == Protocol::Paxos)
+    if (traitsOf(protocol).hasRoles)
         return {paxosSettings.rules.acceptors,
                 paxosSettings.rules.allNodes().without(paxosSettings.rules.acceptors),
                 {},
@@ -23,7 +23,7 @@ Simulator::Simulator(const SimulatorConfig& config) : m_simulation(std::make_uni
     QS_CHECK(config.voterCount >= 1 && config.voterCount <= 9 && config.observerCount >= 0 &&
              config.observerCount <= 9);
     QS_CHECK(config.membership().validate().empty());
-    QS_CHECK(config.protocol != Protocol::Paxos || config.paxosSettings.rules.variant == config.variant);
+    QS_CHECK(!traitsOf(config.protocol).hasRoles || config.paxosSettings.rules.variant == config.variant);
     for (const NodeId id : m_simulation->nodes.membership().allMembers().nodes())
         m_simulation->nodes.start(id);
 }
@@ -48,8 +48,8 @@ TimeLimits Simulator::timeLimits() const {
 trace::EnsembleSettings Simulator::ensembleSettings() const {
     trace::EnsembleSettings out{config().membership(),          timeLimits(),      config().zxidCounterAtEpochStart,
                                 config().initialSequenceNumber, config().protocol, config().variant};
-    if (out.protocol == Protocol::Paxos) out.paxosRules = config().paxosSettings.rules;
-    if (out.protocol == Protocol::Eventual) out.storeRules = config().eventualSettings.rules;
+    if (traitsOf(out.protocol).hasRoles) out.paxosRules = config().paxosSettings.rules;
+    if (traitsOf(out.protocol).isLeaderless()) out.storeRules = config().eventualSettings.rules;
     return out;
 }
 VirtualTime Simulator::now() const {
@@ -125,7 +125,7 @@ bool Simulator::canStart(NodeId node) const {
     return state.process || state.disk.startupError().empty();
 }
 bool Simulator::hasConverged() const {
-    if (config().protocol != Protocol::Eventual && !leader()) return false;
+    if (!traitsOf(config().protocol).isLeaderless() && !leader()) return false;
     std::optional<DataFingerprint> common;
     for (const auto& [id, state] : m_simulation->nodes.all()) {
         if (!state.process) continue;

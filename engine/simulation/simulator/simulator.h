@@ -47,7 +47,7 @@ struct EventualStoreSettings {
 };
 
 struct SimulatorConfig {
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     ProtocolVariant variant = ProtocolVariant::None;
     /// Used only by Protocol::Paxos, which also uses `seed`, `latency` and `fsyncTime`. `paxosSettings.rules.variant`
     /// must equal `variant`.

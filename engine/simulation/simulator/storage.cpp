@@ -188,79 +188,76 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
     journal.setCause(cause);
 }
 
-// --- Multi-Paxos ---------------------------------------------------------------------------------------------------
+// --- A request log -------------------------------------------------------------------------------------------------
 
-Result<storage::FileSteps> MultiPaxosStorage::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
-    auto recovered = storage::recoverVotes(storage::InMemoryReader(files), {}, fresh);
+template <class Consensus>
+Result<storage::FileSteps> RequestLogStorage<Consensus>::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
+    auto recovered = m_store.recover(storage::InMemoryReader(files), fresh);
     if (!recovered) return recovered.error();
     m_recovered.emplace(std::move(recovered).value());
     return std::exchange(m_recovered->repairSteps, {});
 }
 
-std::string MultiPaxosStorage::validate(const storage::FileContentMap& files) const {
-    const auto recovered = storage::recoverVotes(storage::InMemoryReader(files), {});
+template <class Consensus>
+std::string RequestLogStorage<Consensus>::validate(const storage::FileContentMap& files) const {
+    const auto recovered = m_store.recover(storage::InMemoryReader(files));
     return recovered ? std::string() : recovered.error().message();
 }
 
 /// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
-StartupState MultiPaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
-    reopen();
-    const auto ballotIn = [](const multipaxos::DurableState& state, multipaxos::Slot slot) {
-        const auto vote = state.votes.find(slot);
-        return vote == state.votes.end() ? Ballot{} : vote->second.ballot;
-    };
-    storage::RecoveredVotes recovered = std::exchange(m_recovered, std::nullopt).value();
-    const multipaxos::DurableState& found = recovered.state;
-    const Zxid snapshot = found.snapshot.tree.lastZxid();
-    journal.write(node, trace::DiskRead{snapshot, Zxid{found.lastSlot()}, 1, recovered.hadTornWrite, false});
-    const bool lacks = found.promised < m_known.promised || found.boot < m_known.boot ||
-                       std::ranges::any_of(m_known.votes, [&](const auto& known) {
-                           return known.first > snapshot.value && ballotIn(found, known.first) < known.second.ballot;
-                       });
-    if (damaged && lacks)
+template <class Consensus>
+StartupState RequestLogStorage<Consensus>::open(NodeId node, bool damaged, Journal& journal) {
+    this->reopen();
+    auto recovered = std::exchange(m_recovered, std::nullopt).value();
+    const auto& found = recovered.state;
+    journal.write(node, trace::DiskRead{found.snapshot.tree.lastZxid(), Zxid{found.lastSlot()}, 1, recovered.hadTornWrite, false});
+    if (damaged && found.hasLost(m_known))
         journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVotes>()});
-    const auto isUntraced = overload{
-        [&](const multipaxos::SaveVote& saved) {
-            return saved.slot >= m_known.snapshot.firstOpenSlot() && saved.vote.ballot > ballotIn(m_known, saved.slot);
-        },
-        [&](const multipaxos::SavePromise& saved) { return saved.ballot > m_known.promised; },
-        [](const multipaxos::SaveBootNumber&) { return false; },
-    };
-    for (const multipaxos::DurableOp& op : found.operations())
-        if (std::visit(isUntraced, op)) recordDurable(node, op, journal);
+    for (const auto& op : found.operationsSince(m_known))
+        recordDurable(node, op, journal);
     m_known = found;
     return std::move(recovered.state);
 }
 
-trace::TxnRef MultiPaxosStorage::predecessorOf(const tree::TxnPtr& txn, const trace::Interner& known) const {
+template <class Consensus>
+trace::TxnRef RequestLogStorage<Consensus>::predecessorOf(const tree::TxnPtr& txn, const trace::Interner& known) const {
     return txn ? known.find(Zxid{txn->zxid.value - 1}) : trace::TxnRef{};
 }
 
-storage::FileSteps MultiPaxosStorage::write(const Journal&) {
-    std::vector<multipaxos::Persist> persists;
-    writeWaiting([&](const multipaxos::Persist& persist) { persists.push_back(persist); });
+template <class Consensus>
+storage::FileSteps RequestLogStorage<Consensus>::write(const Journal&) {
+    std::vector<typename Consensus::Persist> persists;
+    this->writeWaiting([&](const auto& persist) { persists.push_back(persist); });
     return m_store.write(persists);
 }
 
-void MultiPaxosStorage::recordDurable(NodeId node, const multipaxos::DurableOp& op, Journal& journal) {
+template <class Consensus>
+void RequestLogStorage<Consensus>::recordDurable(NodeId node, const typename Consensus::DurableOp& op, Journal& journal) {
     m_known.apply(op);
-    if (const auto event = multipaxos::describeDurable(op)) journal.write(node, *event);
+    if (const auto event = describeDurable(op)) journal.write(node, *event);
 }
 
-std::uint64_t MultiPaxosStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {
+template <class Consensus>
+std::uint64_t RequestLogStorage<Consensus>::finish(NodeId node, std::uint64_t step, Journal& journal) {
     if (step == 0) return 0;
-    return finishUpTo(step, journal, [&](const multipaxos::DurableOp& op) { recordDurable(node, op, journal); });
+    return this->finishUpTo(step, journal, [&](const auto& op) { recordDurable(node, op, journal); });
 }
 
-std::uint64_t MultiPaxosStorage::snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount,
+template <class Consensus>
+std::uint64_t RequestLogStorage<Consensus>::snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount,
                                                Journal& journal, std::deque<storage::FileStep>& out) {
-    const multipaxos::ReplicatedState& state = process.multiPaxosPeer()->state();
+    const auto& peer = process.replica()->peerOf<Consensus>();
+    const request_log::ReplicatedState& state = peer.state();
     if (state.firstOpenSlot() < m_known.snapshot.firstOpenSlot() + snapCount) return 0;
     m_known.compact(state);
-    const storage::FileSteps steps = m_store.snapshotAndRollLog(process.multiPaxosPeer()->checkpoint());
+    const storage::FileSteps steps = m_store.snapshotAndRollLog(peer.checkpoint());
     out.insert(out.end(), steps.begin(), steps.end());
     return journal.write(node, trace::SnapshotStarted{state.tree.lastZxid()});
 }
+
+#define QS_INSTANTIATE(Consensus) template class RequestLogStorage<Consensus>;
+QS_FOR_EACH_CONSENSUS_MODULE(QS_INSTANTIATE)
+#undef QS_INSTANTIATE
 
 // --- The AP store --------------------------------------------------------------------------------------------------
 
@@ -369,14 +366,17 @@ std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const SimulatedProcess
 // --- All protocols -------------------------------------------------------------------------------------------------
 
 bool isLogFile(const std::string& name) {
+    if (const request_log::Formats* formats = registry::formatsOfFile(name)) return name == formats->logFile;
     return storage::zxidFromName(name, storage::LogPrefix).has_value() || name == paxos::StateFileName ||
-           name == multipaxos::LogFileName || name == eventual::StoreFileName;
+           name == eventual::StoreFileName;
 }
 
 AnyStorage::AnyStorage(Protocol protocol) {
     if (protocol == Protocol::Paxos) m_storage.emplace<PaxosStorage>();
-    if (protocol == Protocol::MultiPaxos) m_storage.emplace<MultiPaxosStorage>();
     if (protocol == Protocol::Eventual) m_storage.emplace<EventualStorage>();
+    if (traitsOf(protocol).hasRequestLog)
+        std::visit([this]<class Consensus>(Consensus) { m_storage.emplace<RequestLogStorage<Consensus>>(); },
+                   registry::consensusModuleOf(protocol));
 }
 
 }  // namespace qs::simulator

@@ -14,7 +14,7 @@
 #include "engine/protocols/eventual/log_file.h"
 #include "engine/protocols/paxos/state_file.h"
 #include "engine/protocols/zab/persist_tracer.h"
-#include "engine/server/storage/vote_store.h"
+#include "engine/server/storage/request_log_store.h"
 #include "engine/simulation/simulator/process.h"
 #include "engine/trace/record/journal.h"
 
@@ -158,8 +158,9 @@ private:
     paxos::PaxosDurableState m_known;  ///< The durable state according to the trace.
 };
 
-/// Stores a Multi-Paxos replica's snapshot, promise and votes in the same files as a server.
-class MultiPaxosStorage : public PersistQueue<multipaxos::Persist> {
+/// Stores a request log and its snapshot in the same files as a server.
+template <class Consensus>
+class RequestLogStorage : public PersistQueue<typename Consensus::Persist> {
 public:
     Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
     std::string validate(const storage::FileContentMap& files) const override;
@@ -173,12 +174,14 @@ public:
                                 std::deque<storage::FileStep>& out) override;
 
 private:
-    void recordDurable(NodeId node, const multipaxos::DurableOp& op, Journal& journal);
+    using Store = storage::RequestLogStore<Consensus>;
 
-    std::optional<storage::RecoveredVotes> m_recovered;  ///< The result of read(), until open().
-    storage::VoteStore m_store{{}};                      ///< The files name no owner, so disks can be swapped.
+    void recordDurable(NodeId node, const typename Consensus::DurableOp& op, Journal& journal);
+
+    std::optional<typename Store::Recovered> m_recovered;  ///< The result of read(), until open().
+    Store m_store{{}};                                     ///< The files name no owner, so disks can be swapped.
     /// The durable state according to the trace. Its snapshot may still be on its way to the disk.
-    multipaxos::DurableState m_known;
+    typename Consensus::DurableState m_known;
 };
 
 /// Stores the versions of an AP store server in a log that is compacted periodically.
@@ -217,18 +220,18 @@ public:
     void queuePersist(NodeId node, const zab::Persist& persist, Journal& journal) {
         std::get<ReplicaStorage>(m_storage).queuePersist(node, persist, journal);
     }
-    void queuePersist(NodeId, const paxos::Persist& persist, Journal& journal) {
-        std::get<PaxosStorage>(m_storage).enqueue(persist, journal);
-    }
-    void queuePersist(NodeId, const multipaxos::Persist& persist, Journal& journal) {
-        std::get<MultiPaxosStorage>(m_storage).enqueue(persist, journal);
-    }
-    void queuePersist(NodeId, const eventual::Persist& persist, Journal& journal) {
-        std::get<EventualStorage>(m_storage).enqueue(persist, journal);
+    template <class Persist>
+    void queuePersist(NodeId, const Persist& persist, Journal& journal) {
+        const overload enqueue{[&](PersistQueue<Persist>& queue) { queue.enqueue(persist, journal); },
+                               [](Storage&) { QS_CHECK(false); }};
+        std::visit(enqueue, m_storage);
     }
 
 private:
-    std::variant<ReplicaStorage, PaxosStorage, MultiPaxosStorage, EventualStorage> m_storage;
+    template <class... Consensus>
+    using StorageWith = std::variant<ReplicaStorage, PaxosStorage, EventualStorage, RequestLogStorage<Consensus>...>;
+
+    registry::WithConsensusModules<StorageWith> m_storage;
 };
 
 /// Returns true if the file holds a node's votes or log. The `rot` fault targets these files.

@@ -18,7 +18,7 @@ struct EnsembleSettings {
     /// The zxid counter at the start of each epoch. The epoch's first transaction uses the next value.
     std::uint32_t initialZxidCounter = 0;
     std::int32_t firstSequenceNumber = 0;  ///< The sequence number of the first sequential znode under "/".
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     ProtocolVariant variant = ProtocolVariant::None;
     /// The node roles for Protocol::Paxos. In `membership`, acceptors are voters and all other nodes are observers.
     /// `timeLimits.tick` is the retransmission interval, and `timeLimits.connectTimeout` is the maximum response time.

@@ -20,24 +20,16 @@ std::string_view toString(Role v) {
     return enumName(v, Names);
 }
 
-namespace {
-
-std::string formatStatusLine(NodeId node, Role role, std::string_view position, bool serving, bool frozen) {
+std::string formatNodeStatus(Protocol protocol, NodeId node, const NodeProgress& progress, bool serving, bool frozen) {
     std::string out = toString(node) + ' ';
-    for (const char c : toString(role))
+    for (const char c : toString(progress.role))
         out += static_cast<char>(c | 0x20);
-    if (role == Role::Down) return out;
-    return fmt::format("{} {}{}{}", out, position, serving ? " serving" : "", frozen ? " frozen" : "");
-}
-
-}  // namespace
-
-std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen) {
-    return formatStatusLine(node, role, fmt::format("epoch {} zxid {}", epoch, lastZxid), serving, frozen);
-}
-
-std::string formatNodeStatus(NodeId node, Role role, Ballot ballot, Zxid slot, bool serving, bool frozen) {
-    return formatStatusLine(node, role, fmt::format("ballot {} slot {}", ballot, slot.value), serving, frozen);
+    if (progress.role == Role::Down) return out;
+    const ProtocolTraits& traits = traitsOf(protocol);
+    if (traits.hasLeader)
+        out += fmt::format(" {} {} {} {}", traits.termName, formatTerm(protocol, progress.term, progress.leader),
+                           traits.positionName, formatPosition(protocol, progress.position));
+    return out + (serving ? " serving" : "") + (frozen ? " frozen" : "");
 }
 
 std::string_view toString(Phase v) {

@@ -19,6 +19,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/overload.h"
+#include "engine/base/protocol.h"
 #include "engine/base/text.h"
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
@@ -665,10 +666,16 @@ std::string_view toString(RejectReason v);
 Phrase phraseOf(RejectReason v);  ///< Returns Phrase{} for an invalid value.
 std::string_view toString(AbandonReason v);
 std::string_view toString(ClientProcessState v);  ///< Returns "running", "frozen" or "dead".
-/// Formats a replica's state for the `status` command: "2 following epoch 1 zxid 1:5 serving frozen" or "2 down".
-std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen);
-/// The same for Multi-Paxos: "2 following ballot 1.3 slot 5 serving". `slot` is the last executed one.
-std::string formatNodeStatus(NodeId node, Role role, Ballot ballot, Zxid slot, bool serving, bool frozen);
+/// A replica's place in a protocol that has a leader.
+struct NodeProgress {
+    Role role = Role::Down;
+    std::uint32_t term = 0;  ///< The epoch, or the round of a ballot.
+    NodeId leader = {};      ///< Required only if ProtocolTraits::hasBallots.
+    Zxid position = {};      ///< The last logged transaction, or the last executed slot of a request log.
+};
+/// Formats a replica's state for the `status` command: "2 following epoch 1 zxid 1:5 serving frozen",
+/// "2 following ballot 1.3 slot 5 serving" or "2 down".
+std::string formatNodeStatus(Protocol protocol, NodeId node, const NodeProgress& progress, bool serving, bool frozen);
 /// Returns the name of the event's type, such as "MessageSent".
 std::string_view eventName(const Event& event);
 

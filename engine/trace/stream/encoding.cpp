@@ -215,10 +215,10 @@ bool mayOmitNode(const Record& r) {
 bool isValidMembershipEvent(const Event& event, Protocol protocol) {
     const auto* e = std::get_if<ConfigurationChanged>(&event);
     if (!e)
-        return protocol == Protocol::Zab ||
+        return traitsOf(protocol).hasReconfiguration ||
                !(std::holds_alternative<ServerAdded>(event) || std::holds_alternative<ServerRemoved>(event));
     const bool hasNodeZero = ((e->voters | e->observers | e->proposedVoters | e->proposedObservers) & 1U) != 0;
-    return protocol == Protocol::Zab && !hasNodeZero && e->voters != 0 && (e->voters & e->observers) == 0;
+    return traitsOf(protocol).hasReconfiguration && !hasNodeZero && e->voters != 0 && (e->voters & e->observers) == 0;
 }
 
 /// Whether the event requires a transaction but has none.
@@ -296,11 +296,11 @@ void readLimits(Decoder& c, TimeLimits& limits) {
 void readRoles(Decoder& c, EnsembleSettings& settings) {
     settings.paxosRules.proposers = NodeSet{c.integer<std::uint64_t>()};
     settings.paxosRules.learners = NodeSet{c.integer<std::uint64_t>()};
-    const bool isPaxos = settings.protocol == Protocol::Paxos;
-    const NodeSet members = isPaxos ? settings.membership.allMembers() : NodeSet();
+    const bool hasRoles = traitsOf(settings.protocol).hasRoles;
+    const NodeSet members = hasRoles ? settings.membership.allMembers() : NodeSet();
     if (!settings.paxosRules.allNodes().without(members).empty())
         c.fail("role assigned to a node that is not a member");
-    if (!isPaxos) return;
+    if (!hasRoles) return;
     settings.paxosRules.acceptors = settings.membership.voters;
     settings.paxosRules.variant = settings.variant;
 }
@@ -447,13 +447,13 @@ void Decoder::event(Record& record, FieldLimits& limits) {
     record.node = NodeId::fromByte(integer<std::uint8_t>());
     const auto number = integer<std::uint8_t>();
     const bool isKnownType = emplaceByNumber(number, record.event);
-    if (isKnownType && as<ServerAdded>(record) && record.node.canBeTraced() && limits.protocol == Protocol::Zab)
+    if (isKnownType && as<ServerAdded>(record) && record.node.canBeTraced() && traitsOf(limits.protocol).hasReconfiguration)
         limits.members.insert(record.node);
     if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble", nodeAt);
     if (!ok()) return;
     if (isKnownType) {
         auto* message = std::get_if<MessageSent>(&record.event);
-        if (message && limits.protocol == Protocol::MultiPaxos) message->content = SentSlot{};
+        if (message && traitsOf(limits.protocol).hasRequestLog) message->content = SentSlot{};
         if (as<FaultChanged>(record)) reader.allowMissingNodes();
         visitFields(record.event, reader);
     } else if (const auto fault = readRetiredFault(number, reader, record)) {

@@ -34,7 +34,7 @@ inline constexpr std::uint16_t DefaultMetricsPort = 7000;
 struct ZooConfig {
     std::string filePath;
     /// The replication protocol, which has ProtocolTraits::hasLeader. Its key, "consensus", is a Quorumscope extension.
-    Protocol protocol = Protocol::Zab;
+    Protocol protocol = DefaultProtocol;
     VirtualTime tickTime = VirtualTime::ofMs(3000);
     /// The timeout for discovery and synchronization, in ticks. 0 means unset, which is an error in an ensemble.
     int initLimit = 0;

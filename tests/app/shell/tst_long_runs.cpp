@@ -41,8 +41,8 @@ QStringList describeState(const Run& run, bool endsInstant) {
     };
     add("time", state.now().us, state.seq());
     for (const auto& [id, node] : state.nodes()) {
-        add("node", id, node.isAlive, node.isFrozen, node.isServing, node.zab.role, node.zab.phase, node.zab.epoch,
-            node.zab.isReadOnly, node.zab.vote.zxid);
+        add("node", id, node.isAlive, node.isFrozen, node.isServing, node.role, node.phase, node.term,
+            node.isReadOnly, node.zab.vote.zxid);
         add("log", id, node.lastLoggedZxid, tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid,
             tables.zxid(node.lastCommittedTxn), node.tree.digest(), node.tree.sessions().size());
         for (const auto& [kind, timer] : node.timers)

@@ -12,7 +12,7 @@ struct CompletionVocabulary {
     QStringList nodes;                          ///< Node IDs.
     QStringList clients;                        ///< Names of simulated clients, taken from earlier commands.
     QStringList paths;                          ///< Paths of known znodes, at most a few hundred.
-    qs::Protocol protocol = qs::Protocol::Zab;  ///< Keywords of other protocols are not suggested.
+    qs::Protocol protocol = qs::DefaultProtocol;  ///< Keywords of other protocols are not suggested.
 };
 
 struct Completions {

@@ -40,7 +40,7 @@ std::optional<trace::SentVote> voteIn(const trace::MessageSent& message) {
 }  // namespace
 
 SequenceIndex::SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings)
-    : m_records(records), m_traits(traitsOf(settings.protocol)), m_foldsPings(foldsPings) {
+    : m_records(records), m_hasLeader(traitsOf(settings.protocol).hasLeader), m_phases(presenterOf(settings.protocol).sequencePhases()), m_foldsPings(foldsPings) {
     // The retained records provide the initial roles, but get no rows.
     for (const trace::Record& r : records.checkpoint().retained)
         if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r) || trace::as<trace::RoleChanged>(r))
@@ -87,13 +87,13 @@ void SequenceIndex::apply(const trace::Record& r) {
     } else if (trace::as<trace::MessageHeld>(r) || trace::as<trace::MessageReleased>(r)) {
         ++m_revision;
     } else if (trace::as<trace::NodeStarted>(r)) {
-        setRole(r.node, m_traits.hasLeader ? trace::Role::Looking : trace::Role::Following);
+        setRole(r.node, m_hasLeader ? trace::Role::Looking : trace::Role::Following);
         addRow(r.seq, Note, SequencePhase::None);
     } else if (trace::as<trace::NodeKilled>(r)) {
         setRole(r.node, trace::Role::Down);
         addRow(r.seq, Note, SequencePhase::None);
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
-        if (setRole(r.node, role->role)) addRow(r.seq, Note, m_traits.hasSlots ? lastPhase() : SequencePhase::Election);
+        if (setRole(r.node, role->role)) addRow(r.seq, Note, m_phases.roleChange.value_or(lastPhase()));
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
         const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
                              persisted->what == trace::PersistedKind::CurrentEpoch;
@@ -105,9 +105,7 @@ void SequenceIndex::apply(const trace::Record& r) {
         if (!isSameCommand) addRow(r.seq, Network, SequencePhase::None);
     } else if (isInEventFamily<ClientArrowEvents>(r)) {
         addRow(r.seq, Client,
-               m_traits.hasSlots    ? lastPhase()
-               : m_traits.hasLeader ? SequencePhase::Broadcast
-                                    : SequencePhase::None);
+               m_phases.clientMessage.value_or(lastPhase()));
     } else if (isInEventFamily<NotedEvents>(r) || trace::asFault(r, FaultKind::Frozen) || isNotableSlotEvent(r)) {
         addRow(r.seq, Note, lastPhase());
     }
@@ -205,7 +203,7 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
         case Accepted:
             return SequencePhase::Accept;
         case Chosen:
-            return m_traits.hasSlots ? SequencePhase::Accept : SequencePhase::Learn;
+            return m_phases.decision.value_or(lastPhase());
         case Ask:
         case Entries:
         case Snapshot:

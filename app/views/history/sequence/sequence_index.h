@@ -11,22 +11,10 @@
 
 #include "app/model/store/projection.h"
 #include "app/model/store/record_store.h"
+#include "app/model/text/protocol_presenter.h"
 #include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::app {
-
-/// The phases of ZAB, followed by those of Paxos.
-enum class SequencePhase : std::uint8_t {
-    None,
-    Election,
-    Discovery,
-    Synchronization,
-    Broadcast,
-    PreVote,
-    Prepare,
-    Accept,
-    Learn
-};
 
 struct SequenceRow {
     enum class Kind : std::uint8_t {
@@ -77,7 +65,8 @@ private:
     SequencePhase lastPhase() const { return m_rows.empty() ? SequencePhase::None : m_rows.back().phase; }
 
     const RecordStore& m_records;
-    const ProtocolTraits m_traits;
+    const bool m_hasLeader;
+    const SequencePhases m_phases;
     const bool m_foldsPings;
     std::deque<SequenceRow> m_rows;
     std::vector<std::map<NodeId, trace::Role>> m_roles{1};          ///< The roles of all nodes after each change.

@@ -51,7 +51,7 @@ SequenceGeometry::SequenceGeometry(Protocol protocol, NodeSet nodes, QSize viewp
       rowHeight(scaled(22)),
       left(scaled(76)),
       right(viewport.width() -
-            (protocol == Protocol::Eventual || !hasRoomForPhaseNames(viewport) ? scaled(16) : scaled(156))) {
+            (traitsOf(protocol).isLeaderless() || !hasRoomForPhaseNames(viewport) ? scaled(16) : scaled(156))) {
     std::vector<NodeId> lanes = nodes.nodes();
     if (traitsOf(protocol).hasZnodes) lanes.insert(lanes.begin(), NodeId{});
     // The outer lifelines need only enough space for their headings.
@@ -283,7 +283,7 @@ void SequencePainter::paintHeader() {
                 titles.prepend(tr("%1: %2").arg(titles.first(), roleText(node)));
             color = !showsRoles ? m_theme.text
                                 : colorOf(!node.isAlive ? trace::Role::Down
-                                          : hasRoles    ? node.zab.role
+                                          : hasRoles    ? node.role
                                                         : trace::Role::Following,
                                           m_theme);
         }

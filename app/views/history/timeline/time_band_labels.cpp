@@ -6,6 +6,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::app {
 
@@ -27,14 +28,13 @@ QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
 }
 
 QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) const {
-    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
     constexpr int MaxListedNodes = 2;  // A brief label shows a count if there are more nodes than this.
     const QString numbers = isBrief && event.nodes.size() > MaxListedNodes
                                 ? tr("%n node(s)", nullptr, event.nodes.size())
                             : isBrief                 ? nodeListText(event.nodes)
                             : event.nodes.size() == 1 ? tr("node %1").arg(nodeListText(event.nodes))
                                                       : tr("nodes %1").arg(nodeListText(event.nodes));
-    const QString nodes = isPaxos ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
+    const QString nodes = traitsOf(m_index.settings().protocol).hasRoles ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
     if (event.fault == FaultKind::Cut && event.sideSizes.size() >= 2) {
         QStringList sizes;
@@ -112,14 +112,7 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
 }
 
 QString TimeBandLabels::spanLabel(const LeaderSpan& span) const {
-    if (m_index.settings().protocol == Protocol::Paxos)
-        return span.ballot ? tr("ballot %1").arg(toQString(span.ballot)) : tr("no ballot yet");
-    if (m_index.liveState().isLeaderless()) return tr("leaderless");
-    if (span.leader && m_index.liveState().slotLog())
-        return tr("node %1 leads, ballot %2")
-            .arg(toQString(span.leader), toQString(Ballot::of(span.epoch.value, span.leader)));
-    return span.leader ? tr("node %1 leads, epoch %2").arg(toQString(span.leader), toQString(span.epoch))
-                       : tr("no leader");
+    return presenterOf(m_index).termLabel(span.leader, span.ballot ? span.ballot.round() : span.epoch.value);
 }
 
 }  // namespace qs::app

@@ -164,7 +164,7 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         const QRect box(0, cell.y(), body.x(), cell.height());
         if (node.id == selected) p.fillRect(box, m_theme.selectionBackground);
         const QColor color =
-            node.isFrozen ? m_theme.frozenNode : colorOf(node.isAlive ? node.zab.role : trace::Role::Down, m_theme);
+            node.isFrozen ? m_theme.frozenNode : colorOf(node.isAlive ? node.role : trace::Role::Down, m_theme);
         const QRect badge(scaled(16), box.y() + 1, box.height() - 2, box.height() - 2);
         paintNodeBadge(p, badge, QString::number(node.id.value), color, m_theme);
         p.setFont(m_boldFont);

@@ -45,10 +45,14 @@ struct LogCellDetails {
     std::uint64_t recordSeq = 0;    ///< The last record that changed the cell, or 0 if there is none.
 };
 
+/// The entries of the legend, the most important first. CellState::Absent stands for the commit mark.
+using LogLegend = std::vector<std::pair<CellState, QString>>;
+
 class LogContent {
 public:
     virtual ~LogContent() = default;
 
+    virtual LogLegend legend() const = 0;
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     virtual bool readNewRecords() = 0;
     /// Returns the sequence number of the last record read, ignoring heartbeats and timers.

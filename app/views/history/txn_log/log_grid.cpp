@@ -29,7 +29,14 @@ constexpr int RowStatusWidth = 210;
 constexpr int MinWidthForRowStatus = 800;
 
 std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
-    if (index.liveState().slotLog()) return std::make_unique<SlotLogContent>(index);
+    switch (index.settings().protocol) {
+        case Protocol::MultiPaxos:
+            return std::make_unique<SlotLogContent>(index);
+        case Protocol::Zab:
+        case Protocol::Paxos:  // These two have no log, and show other grids instead.
+        case Protocol::Eventual:
+            break;
+    }
     return std::make_unique<ZabLogContent>(index);
 }
 

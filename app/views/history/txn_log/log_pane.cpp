@@ -8,7 +8,6 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/history/txn_log/slot_log_content.h"
 #include "app/views/history/txn_log/version_grid.h"
 
 namespace qs::app {
@@ -18,10 +17,8 @@ using namespace Qt::StringLiterals;
 LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
     : QWidget(parent),
       m_title(makeToolButton(u"logTitle"_s, tr("Transaction log"), tr("Show or hide each node's writes"), this)),
-      m_isStore(index.liveState().isLeaderless()),
-      m_hasSlots(index.liveState().slotLog() != nullptr),
-      m_grid(m_isStore ? static_cast<QWidget*>(new VersionGrid(index, this)) : new LogGrid(index, state, this)) {
-    if (m_isStore) m_title->setText(VersionGrid::tr("Stored writes"));
+      m_grid(index.liveState().isLeaderless() ? static_cast<QWidget*>(new VersionGrid(index, this)) : new LogGrid(index, state, this)) {
+    if (index.liveState().isLeaderless()) m_title->setText(VersionGrid::tr("Stored writes"));
     if (index.settings().coverage.disk == trace::Evidence::Inferred) m_title->setText(tr("Transaction log (inferred)"));
     m_title->setAutoRaise(true);
     m_title->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -63,27 +60,17 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
     const int symbolWidth = scaled(26);
-    // Absent stands for the commit mark.
-    const auto nameOf = [this](CellState state) {
-        return m_isStore         ? VersionGrid::stateName(state)
-               : m_hasSlots      ? SlotLogContent::stateName(state)
-               : state == Absent ? tr("Commit point")
-                                 : LogSnapshot::stateName(state);
-    };
-    const auto widthOf = [&](CellState state) {
-        return symbolWidth + p.fontMetrics().horizontalAdvance(nameOf(state)) + scaled(12);
-    };
-    std::vector<CellState> entries;
+    const auto widthOf = [&](const QString& name) { return symbolWidth + p.fontMetrics().horizontalAdvance(name) + scaled(12); };
+    const auto* log = qobject_cast<const LogGrid*>(m_grid);
+    LogLegend entries;
     int x = area.right();
-    for (const CellState state : {Committed, Logged, InFlight, Gap, Truncated, Absent, Unsynced}) {
-        if (state == Gap && !m_hasSlots) continue;
-        if (m_isStore && (state == Logged || state == Absent || state == Unsynced)) continue;
-        if (x - widthOf(state) < area.left()) break;
-        x -= widthOf(state);
-        entries.push_back(state);
+    for (const auto& entry : log ? log->legend() : VersionGrid::legend()) {
+        if (x - widthOf(entry.second) < area.left()) break;
+        x -= widthOf(entry.second);
+        entries.push_back(entry);
     }
-    std::ranges::sort(entries, {}, [](CellState state) { return std::pair(state == Absent, state); });
-    for (const CellState state : entries) {
+    std::ranges::sort(entries, {}, [](const auto& entry) { return std::pair(entry.first == Absent, entry.first); });
+    for (const auto& [state, name] : entries) {
         const QRectF symbol(x + 0.5, area.center().y() - scaled(5) + 0.5, scaled(20), scaled(11));
         if (state == Absent) {
             paintCommitMark(p, symbol.adjusted(0, -3, -4, 3), m_theme);
@@ -91,8 +78,8 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
             paintCellFrame(p, state, symbol, m_theme);
         }
         p.setPen(m_theme.mutedText);
-        p.drawText(QRect(x + symbolWidth, area.top(), widthOf(state), area.height()), Qt::AlignVCenter, nameOf(state));
-        x += widthOf(state);
+        p.drawText(QRect(x + symbolWidth, area.top(), widthOf(name), area.height()), Qt::AlignVCenter, name);
+        x += widthOf(name);
     }
 }
 

@@ -23,8 +23,6 @@ private:
 
     Theme m_theme = lightTheme();
     QToolButton* m_title;
-    const bool m_isStore;  ///< The ensemble is an AP store.
-    const bool m_hasSlots;
     QWidget* m_grid;  ///< A VersionGrid for an AP store, and a LogGrid otherwise.
 };
 

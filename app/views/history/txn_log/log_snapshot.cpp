@@ -19,7 +19,7 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
             traffic.synchronization = &flight;
         // A message may stay blocked after the follower has left that leader or caught up by other means.
         const NodeState& replica = index.node(follower);
-        const bool isObsolete = replica.zab.leader != (kind == Ack ? message.to : flight.from) ||
+        const bool isObsolete = replica.leader != (kind == Ack ? message.to : flight.from) ||
                                 (kind != Ack && message.zxid() <= index.tables().zxid(replica.lastCommittedTxn));
         if (!traffic.broadcast && !isObsolete && (kind == Proposal || kind == Inform || kind == Ack || kind == Commit))
             traffic.broadcast = &flight;

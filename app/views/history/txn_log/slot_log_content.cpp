@@ -14,6 +14,14 @@ SlotLogContent::SlotLogContent(const TraceIndex& index)
     std::ranges::copy(index.membership().observers.nodes(), std::back_inserter(m_replicas));
 }
 
+LogLegend SlotLogContent::legend() const {
+    using enum CellState;
+    LogLegend out;
+    for (const CellState state : {Committed, Logged, InFlight, Gap, Truncated, Absent, Unsynced})
+        out.emplace_back(state, stateName(state));
+    return out;
+}
+
 QString SlotLogContent::stateName(CellState state) {
     switch (state) {
         case CellState::Absent:
@@ -91,7 +99,7 @@ QString SlotLogContent::statusText(NodeId node) const {
     const std::uint64_t next = state.lastExecutedSlot + 1;
     if (!m_index.node(node).isAlive) return {};
     if (m_index.shownState().uncommittedProposalCount(node) > 0) {
-        const SlotProposal* later = shownLog().slot(next + 1).proposalIn(m_index.node(node).zab.ballot());
+        const SlotProposal* later = shownLog().slot(next + 1).proposalIn(ballotOf(m_index.node(node)));
         return later && m_index.membership().isQuorum(later->acknowledgedBy())
                    ? tr("Slot %1 chosen, %2 not yet").arg(next + 1).arg(next)
                    : tr("Slot %1 needs a quorum").arg(next);

@@ -15,6 +15,7 @@ public:
     /// CellState::Truncated. CellState::Absent stands for the mark after the last executed slot.
     static QString stateName(CellState state);
 
+    LogLegend legend() const override;
     bool readNewRecords() override;
     std::uint64_t lastActivitySeq() const override { return m_lastActivity; }
     const std::vector<NodeId>& replicas() const override { return m_replicas; }

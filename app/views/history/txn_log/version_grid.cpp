@@ -32,10 +32,9 @@ VersionGrid::VersionGrid(const TraceIndex& index, QWidget* parent) : QWidget(par
     readNewRecords();
 }
 
-QString VersionGrid::stateName(CellState state) {
-    return state == CellState::Committed   ? tr("Stored")
-           : state == CellState::Truncated ? tr("Overwritten")
-                                           : LogSnapshot::stateName(state);
+LogLegend VersionGrid::legend() {
+    using enum CellState;
+    return {{Committed, tr("Stored")}, {InFlight, LogSnapshot::stateName(InFlight)}, {Truncated, tr("Overwritten")}};
 }
 
 void VersionGrid::readNewRecords() {

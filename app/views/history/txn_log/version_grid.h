@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include "app/views/history/txn_log/log_content.h"
 #include "app/views/history/txn_log/log_snapshot.h"
 
 namespace qs::app {
@@ -11,11 +12,10 @@ namespace qs::app {
 class VersionGrid : public QWidget {
     Q_OBJECT
 public:
+    static LogLegend legend();
+
     explicit VersionGrid(const TraceIndex& index, QWidget* parent = nullptr);
 
-    /// Returns the name of a state in the legend. Stored versions use CellState::Committed, and overwritten versions
-    /// use CellState::Truncated.
-    static QString stateName(CellState state);
 
     struct Column {
         trace::TxnRef txn;

@@ -8,6 +8,14 @@
 
 namespace qs::app {
 
+LogLegend ZabLogContent::legend() const {
+    using enum CellState;
+    LogLegend out;
+    for (const CellState state : {Committed, Logged, InFlight, Truncated, Absent, Unsynced})
+        out.emplace_back(state, state == Absent ? tr("Commit point") : LogSnapshot::stateName(state));
+    return out;
+}
+
 std::optional<std::size_t> ZabLogContent::columnOf(std::uint64_t key) const {
     return m_logIndex.columnOf({static_cast<std::uint32_t>(key)});
 }

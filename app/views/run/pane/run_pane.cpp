@@ -73,7 +73,7 @@ RunPane::RunPane(const ViewContext& context, QWidget* parent)
     column->setSpacing(0);
     // The log gets its preferred height first.
     m_topology->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    if (context.run.index.settings().protocol != Protocol::Paxos) {
+    if (traitsOf(context.run.index.settings().protocol).hasZnodes) {
         m_log = new LogPane(context.run.index, context.run.viewState, this);
         column->addWidget(m_log);
     }

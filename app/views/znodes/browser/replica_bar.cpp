@@ -43,7 +43,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
 }
 
 QString ReplicaBar::replicaLabel(const NodeState& node) const {
-    switch (node.isAlive ? node.zab.role : trace::Role::Down) {
+    switch (node.isAlive ? node.role : trace::Role::Down) {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:

@@ -119,7 +119,7 @@ private slots:
         QCOMPARE(s.bench.lines.last(), u"release NOTIFICATION 3->all"_s);
         QVERIFY(s.bench.rejections.isEmpty());
         QCOMPARE(int(s.leader().value), 2);
-        QVERIFY(s.bench.index.liveState().node(NodeId{3}).zab.role == trace::Role::Following);
+        QVERIFY(s.bench.index.liveState().node(NodeId{3}).role == trace::Role::Following);
         QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
     }
 

@@ -51,15 +51,15 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
     const auto cut = [&](const Link& link) { return p.cutLinks().contains(link); };
     switch (c.kind) {
         case CaptionKind::ElectionStarted:
-            return all(c.nodes, p, [](const NodeState& n) { return n.isAlive && n.zab.role == trace::Role::Looking; });
+            return all(c.nodes, p, [](const NodeState& n) { return n.isAlive && n.role == trace::Role::Looking; });
         case CaptionKind::VotesChanged:
             return all(c.nodes, p, [&](const NodeState& n) { return n.zab.vote.leader == c.otherNode; });
         case CaptionKind::LeaderElected:
-            return node->zab.role == trace::Role::Leading && !node->isServing;
+            return node->role == trace::Role::Leading && !node->isServing;
         case CaptionKind::EpochEstablished:
-            return c.hasQuorum == membership.isQuorum(c.nodes) && node->zab.role == trace::Role::Leading;
+            return c.hasQuorum == membership.isQuorum(c.nodes) && node->role == trace::Role::Leading;
         case CaptionKind::LearnersJoined:
-            return all(c.nodes, p, [&](const NodeState& n) { return n.isServing && n.zab.leader == c.otherNode; });
+            return all(c.nodes, p, [&](const NodeState& n) { return n.isServing && n.leader == c.otherNode; });
         case CaptionKind::FirstProposal:
         case CaptionKind::ProposalWithoutQuorum: {
             const bool linked = membership.isQuorum(reachableVoters(c.node, p, p.cutLinks()));
@@ -76,7 +76,7 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
             return proposal && proposal->isCommitted && c.hasQuorum == membership.isQuorum(c.nodes);
         }
         case CaptionKind::SessionExpired:
-            return node->zab.role == trace::Role::Leading;
+            return node->role == trace::Role::Leading;
         case CaptionKind::Killed:
             return !node->isAlive;
         case CaptionKind::Restarted:

@@ -7,6 +7,7 @@
 #include "app/model/history/caption_causes.h"
 #include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/ui/style/fonts.h"
 #include "app/views/topology/message_card_layer.h"
 #include "app/views/topology/paxos_layout.h"
@@ -153,7 +154,10 @@ private slots:
             QCOMPARE(promised(), u"1.1"_s);
             bench.executeCommand("kill A1");
             QCOMPARE(promised(), variant == ProtocolVariant::None ? u"1.1"_s : QString());
-            QVERIFY(!paxosNodeToolTip(NodeId{3}, bench.index).contains(u"Promised to reject"_s));
+            QVERIFY(!presenterOf(bench.index)
+                         .describeNode(bench.index.node(NodeId{3}), bench.index)
+                         .join(u' ')
+                         .contains(u"Promised to reject"_s));
         }
     }
 

@@ -57,7 +57,7 @@ private slots:
         for (int i = 0; i < 2000; ++i) {
             bench.pass(1);
             for (const NodeItem& node : buildScene(bench.index, bench.view, {}).nodes)
-                if (bench.index.node(node.id).zab.role == trace::Role::Leading && !roles.contains(node.roleText))
+                if (bench.index.node(node.id).role == trace::Role::Leading && !roles.contains(node.roleText))
                     roles << node.roleText;
         }
         QCOMPARE(roles, (QStringList{u"Prospective leader"_s, u"LEADING"_s}));

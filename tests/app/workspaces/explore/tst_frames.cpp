@@ -124,8 +124,8 @@ bool isCaptionTrue(const Caption& caption, const TraceIndex& index, const TxnLog
         case CaptionKind::VotesChanged:
         case CaptionKind::LeaderFound:
             return all([&](const NodeItem& node) {
-                const ZabNodeState& zab = index.node(node.id).zab;
-                return (node.role == Role::Looking ? zab.vote.leader : zab.leader) == caption.otherNode;
+                const NodeState& state = index.node(node.id);
+                return (node.role == Role::Looking ? state.zab.vote.leader : state.leader) == caption.otherNode;
             });
         case CaptionKind::LeaderElected:
         case CaptionKind::EpochEstablished:

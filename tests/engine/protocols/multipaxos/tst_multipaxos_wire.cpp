@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "engine/protocols/common/record_log.h"
+#include "engine/protocols/multipaxos/files.h"
 #include "engine/protocols/multipaxos/wire.h"
 #include "engine/zookeeper/codec/election_message.h"
 #include "tests/engine/protocols/multipaxos/samples.h"
@@ -13,12 +14,12 @@ using namespace qs::multipaxos;
 using namespace qs::multipaxos::samples;
 
 std::string greeting(NodeId sender = One) {
-    return std::string(WireMagic) + encodeFrame(Hello{sender, "voters 1,2,3", 9});
+    return std::string(MultiPaxosFormats.wireMagic) + encodeHello(Hello{sender, "voters 1,2,3", 9}, MultiPaxosFormats);
 }
 
 /// Feeds the stream in pieces of `pieceSize` bytes, and returns its messages.
 Result<std::vector<Message>> decode(std::string_view stream, std::size_t pieceSize = 1) {
-    WireDecoder decoder;
+    WireDecoder decoder(MultiPaxosFormats);
     std::vector<Message> out;
     for (std::size_t at = 0; at < stream.size(); at += pieceSize) {
         decoder.feed(stream.substr(at, pieceSize));
@@ -26,7 +27,12 @@ Result<std::vector<Message>> decode(std::string_view stream, std::size_t pieceSi
             const auto item = decoder.next();
             if (!item) return item.error();
             if (!*item) break;
-            if (const auto* message = std::get_if<Message>(&**item)) out.push_back(*message);
+            if (const auto* snapshot = std::get_if<Snapshot>(&**item)) out.emplace_back(*snapshot);
+            if (const auto* frame = std::get_if<MessageFrame>(&**item)) {
+                const auto message = decodeMessage(*frame);
+                QS_TRY(message);
+                out.push_back(*message);
+            }
         }
     }
     return out;
@@ -51,7 +57,7 @@ private slots:
         }
     }
 
-    /// If this fails, the format has changed, and RulesVersion must be increased.
+    /// If this fails, the format has changed, and the rules version must be increased.
     void formatIsStable() {
         const std::string frame = encodeFrame(Message{Accepted{Ballot{0x0102}, 5}});
         QCOMPARE(QByteArray::fromStdString(frame).toHex(' '),
@@ -90,11 +96,11 @@ private slots:
     void refusesForeignStreamsWithReason() {
         QVERIFY(errorOf("GET / HTTP/1.1\r\n").contains(u"not a Multi-Paxos server"));
         QVERIFY(errorOf(codec::encodeElectionHandshake({3, "127.0.0.1:2888"})).contains(u"runs ZAB"));
-        QVERIFY(errorOf(std::string(WireMagic) + encodeFrame(Message{Ask{1}})).contains(u"expected a hello"));
+        QVERIFY(errorOf(std::string(MultiPaxosFormats.wireMagic) + encodeFrame(Message{Ask{1}})).contains(u"expected a hello"));
         QVERIFY(errorOf(greeting(Two) + encodeFrame(Message{Prepare{First, 1}})).contains(u"another server"));
-        std::string newer = encodeFrame(Hello{One, "voters 1"}).substr(protocols::BatchHeaderBytes);
+        std::string newer = encodeHello(Hello{One, "voters 1"}, MultiPaxosFormats).substr(protocols::BatchHeaderBytes);
         ++newer.at(7);  // the last byte of the version
-        QVERIFY(errorOf(std::string(WireMagic) + protocols::encodeRecordBatch(newer)).contains(u"rules version"));
+        QVERIFY(errorOf(std::string(MultiPaxosFormats.wireMagic) + protocols::encodeRecordBatch(newer)).contains(u"rules version"));
     }
 };
 

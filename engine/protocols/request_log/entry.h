@@ -1,6 +1,6 @@
-// The entries of the Multi-Paxos log. A new leader can choose slot 28 of its predecessor without slot 27, so a slot
-// cannot hold a result that was computed from earlier slots, as in ZAB. It holds a request, with everything that its
-// execution reads. Source: van Renesse and Altinbuken, "Paxos Made Moderately Complex", section 2.
+// The entries of a log that holds requests. In Multi-Paxos, a new leader can choose slot 28 of its predecessor without
+// slot 27, so a slot cannot hold a result that was computed from earlier slots, as in ZAB. It holds a request, with
+// everything that its execution reads. Source: van Renesse and Altinbuken, "Paxos Made Moderately Complex", section 2.
 #pragma once
 
 #include <memory>
@@ -9,10 +9,12 @@
 #include "engine/protocols/common/request.h"
 #include "engine/trace/record/record.h"
 
-namespace qs::multipaxos {
+namespace qs::request_log {
 
 /// A position in the log, starting at 1. The zxid of a transaction is the slot that produced it.
 using Slot = std::uint64_t;
+/// One server's attempt to lead: a number that only grows, and that server. Multi-Paxos calls it a ballot.
+using Term = Ballot;
 
 /// Identifies a request by the server that forwarded it. A session and an xid would not do, because some clients
 /// restart their xids on every connection.
@@ -65,7 +67,7 @@ struct Entry {
     /// The alternatives are in the order of trace::EntryKind.
     using Command = std::variant<NoOp, Leads, RequestPtr, ExpireSession, CleanUp>;
     Command command;
-    Ballot origin;            ///< The ballot of the leader that created the entry. Later leaders propose it unchanged.
+    Term origin;              ///< The term of the leader that created the entry. Later leaders propose it unchanged.
     std::int64_t timeMs = 0;  ///< That leader's wall clock, in ms since 1970.
     tree::ValidationOptions rules;  ///< That leader's settings.
     /// The result that the leader has computed. Null except in ProtocolVariant::ResultsInSlots.
@@ -82,12 +84,6 @@ struct Entry {
     std::size_t size() const;
 };
 using EntryPtr = std::shared_ptr<const Entry>;
-
-/// An entry that an acceptor has accepted, and the ballot in which it did so.
-struct Vote {
-    Ballot ballot;
-    EntryPtr entry;
-};
 
 /// Writes an entry in Jute:
 ///
@@ -106,4 +102,4 @@ RequestId readRequestId(codec::JuteReader& r);
 /// Reads an i32 server ID, and sets an error in `r` if it is out of range.
 NodeId readServerId(codec::JuteReader& r);
 
-}  // namespace qs::multipaxos
+}  // namespace qs::request_log

@@ -4,23 +4,25 @@
 #include "engine/protocols/common/record_log.h"
 #include "engine/server/storage/memory_files.h"
 #include "engine/server/storage/names.h"
-#include "engine/server/storage/vote_store.h"
+#include "engine/server/storage/request_log_store.h"
 #include "tests/engine/protocols/multipaxos/samples.h"
 
-namespace tst_vote_store {
+namespace tst_request_log_store {
 
 using namespace qs;
 using namespace qs::storage;
 using namespace qs::multipaxos::samples;
 using multipaxos::DurableState;
-using multipaxos::LogFileName;
 using multipaxos::SavePromise;
-using multipaxos::SnapshotFileName;
+using VoteStore = RequestLogStore<multipaxos::Consensus>;
+
+constexpr const char* LogFileName = multipaxos::MultiPaxosFormats.logFile;
+constexpr const char* SnapshotFileName = multipaxos::MultiPaxosFormats.snapshotFile;
 
 const std::string Owner = "server 1 with voters 1,2,3";
 
-Result<RecoveredVotes> recoverFrom(const FileContentMap& files, const std::string& owner = Owner) {
-    return recoverVotes(InMemoryReader(files), owner);
+Result<VoteStore::Recovered> recoverFrom(const FileContentMap& files, const std::string& owner = Owner) {
+    return VoteStore(owner).recover(InMemoryReader(files));
 }
 
 QString errorOf(const FileContentMap& files, const std::string& owner = Owner) {
@@ -35,7 +37,7 @@ FileContentMap filesOf(const DurableState& state) {
     return files.readAllFiles();
 }
 
-class TestVoteStore : public QObject {
+class TestRequestLogStore : public QObject {
     Q_OBJECT
 
 private slots:
@@ -106,7 +108,7 @@ private slots:
         const std::string appended = protocols::encodeRecordBatch(multipaxos::encodeRecord(SavePromise{Second}));
         for (std::size_t size = 0; size <= appended.size(); ++size) {
             files[LogFileName] = start + appended.substr(0, size);
-            const RecoveredVotes read = recoverFrom(files).value();
+            const VoteStore::Recovered read = recoverFrom(files).value();
             const bool isComplete = size == appended.size();
             QCOMPARE(read.logBytes, start.size() + (isComplete ? size : 0));
             QVERIFY(read.state.promised == (isComplete ? Second : First));
@@ -157,8 +159,8 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TestVoteStore)
+QTEST_APPLESS_MAIN(TestRequestLogStore)
 
-}  // namespace tst_vote_store
+}  // namespace tst_request_log_store
 
-#include "tst_vote_store.moc"
+#include "tst_request_log_store.moc"

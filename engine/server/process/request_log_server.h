@@ -1,4 +1,4 @@
-// A server process that runs Multi-Paxos. multipaxos/wire.h and multipaxos/files.h specify its formats.
+// A server process with a request log, for any consensus module.
 #pragma once
 
 #include "engine/protocols/common/outbox.h"
@@ -7,13 +7,21 @@
 
 namespace qs::server {
 
-class MultiPaxosServer final : public Server {
+template <class Consensus>
+class RequestLogServer final : public Server {
 public:
     /// Completes Server::start().
     static Result<std::unique_ptr<Server>> start(Startup& startup);
 
 private:
-    MultiPaxosServer(Startup& startup, const storage::RecoveredVotes& found);
+    using Store = storage::RequestLogStore<Consensus>;
+    using Input = typename Consensus::Input;
+    using Message = typename Consensus::Message;
+    using Received = typename Consensus::Received;
+    using Send = typename Consensus::Send;
+    using Persist = typename Consensus::Persist;
+
+    RequestLogServer(Startup& startup, const typename Store::Recovered& found);
 
     std::string listenForPeers() override;
     void applyLinkFaults(NodeId peer) override;
@@ -24,22 +32,23 @@ private:
     void onTimerFired(TimerKind timer) override;
     void executeProtocolEffect(replica::Effect& effect) override;
     control::Status afterStep() override;
+    std::string describeProgress(const control::Status& status) const override;
     void flushProtocol() override;
 
-    const multipaxos::Peer& peer() const { return *m_replica.multiPaxosPeer(); }
-    void feedPeerInput(multipaxos::Input&& input);
-    void transmit(const multipaxos::Send& send);
-    void submit(multipaxos::Persist&& persist);
+    const typename Consensus::Peer& peer() const { return m_replica.peerOf<Consensus>(); }
+    void feedPeerInput(Input&& input);
+    void transmit(const Send& send);
+    void submit(Persist&& persist);
     bool isDiskBehind() const;
     void saveSnapshotWhenDue();
 
     std::unique_ptr<MeshConnectionManager> m_mesh;           ///< Null in standalone mode.
-    std::unique_ptr<DiskThread<storage::VoteStore>> m_disk;  ///< Null until the ports are open.
-    std::vector<multipaxos::Persist> m_pendingPersists;      ///< The writes that the disk thread does not have yet.
-    protocols::Outbox<multipaxos::Message> m_outbox;
+    std::unique_ptr<DiskThread<Store>> m_disk;  ///< Null until the ports are open.
+    std::vector<Persist> m_pendingPersists;      ///< The writes that the disk thread does not have yet.
+    protocols::Outbox<Message> m_outbox;
     std::deque<std::size_t> m_unsyncedSizes;  ///< The size in bytes of each write after Outbox::lastDurableId().
     std::size_t m_unsyncedBytes = 0;          ///< The sum of m_unsyncedSizes.
-    multipaxos::Slot m_snapshotSlot = 0;      ///< The last slot of the newest snapshot, which may still be in progress.
+    request_log::Slot m_snapshotSlot = 0;      ///< The last slot of the newest snapshot, which may still be in progress.
     std::size_t m_bytesSinceSnapshot = 0;
 };
 

@@ -1,4 +1,4 @@
-#include "engine/server/replica/multipaxos_replication.h"
+#include "engine/server/replica/request_log_replication.h"
 
 #include <utility>
 
@@ -13,15 +13,16 @@ namespace {
 
 /// Returns whether the request resumes a session. If so, the leader restarts the session's timeout. It must already do
 /// that when the request arrives, or it could propose the expiry right behind the resumption.
-bool touchResumed(const multipaxos::ClientRequest& request, StepContext& ctx) {
-    const auto* resume = std::get_if<multipaxos::ResumeSession>(&request.op);
+bool touchResumed(const request_log::ClientRequest& request, StepContext& ctx) {
+    const auto* resume = std::get_if<request_log::ResumeSession>(&request.op);
     if (resume) ctx.sessions.tracker().touch(request.session, resume->timeoutMs, ctx.now);
     return resume != nullptr;
 }
 
 /// Writes the server list to /zookeeper/config, where clients expect it. All servers have the same list, and the tree's
 /// digest leaves that znode out.
-multipaxos::DurableState withConfigZnode(multipaxos::DurableState durable, const ReplicaConfig& config) {
+template <class DurableState>
+DurableState withConfigZnode(DurableState durable, const ReplicaConfig& config) {
     if (const zab::EnsemblePtr& ensemble = config.peer.ensemble; ensemble && config.peer.publishesEnsemble)
         durable.snapshot.tree.setConfigZnode(ensemble->text, Zxid{}, config.peer.configMtimeMs);
     return durable;
@@ -29,14 +30,16 @@ multipaxos::DurableState withConfigZnode(multipaxos::DurableState durable, const
 
 }  // namespace
 
-MultiPaxosReplication::MultiPaxosReplication(const ReplicaConfig& config, const multipaxos::DurableState& durable)
+template <class Consensus>
+RequestLogReplication<Consensus>::RequestLogReplication(const ReplicaConfig& config, const typename Consensus::DurableState& durable)
     : m_peer({config.peer.self, config.peer.membership, config.peer.tickTime, config.peer.initTimeout(),
               config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions,
               config.putsResultsInSlots, WorkBudget(config.sliceBudget).windowBytes()},
              withConfigZnode(durable, config)),
       m_configText(config.peer.ensemble ? config.peer.ensemble->text : std::string()) {}
 
-ReplicationStatus MultiPaxosReplication::status() const {
+template <class Consensus>
+ReplicationStatus RequestLogReplication<Consensus>::status() const {
     return {m_peer.role(),
             m_peer.phase(),
             m_peer.config().membership,
@@ -46,49 +49,61 @@ ReplicationStatus MultiPaxosReplication::status() const {
             m_leadingSince.value_or(VirtualTime{})};
 }
 
-void MultiPaxosReplication::start(StepContext& ctx) {
+template <class Consensus>
+trace::NodeProgress RequestLogReplication<Consensus>::progress() const {
+    const request_log::Term term = Consensus::termOf(m_peer);
+    return {m_peer.role(), term.round(), term.proposer(), latestZxid()};
+}
+
+template <class Consensus>
+void RequestLogReplication<Consensus>::start(StepContext& ctx) {
     m_peer.start(nextStep(ctx));
     handleEffects(ctx);
 }
 
-void MultiPaxosReplication::step(const multipaxos::Input& input, StepContext& ctx) {
+template <class Consensus>
+void RequestLogReplication<Consensus>::step(const Input& input, StepContext& ctx) {
     if (const auto* fired = std::get_if<protocols::TimerFired>(&input)) {
         if (fired->timer == TimerKind::SessionTick) return ctx.sessions.onTick(ctx);
         if (fired->timer == TimerKind::ContainerTick) return onContainerTick(ctx);
-    } else if (const auto* received = std::get_if<multipaxos::Received>(&input)) {
-        if (const auto* reply = std::get_if<multipaxos::HeartbeatReply>(&received->message))
+    } else if (const auto* received = std::get_if<typename Consensus::Received>(&input)) {
+        if (const auto* reply = std::get_if<typename Consensus::SessionReport>(&received->message))
             ctx.sessions.touch(reply->touchedSessions, ctx.now);
-        if (const auto* forward = std::get_if<multipaxos::Forward>(&received->message))
+        if (const auto* forward = std::get_if<request_log::Forward>(&received->message))
             touchResumed(*forward->request, ctx);
     }
     m_peer.step(input, nextStep(ctx));
     handleEffects(ctx);
 }
 
-void MultiPaxosReplication::submit(protocols::Request&& request, StepContext& ctx) {
+template <class Consensus>
+void RequestLogReplication<Consensus>::submit(protocols::Request&& request, StepContext& ctx) {
     m_peer.submit({{}, request.session, request.cxid, std::move(request.op), std::move(request.identities)},
                   nextStep(ctx));
     handleEffects(ctx);
 }
 
-void MultiPaxosReplication::resumeSession(ClientConnection& c, StepContext& ctx) {
-    multipaxos::ClientRequest request{{}, c.session, 0, multipaxos::ResumeSession{c.timeoutMs}, {}};
+template <class Consensus>
+void RequestLogReplication<Consensus>::resumeSession(ClientConnection& c, StepContext& ctx) {
+    request_log::ClientRequest request{{}, c.session, 0, request_log::ResumeSession{c.timeoutMs}, {}};
     touchResumed(request, ctx);
     m_peer.submit(std::move(request), nextStep(ctx));
     handleEffects(ctx);
 }
 
-void MultiPaxosReplication::closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) {
+template <class Consensus>
+void RequestLogReplication<Consensus>::closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) {
     for (const SessionId session : expired) {
         ++ctx.statistics.staleSessionsExpired;
         ctx.emitEvent(trace::SessionExpired{session});
-        m_peer.propose(multipaxos::ExpireSession{session}, nextStep(ctx));
+        m_peer.propose(request_log::ExpireSession{session}, nextStep(ctx));
     }
     handleEffects(ctx);
 }
 
 /// A new leader gives each TTL znode its full TTL, because the previous leader's clock may have been behind.
-void MultiPaxosReplication::onContainerTick(StepContext& ctx) {
+template <class Consensus>
+void RequestLogReplication<Consensus>::onContainerTick(StepContext& ctx) {
     if (!m_leadingSince) return;
     ctx.out.push_back(protocols::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
     std::vector<std::string> paths = tree().findExpired(ctx.wallMs()).paths;
@@ -96,37 +111,39 @@ void MultiPaxosReplication::onContainerTick(StepContext& ctx) {
     for (std::string& path : paths) {
         const tree::Znode& znode = *tree().find(path);
         if (znode.kind != tree::ZnodeKind::Ttl || (ctx.now - *m_leadingSince).ms() > znode.ttlMs())
-            m_peer.propose(multipaxos::CleanUp{std::move(path)}, nextStep(ctx));
+            m_peer.propose(request_log::CleanUp{std::move(path)}, nextStep(ctx));
     }
     handleEffects(ctx);
 }
 
 /// Not reentrant, so that the driver receives the disk writes in the order of their IDs.
-void MultiPaxosReplication::handleEffects(StepContext& ctx) {
+template <class Consensus>
+void RequestLogReplication<Consensus>::handleEffects(StepContext& ctx) {
     if (std::exchange(m_isHandlingEffects, true)) return;
     const overload handle{
-        [&](multipaxos::Send& e) {
-            if (auto* reply = std::get_if<multipaxos::HeartbeatReply>(&e.message))
+        [&](typename Consensus::Send& e) {
+            if (auto* reply = std::get_if<typename Consensus::SessionReport>(&e.message))
                 reply->touchedSessions = ctx.sessions.takeTouched();
             ctx.out.push_back(std::move(e));
         },
-        [&](OneOf<multipaxos::Persist, protocols::SetTimer, protocols::CancelTimer> auto& e) {
+        [&](OneOf<typename Consensus::Persist, protocols::SetTimer, protocols::CancelTimer> auto& e) {
             ctx.out.push_back(std::move(e));
         },
         [&](protocols::Emit& e) { passEvent(std::move(e), ctx); },
-        [&](multipaxos::Executed& e) { onExecuted(e, ctx); },
-        [&](multipaxos::ServingChanged& e) { onServingChanged(e.isServing, ctx); },
-        [&](multipaxos::LeadershipChanged& e) { onLeadershipChanged(e.isLeader, ctx); },
+        [&](request_log::Executed& e) { onExecuted(e, ctx); },
+        [&](request_log::ServingChanged& e) { onServingChanged(e.isServing, ctx); },
+        [&](request_log::LeadershipChanged& e) { onLeadershipChanged(e.isLeader, ctx); },
     };
     while (!m_effects.empty())
-        for (multipaxos::Effect& effect : std::exchange(m_effects, {}))
+        for (typename Consensus::Effect& effect : std::exchange(m_effects, {}))
             std::visit(handle, effect);
     m_isHandlingEffects = false;
 }
 
-void MultiPaxosReplication::onExecuted(multipaxos::Executed& executed, StepContext& ctx) {
-    const multipaxos::ClientRequest* request = executed.execution.hasEffect ? executed.entry->request() : nullptr;
-    const multipaxos::RequestId& own = m_peer.lastRequestId();
+template <class Consensus>
+void RequestLogReplication<Consensus>::onExecuted(request_log::Executed& executed, StepContext& ctx) {
+    const request_log::ClientRequest* request = executed.execution.hasEffect ? executed.entry->request() : nullptr;
+    const request_log::RequestId& own = m_peer.lastRequestId();
     const bool isAwaited =
         request && request->id.server == own.server && request->id.boot == own.boot && request->id > m_lastOrphaned;
     deliver(executed.execution.txn, std::move(executed.execution.outcome), std::move(executed.tree), isAwaited, ctx);
@@ -139,14 +156,16 @@ void MultiPaxosReplication::onExecuted(multipaxos::Executed& executed, StepConte
     finishDelivery(ctx);
 }
 
-void MultiPaxosReplication::onServingChanged(bool isServing, StepContext& ctx) {
+template <class Consensus>
+void RequestLogReplication<Consensus>::onServingChanged(bool isServing, StepContext& ctx) {
     m_isServing = isServing;
     if (isServing) return ctx.adminCommands.onServiceUp(ctx.now, ctx.statistics);
     stopServing(ctx);
     m_lastOrphaned = m_peer.lastRequestId();
 }
 
-void MultiPaxosReplication::onLeadershipChanged(bool isLeader, StepContext& ctx) {
+template <class Consensus>
+void RequestLogReplication<Consensus>::onLeadershipChanged(bool isLeader, StepContext& ctx) {
     m_leadingSince = isLeader ? std::optional(ctx.now) : std::nullopt;
     if (!isLeader) {
         ctx.out.push_back(protocols::CancelTimer{TimerKind::ContainerTick});
@@ -155,5 +174,9 @@ void MultiPaxosReplication::onLeadershipChanged(bool isLeader, StepContext& ctx)
     ctx.sessions.startLeading(ctx);
     ctx.out.push_back(protocols::SetTimer{TimerKind::ContainerTick, ctx.config.containerCheckInterval});
 }
+
+#define QS_INSTANTIATE(Consensus) template class RequestLogReplication<Consensus>;
+QS_FOR_EACH_CONSENSUS_MODULE(QS_INSTANTIATE)
+#undef QS_INSTANTIATE
 
 }  // namespace qs::replica

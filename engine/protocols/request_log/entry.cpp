@@ -1,11 +1,11 @@
-#include "engine/protocols/multipaxos/entry.h"
+#include "engine/protocols/request_log/entry.h"
 
 #include <algorithm>
 
 #include "engine/base/overload.h"
 #include "engine/zookeeper/codec/txn_record.h"
 
-namespace qs::multipaxos {
+namespace qs::request_log {
 
 namespace {
 
@@ -130,7 +130,7 @@ void writeEntry(codec::JuteWriter& w, const Entry& entry) {
 EntryPtr readEntry(codec::JuteReader& r) {
     using enum trace::EntryKind;
     Entry out{{},
-              Ballot{static_cast<std::uint64_t>(r.readInt64())},
+              Term{static_cast<std::uint64_t>(r.readInt64())},
               r.readInt64(),
               {r.readBool(), r.readBool(), r.readBool()}};
     const std::int32_t kind = r.readInt32();
@@ -176,4 +176,4 @@ NodeId readServerId(codec::JuteReader& r) {
     return NodeId{static_cast<std::uint8_t>(id)};
 }
 
-}  // namespace qs::multipaxos
+}  // namespace qs::request_log

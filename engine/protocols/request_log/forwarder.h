@@ -5,9 +5,9 @@
 
 #include <deque>
 
-#include "engine/protocols/multipaxos/entry.h"
+#include "engine/protocols/request_log/entry.h"
 
-namespace qs::multipaxos {
+namespace qs::request_log {
 
 class Forwarder {
 public:
@@ -41,4 +41,4 @@ private:
     std::size_t m_sentBytes = 0;     ///< The encoded size of those requests.
 };
 
-}  // namespace qs::multipaxos
+}  // namespace qs::request_log

@@ -1,18 +1,18 @@
-#include "engine/protocols/multipaxos/forwarder.h"
+#include "engine/protocols/request_log/forwarder.h"
 
 #include <algorithm>
 
 #include "engine/base/mutant.h"
 
-namespace qs::multipaxos {
+namespace qs::request_log {
 
 void Forwarder::add(RequestPtr request) {
     QS_CHECK_PROTOCOL(m_requests.empty() || m_requests.back().request->id < request->id);
     m_requests.push_back({std::move(request)});
 }
 
-/// Without the window, this replica's ACCEPTED messages and heartbeat replies would wait behind all its requests. A
-/// leader that needs this replica for its quorum would time out, and the next ballot would send everything again.
+/// Without the window, this replica's acknowledgments and heartbeat replies would wait behind all its requests. A
+/// leader that needs this replica for its quorum would time out, and the next leader would send everything again.
 RequestPtr Forwarder::takeNext(VirtualTime now) {
     const bool isFull = m_sentBytes >= m_windowBytes && !QS_MUTANT(MultiPaxosForwardsWithoutWindow);
     if (isFull || m_sentCount == m_requests.size()) return nullptr;
@@ -43,4 +43,4 @@ void Forwarder::rewind(std::size_t sentCount) {
     QS_CHECK_PROTOCOL(m_sentCount > 0 || m_sentBytes == 0);
 }
 
-}  // namespace qs::multipaxos
+}  // namespace qs::request_log

@@ -1,10 +1,10 @@
-#include "engine/protocols/multipaxos/replicated_state.h"
+#include "engine/protocols/request_log/replicated_state.h"
 
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
-namespace qs::multipaxos {
+namespace qs::request_log {
 
 namespace {
 
@@ -109,7 +109,7 @@ ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
     if (static_cast<std::int64_t>(zxid.value) <= 0) r.setError("invalid slot");
     out.lastTxn = tree::placeholderTxn(zxid);
     out.ensembleId = static_cast<std::uint64_t>(r.readInt64());
-    out.leader = Ballot{static_cast<std::uint64_t>(r.readInt64())};
+    out.leader = Term{static_cast<std::uint64_t>(r.readInt64())};
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const RequestId id = readRequestId(r);
         out.lastRequests.insert_or_assign(id.server, id);
@@ -121,4 +121,4 @@ ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
     return out;
 }
 
-}  // namespace qs::multipaxos
+}  // namespace qs::request_log

@@ -1,19 +1,19 @@
-// The state machine that Multi-Paxos replicates: the znode tree, and what is needed to execute each request exactly
-// once. Execution is a function of the state and the entry alone, so every replica computes the same transactions.
+// The state machine that a request log replicates: the znode tree, and what is needed to execute each request
+// exactly once. Execution is a function of the state and the entry alone, so every replica computes the same transactions.
 #pragma once
 
 #include <map>
 
-#include "engine/protocols/multipaxos/entry.h"
+#include "engine/protocols/request_log/entry.h"
 
-namespace qs::multipaxos {
+namespace qs::request_log {
 
 /// A copy is cheap, and serves as a snapshot.
 struct ReplicatedState {
     tree::Tree tree;
     /// The transaction of the last executed slot, a placeholder for it, or null if no slot has been executed.
     tree::TxnPtr lastTxn = nullptr;
-    Ballot leader = {};                                   ///< The highest ballot whose Leads entry has been executed.
+    Term leader = {};  ///< The highest term whose Leads entry has been executed.
     std::map<NodeId, RequestId> lastRequests = {};        ///< The last request of each server that took effect.
     PersistentMap<SessionId, NodeId> sessionOwners = {};  ///< The server that opened or last resumed each session.
 
@@ -45,4 +45,4 @@ void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state);
 /// whose last zxid is that of `lastTxn`.
 ReplicatedState readStateWithoutTree(codec::JuteReader& r);
 
-}  // namespace qs::multipaxos
+}  // namespace qs::request_log

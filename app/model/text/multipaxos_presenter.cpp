@@ -1,0 +1,114 @@
+// Presents Multi-Paxos with its ballots and slots.
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
+#include "app/model/text/slot_text.h"
+#include "app/model/text/write_availability_text.h"
+
+namespace qs::app {
+
+namespace {
+
+class MultiPaxosPresenter final : public LeaderPresenter {
+    Q_DECLARE_TR_FUNCTIONS(MultiPaxosPresenter)
+public:
+    QString nodeDetail(const NodeState& n, bool) const override {
+        return ballotOf(n) ? tr("ballot %1").arg(toQString(ballotOf(n))) : QString();
+    }
+
+    QStringList describeNode(const NodeState& n, const TraceIndex& index) const override {
+        const SlotNodeState& log = index.shownState().slotLog()->node(n.id);
+        QStringList out;
+        if (n.isAlive && !n.isFrozen) out << describeRole(n);
+        return out << tr("Last accepted slot: %1. Last executed slot: %2.").arg(log.lastAcceptedSlot).arg(log.lastExecutedSlot);
+    }
+
+    NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
+    const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
+    const auto slotText = [](std::uint64_t slot) {
+        return slot == 0 ? NoFieldValue : tr("slot %1").arg(slot);
+    };
+    NodeCardData out;
+    out.fields[0] = {tr("accepted"), slotText(log.lastAcceptedSlot)};
+    out.fields[1] = {tr("executed"), slotText(log.lastExecutedSlot), true};
+    addZnodeValue(out, node, path, index);
+    return out;
+    }
+
+    /// Shows the first open slot of the newest leader, or else its last chosen slot.
+    std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, const TraceIndex& index) const override {
+        const SlotState& log = *index.shownState().slotLog();
+        Ballot ballot;
+        for (const NodeId id : nodes.nodes())
+            if (index.node(id).role == trace::Role::Leading) ballot = std::max(ballot, ballotOf(index.node(id)));
+        if (!ballot) return std::nullopt;
+        const NodeId leader = ballot.proposer();
+        const bool isChosen = log.openProposalCount(leader) == 0;
+        const std::uint64_t slot = log.node(leader).lastExecutedSlot + (isChosen ? 0 : 1);
+        const SlotProposal* proposal = log.slot(slot).proposalIn(ballot);
+        if (!proposal || (isChosen && !canCommit)) return std::nullopt;
+        const NodeSet counted = proposal->acknowledgedBy();
+        const QString title = (isChosen ? tr("slot %1 chosen") : tr("slot %1 proposed")).arg(slot);
+        ProposalItem item{{}, leader, title, voteCountLabel(counted.size(), index.membership()), {}, isChosen};
+        for (const NodeId voter : index.membership().voters.nodes())
+            item.voters.push_back({voter, proposal->progressOn(voter).receivedSeq != 0, counted.contains(voter),
+                                   isUnreachable(voter, leader, index)});
+        return item;
+    }
+
+    /// A slot number does not identify the write.
+    bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
+    bool hasOrderedLinks() const override { return false; }
+    std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
+        return slotCaptionText(caption, index);
+    }
+    QString statusText(const TraceIndex& index) const override {
+        return writeAvailabilityText(index.shownState(), index.membership());
+    }
+    QString termLabel(NodeId leader, std::uint32_t term) const override {
+        if (!leader) return tr("no leader");
+        return tr("node %1 leads, ballot %2").arg(toQString(leader), toQString(Ballot::of(term, leader)));
+    }
+    SequencePhases sequencePhases() const override { return {std::nullopt, std::nullopt, SequencePhase::Accept}; }
+
+    LeaderVocabulary vocabulary() const override {
+        return {MessageKind::Accept,
+                MessageKind::Accepted,
+                MessageKind::PreVote,
+                tr("Crash leader at next &ACCEPTED"),
+                tr("W&ithhold the best candidate's pre-votes"),
+                tr("Only the leader accepts the write. After the next election, click Heal to see its slot replaced."),
+                tr("Node %1 will accept writes once it has recovered the open slots.")};
+    }
+    QString uncommittedProposalsText(int count) const override {
+        return tr("Its %n open proposal(s) may still be chosen, or be overruled.", nullptr, count);
+    }
+    VirtualTime leaderTimeout(const TimeLimits& limits) const override { return VirtualTime{limits.syncTimeout().us / 2}; }
+
+private:
+    static QString describeRole(const NodeState& n) {
+        if (!ballotOf(n)) return tr("Node %1 is looking for a leader.").arg(n.id.value);
+        const QString pattern = n.role == trace::Role::Leading   ? tr("Node %1 is the leader of ballot %2.")
+                                : n.role != trace::Role::Looking ? tr("Node %1 follows the leader of ballot %2.")
+                                : n.leader == n.id               ? tr("Node %1 collects promises for ballot %2.")
+                                                                     : tr("Node %1 has promised ballot %2.");
+        return pattern.arg(toQString(n.id), toQString(ballotOf(n)));
+    }
+
+    static QString voteCountLabel(int votes, const Membership& membership) {
+        const int voters = membership.voters.size();
+        if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 votes").arg(votes).arg(voters);
+        return tr("%1 of %2 votes, %3 required").arg(votes).arg(voters).arg(voters / 2 + 1);
+    }
+};
+
+}  // namespace
+
+const LeaderPresenter& multiPaxosPresenter() {
+    static const MultiPaxosPresenter presenter;
+    return presenter;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,80 @@
+// Presents single-decree Paxos. Its topology has boxes and ballot tallies of its own instead of cards
+// (app/views/topology/paxos_scene.h).
+#include <QCoreApplication>
+
+#include "app/model/store/text.h"
+#include "app/model/text/caption_paxos_text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
+
+namespace qs::app {
+
+namespace {
+
+class PaxosPresenter final : public ProtocolPresenter {
+    Q_DECLARE_TR_FUNCTIONS(PaxosPresenter)
+public:
+    QString nodeDetail(const NodeState&, bool) const override { return {}; }
+
+    QStringList describeNode(const NodeState& n, const TraceIndex& index) const override {
+        const PaxosRules& rules = index.settings().paxosRules;
+        const PaxosNodeState& node = index.shownState().paxos().node(n.id);
+        const auto text = [&index](trace::TextRef value) { return toQString(index.tables().text(value)); };
+        QStringList out;
+        if (rules.proposers.contains(n.id) && n.isAlive) {
+            out << (node.requestedValue.index != 0 ? tr("A client requested the value %1.").arg(text(node.requestedValue))
+                                        : tr("No client has requested a value."));
+            if (node.proposedValue.index != 0) {
+                out << tr("Proposing %1 in ballot %2.").arg(text(node.proposedValue), toQString(node.ballot));
+            } else if (node.ballot) {
+                out << tr("Collecting promises for ballot %1.").arg(toQString(node.ballot));
+            }
+        }
+        if (rules.acceptors.contains(n.id)) {
+            out << describePromise(effectivePromise(index.shownState(), n.id), n.isAlive, bool(node.pendingPromise));
+            out << (node.isAcceptedValueUnreadable ? tr("The accepted value is unreadable.")
+                    : node.acceptedValue.index != 0
+                        ? tr("Accepted %1 in ballot %2.").arg(text(node.acceptedValue), toQString(node.acceptedBallot))
+                        : tr("No value accepted."));
+        }
+        if (node.learnedValue.index != 0) return out << tr("Learned that %1 was chosen.").arg(text(node.learnedValue));
+        if (n.isAlive && rules.learners.contains(n.id)) out << tr("Has not learned the chosen value yet.");
+        return out;
+    }
+
+    NodeCardData cardOf(const NodeState&, const std::string&, const TraceIndex&) const override { return {}; }
+    std::optional<ProposalItem> tallyOf(NodeSet, bool, const TraceIndex&) const override { return std::nullopt; }
+    bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
+    bool hasOrderedLinks() const override { return false; }
+    std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
+        return paxosCaptionText(caption, index);
+    }
+    QString statusText(const TraceIndex& index) const override {
+        return asSentence(paxosStatus(index.shownState(), index.tables()).text);
+    }
+    QString termLabel(NodeId proposer, std::uint32_t round) const override {
+        return proposer ? tr("ballot %1").arg(toQString(Ballot::of(round, proposer))) : tr("no ballot yet");
+    }
+    SequencePhases sequencePhases() const override {
+        return {SequencePhase::None, SequencePhase::None, SequencePhase::Learn};
+    }
+
+private:
+    static QString describePromise(Ballot promise, bool isAlive, bool isPersisting) {
+        if (!promise) return isAlive ? tr("No promise made yet.") : tr("No promise is stored on disk.");
+        const QString pattern =
+            !isAlive       ? tr("The promise to reject ballots below %1 is stored on disk.")
+            : isPersisting ? tr("Promising to reject ballots below %1. The reply is sent once the promise is on disk.")
+                           : tr("Promised to reject ballots below %1.");
+        return pattern.arg(toQString(promise));
+    }
+};
+
+}  // namespace
+
+const ProtocolPresenter& paxosPresenter() {
+    static const PaxosPresenter presenter;
+    return presenter;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,147 @@
+// Everything that the views say about one protocol in its own terms. A view asks the presenter instead of testing for
+// the protocol. There are no default implementations, so a new protocol cannot inherit the labels of another.
+#pragma once
+
+#include <QStringList>
+#include <array>
+#include <optional>
+
+#include "app/model/text/caption_text.h"
+
+namespace qs::app {
+
+/// The data that a node's card shows.
+struct NodeCardData {
+    struct Field {
+        QString label;
+        QString value;
+        bool isCommitPoint = false;
+        bool operator==(const Field&) const = default;
+    };
+
+    std::array<Field, 2> fields;  ///< Such as the last and the committed zxid.
+    QString path;                 ///< The displayed znode. Empty if there is none, or if the node's data is not loaded.
+    QString value;                ///< The node's value of that znode. Empty if the znode does not exist there.
+    bool isValueNew = false;      ///< Whether the value has just changed.
+    bool isInferred = false;      ///< Whether the data is inferred from network traffic.
+    bool operator==(const NodeCardData&) const = default;
+};
+
+/// One voter in the quorum tally of a proposal.
+struct TallyVoter {
+    NodeId id;
+    bool isLogged = false;
+    bool isAcknowledged = false;  ///< The leader knows that the voter has the proposal on disk.
+    bool isUnreachable = false;   ///< The voter is down, or a link between the voter and the leader is cut.
+    bool operator==(const TallyVoter&) const = default;
+};
+
+/// The quorum tally of a proposal.
+struct ProposalItem {
+    trace::TxnRef txn;  ///< 0 in a request log.
+    NodeId leader;
+    QString title;         ///< The zxid and state, such as "2:1 committed".
+    QString ackCountText;  ///< The ACKs that the leader has received, such as "2 of 5 ACKs, 3 required".
+    std::vector<TallyVoter> voters;
+    bool isCommitted = false;
+    bool operator==(const ProposalItem&) const = default;
+};
+
+/// The phases of ZAB, followed by those of Paxos.
+enum class SequencePhase : std::uint8_t {
+    None,
+    Election,
+    Discovery,
+    Synchronization,
+    Broadcast,
+    PreVote,
+    Prepare,
+    Accept,
+    Learn
+};
+
+/// The phases of the rows of a sequence diagram that the kind of a message does not determine. If a member is nullopt,
+/// the row continues the phase of the previous row.
+struct SequencePhases {
+    std::optional<SequencePhase> roleChange;
+    std::optional<SequencePhase> clientMessage;
+    /// A message that announces a decision.
+    std::optional<SequencePhase> decision;
+};
+
+/// All functions describe the displayed time of `index`.
+class ProtocolPresenter {
+public:
+    virtual ~ProtocolPresenter() = default;
+
+    /// Returns the second line of a node's label, such as "epoch 2". May be empty. `canElect` is true if the node is
+    /// connected to enough voters to elect a leader.
+    virtual QString nodeDetail(const NodeState& node, bool canElect) const = 0;
+    /// Describes a node's role and its log for a tooltip, one line per entry. The caller describes a node that is down
+    /// or frozen, so the role is omitted in that case.
+    virtual QStringList describeNode(const NodeState& node, const TraceIndex& index) const = 0;
+    /// Returns the fields of a node's card, and the node's value of the znode at `path`, which may be empty.
+    virtual NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const = 0;
+    /// Returns the tally to show for the partition side that consists of `nodes`, if any.
+    virtual std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, const TraceIndex& index) const = 0;
+    /// Whether an acknowledged write is missing from the history of the current leader. That can happen only after a
+    /// fault outside the fault model.
+    virtual bool hasLostWrite(Zxid zxid, const TraceIndex& index) const = 0;
+    /// Whether the protocol relies on links that keep the order of messages.
+    virtual bool hasOrderedLinks() const = 0;
+
+    /// Returns the text of a caption, or nullopt if the text that all protocols share applies.
+    virtual std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const = 0;
+    /// Returns a one-sentence status of the ensemble, such as which nodes accept writes.
+    virtual QString statusText(const TraceIndex& index) const = 0;
+    /// Labels the span of the timeline in which `leader` has led the term with this number. `leader` may be null.
+    virtual QString termLabel(NodeId leader, std::uint32_t term) const = 0;
+    virtual SequencePhases sequencePhases() const = 0;
+};
+
+/// The messages and texts for faults that aim at the leader.
+struct LeaderVocabulary {
+    MessageKind proposal;  ///< Asks a follower to store a write.
+    MessageKind ack;       ///< Tells the leader that a write is on disk.
+    MessageKind vote;      ///< A node cannot become the leader unless it can send this message.
+    QString crashAtAckAction;
+    QString withholdVotesAction;
+    QString divergingWriteToolTip;
+    QString electedText;  ///< Says that node %1 is the leader, but accepts no writes yet.
+};
+
+/// The presenter of a protocol with ProtocolTraits::hasLeader.
+class LeaderPresenter : public ProtocolPresenter {
+public:
+    virtual LeaderVocabulary vocabulary() const = 0;
+    /// Says what may happen to the open proposals of a leader that has stopped leading.
+    virtual QString uncommittedProposalsText(int count) const = 0;
+    /// Returns how long a follower waits for a silent leader.
+    virtual VirtualTime leaderTimeout(const TimeLimits& limits) const = 0;
+};
+
+const ProtocolPresenter& presenterOf(Protocol protocol);
+inline const ProtocolPresenter& presenterOf(const TraceIndex& index) {
+    return presenterOf(index.settings().protocol);
+}
+/// Requires: ProtocolTraits::hasLeader.
+const LeaderPresenter& leaderPresenterOf(Protocol protocol);
+
+// --- For presenters ------------------------------------------------------------------------------------------------
+
+const LeaderPresenter& zabPresenter();
+const LeaderPresenter& multiPaxosPresenter();
+const ProtocolPresenter& paxosPresenter();
+const ProtocolPresenter& eventualPresenter();
+
+/// How long a card highlights a value that has changed.
+constexpr VirtualTime NewValueDuration = VirtualTime::ofMs(1500);
+/// Stands for a field of a card that has no value.
+inline const QString NoFieldValue(QChar(0x2013));
+
+/// Sets the value of the znode at `path` from the node's data tree.
+void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index);
+/// See TallyVoter::isUnreachable.
+bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index);
+
+}  // namespace qs::app

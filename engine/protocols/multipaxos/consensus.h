@@ -1,0 +1,22 @@
+// Describes Multi-Paxos to the request log (engine/protocols/request_log/consensus.h).
+#pragma once
+
+#include "engine/protocols/multipaxos/files.h"
+#include "engine/protocols/multipaxos/peer.h"
+#include "engine/protocols/multipaxos/wire.h"
+
+namespace qs::multipaxos {
+
+struct Consensus : ConsensusModule<Peer, Message, DurableOp, DurableState> {
+    static constexpr const Formats& FileAndWireFormats = MultiPaxosFormats;
+    using SessionReport = HeartbeatReply;
+
+    /// Returns the term that the peer leads, follows or supports.
+    static Term termOf(const Peer& peer) { return peer.ballot(); }
+    /// Returns the slot from which a restarted peer could execute the entries in its own log file.
+    static Slot firstRecoverableSlot(const Peer& peer) { return peer.chosenVotes().first; }
+    static constexpr auto decodeMessage = multipaxos::decodeMessage;
+    static constexpr auto decodeLog = multipaxos::decodeLog;
+};
+
+}  // namespace qs::multipaxos

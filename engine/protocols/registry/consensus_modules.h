@@ -1,0 +1,26 @@
+// The consensus modules that order a request log. The replica, the server, its files and the simulator support every
+// module that is registered here.
+#pragma once
+
+#include "engine/protocols/multipaxos/consensus.h"
+
+/// Calls a macro with each module. The templates of the driver use this for their explicit instantiations.
+#define QS_FOR_EACH_CONSENSUS_MODULE(MACRO) MACRO(qs::multipaxos::Consensus)
+
+namespace qs::registry {
+
+/// Instantiates a template with all modules as its arguments.
+template <template <class...> class Template>
+using WithConsensusModules = Template<multipaxos::Consensus>;
+
+/// Selects a module at run time, for use with std::visit().
+using AnyConsensusModule = WithConsensusModules<std::variant>;
+
+/// Requires: ProtocolTraits::hasRequestLog.
+AnyConsensusModule consensusModuleOf(Protocol protocol);
+/// Returns the protocol whose connections start with the magic at the start of `bytes`, or nullopt if there is none.
+std::optional<Protocol> protocolOfConnection(std::string_view bytes);
+/// Returns the formats that have a file with this name or the start of this name, or null if there are none.
+const request_log::Formats* formatsOfFile(std::string_view name);
+
+}  // namespace qs::registry

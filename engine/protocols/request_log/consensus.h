@@ -1,0 +1,137 @@
+// The interface between the request log and a consensus module, which decides only the order of the entries. The driver
+// executes the effects that are defined in engine/protocols/common, and the replica handles the upcalls.
+#pragma once
+
+#include <algorithm>
+
+#include "engine/base/membership.h"
+#include "engine/base/protocol.h"
+#include "engine/protocols/common/step.h"
+#include "engine/protocols/request_log/replicated_state.h"
+
+namespace qs::request_log {
+
+struct Config {
+    NodeId self;
+    Membership membership;
+    VirtualTime tickTime;
+    /// How long a candidate waits for a quorum.
+    VirtualTime initTimeout;
+    /// How long a leader continues without a quorum, and a replica serves clients without a leader.
+    VirtualTime syncTimeout;
+    /// The number of executed entries that stay in memory for replicas that have fallen behind.
+    std::size_t retainedEntryCount = 0;
+    tree::ValidationOptions rules;    ///< The settings for the entries that this peer creates.
+    bool putsResultsInSlots = false;  ///< See ProtocolVariant::ResultsInSlots.
+    /// A leader stops proposing while its unchosen entries have this size, and a replica stops forwarding while its
+    /// unexecuted requests have it. This bounds the data that a heartbeat or a response can be queued behind.
+    std::size_t windowBytes = std::size_t{1} << 20U;
+
+    /// How long a replica waits for a silent leader before it looks for another. This is shorter than `syncTimeout`, so
+    /// that clients stay connected while the leader is replaced.
+    VirtualTime electionTimeout() const { return VirtualTime{syncTimeout.us / 2}; }
+    VirtualTime heartbeatInterval() const { return VirtualTime{std::min(tickTime.us / 2, syncTimeout.us / 8)}; }
+    /// How much later a heartbeat must have been sent for a message that it has overtaken to count as lost.
+    VirtualTime reorderingMargin() const { return VirtualTime{heartbeatInterval().us / 2}; }
+    bool isVoter() const { return membership.voters.contains(self); }
+};
+
+/// What distinguishes the connections and the files of one protocol from those of the others.
+struct Formats {
+    Protocol protocol;
+    std::string_view wireMagic;  ///< The first 8 bytes of a connection.
+    /// Increase this whenever the wire format or the result of executing an entry changes. Replicas that execute
+    /// entries differently would diverge, so they refuse to connect.
+    std::int32_t rulesVersion = 0;
+    const char* logFile;
+    const char* snapshotFile;
+    std::string_view snapshotMagic;  ///< The last character is the version of the format.
+};
+
+// --- The messages that every consensus module has ------------------------------------------------------------------
+
+/// Passes a client's request to the leader.
+struct Forward {
+    RequestPtr request;
+};
+/// Replaces the state of a replica that lacks entries which the sender no longer has.
+struct Snapshot {
+    std::shared_ptr<const ReplicatedState> state;
+};
+
+// --- Inputs and effects --------------------------------------------------------------------------------------------
+
+/// ConnectionDown reports that a peer is probably down, until the next ConnectionUp. Both only speed up recovery.
+template <class Message>
+using InputOf = std::variant<protocols::Received<Message>, protocols::TimerFired, protocols::Persisted,
+                             protocols::ConnectionUp, protocols::ConnectionDown>;
+
+/// Reports an executed slot while the peer is serving. One step can execute several slots, so the replica must respond
+/// to clients from `tree`, which is the state right after this one.
+struct Executed {
+    EntryPtr entry;
+    Execution execution;
+    tree::Tree tree;
+};
+/// The replica may now accept clients, or must close their connections.
+struct ServingChanged {
+    bool isServing = false;
+};
+/// This peer has executed its Leads entry and accepts requests, or it has stepped down.
+struct LeadershipChanged {
+    bool isLeader = false;
+};
+
+template <class Message, class DurableOp>
+using EffectOf = std::variant<protocols::Send<Message>, protocols::Persist<DurableOp>, protocols::SetTimer,
+                              protocols::CancelTimer, protocols::Emit, Executed, ServingChanged, LeadershipChanged>;
+
+/// The time of one step, and the list that receives its effects.
+template <class Message, class DurableOp>
+struct StepOf {
+    VirtualTime now;
+    std::int64_t wallMs = 0;  ///< The wall clock, in ms since 1970.
+    std::vector<EffectOf<Message, DurableOp>>& out;
+
+    /// Sends a message once the disk write with the ID `afterPersistId` is durable.
+    void send(NodeId to, Message message, std::uint64_t afterPersistId = 0) const {
+        out.push_back(protocols::Send<Message>{to, 0, afterPersistId, std::move(message)});
+    }
+    void emitEvent(trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {}) const {
+        out.push_back(protocols::Emit{{event, std::move(txn), std::move(text)}});
+    }
+};
+
+// --- The consensus module ------------------------------------------------------------------------------------------
+
+/// The base of the class that describes a consensus module to the replica, the server and the simulator. That class
+/// adds the following static members. multipaxos/consensus.h is an example, and documents the functions.
+///
+///   FileAndWireFormats   the Formats of the protocol
+///   SessionReport        the message whose `touchedSessions` tell the leader which sessions are alive
+///   termOf(), firstRecoverableSlot(), decodeMessage() and decodeLog()
+///
+/// The functions describe(), entryOf() and encodeFrame() for a Message, describeDurable() and entryOf() for a
+/// DurableOp, encodeRecords() and encodeLog() are found in the namespace of their argument.
+template <class PeerType, class MessageType, class DurableOpType, class DurableStateType>
+struct ConsensusModule {
+    using Peer = PeerType;
+    using Message = MessageType;  ///< A variant that includes Forward and Snapshot.
+    using DurableOp = DurableOpType;
+    using DurableState = DurableStateType;
+    using Received = protocols::Received<Message>;
+    using Input = InputOf<Message>;
+    using Send = protocols::Send<Message>;
+    using Persist = protocols::Persist<DurableOp>;
+    using Effect = EffectOf<Message, DurableOp>;
+    using Step = StepOf<Message, DurableOp>;
+};
+
+/// The content of a log file.
+template <class DurableState>
+struct DecodedLog {
+    DurableState state;
+    std::size_t validBytes = 0;  ///< The length of the file without its torn write, if any.
+};
+
+}  // namespace qs::request_log
