@@ -5,9 +5,10 @@
 #include <QPushButton>
 #include <QTemporaryDir>
 
+#include "app/views/topology/topology_view.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/subtree_actions.h"
-#include "app/workspaces/remote/remote_topology.h"
+#include "app/workspaces/remote/server_table.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/temporary_settings.h"
 
@@ -61,7 +62,7 @@ private slots:
     }
 
     void drawsOneLeaderAndItsFollowers() {
-        const auto* topology = m_window->findChild<RemoteTopology*>();
+        const auto* topology = m_window->findChild<TopologyView*>();
         QTRY_COMPARE_WITH_TIMEOUT(topology->scene().links.size(), std::size_t{2}, WaitTimeoutMs);
         QCOMPARE(std::ranges::count(topology->scene().nodes, trace::Role::Leading, &NodeItem::role), 1);
         QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTableModel::Lag).count(u"0"_s), 2, WaitTimeoutMs);

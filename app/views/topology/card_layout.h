@@ -1,4 +1,4 @@
-// The layout of the main topology view for ZAB and the AP store. Nodes are cards if there is enough space, and circles
+// The layout of the topology view for all protocols with znodes. Nodes are cards if there is enough space, and circles
 // otherwise. As in topology_layout.h, positions depend only on node IDs.
 #pragma once
 

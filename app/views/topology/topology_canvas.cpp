@@ -9,9 +9,6 @@
 #include <utility>
 
 #include "app/model/run/manual_delivery.h"
-#include "app/ui/style/fonts.h"
-#include "app/views/topology/card_layout.h"
-#include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_text.h"
 
@@ -22,14 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qreal ZoomStep = 1.2;
-// If the canvas exceeds the base width and height, the whole scene is scaled up, by a factor of at most MaxFitScale.
-constexpr qreal BaseWidth = 1004;
-constexpr qreal BaseHeight = 480;
-constexpr qreal PaxosBaseHeight = 600;
-constexpr qreal MinSceneWidth = 760;
-constexpr qreal MaxFitScale = 1.5;
 constexpr qreal NodeSpotlightRatio = 2.2;  ///< Spotlight radius as a multiple of the node radius.
-constexpr int AnimationMs = 300;
 /// With reduced motion, the minimum virtual time between repaints that only update the timers.
 constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
 
@@ -68,7 +58,7 @@ const ProposalState* proposalAt(const TopologyScene& scene, const TopologyLayout
 }  // namespace
 
 TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, CommandSink& sink, QWidget* parent)
-    : QWidget(parent),
+    : TopologyView(index.membership(), index.settings().paxosRules, parent),
       m_index(index),
       m_state(state),
       m_clocks(index, state),
@@ -77,18 +67,8 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
       m_input(*this, index, state, m_commands) {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
-    setAttribute(Qt::WA_OpaquePaintEvent);
-    setAccessibleName(tr("Topology"));
     setAccessibleDescription(
         tr("Nodes and links. Press Left or Right to select a node, and Up or Down to select one of its links."));
-    m_animation.setStartValue(0.0);
-    m_animation.setEndValue(1.0);
-    m_animation.setDuration(AnimationMs);
-    m_animation.setEasingCurve(QEasingCurve::InOutCubic);
-    connect(&m_animation, &QVariantAnimation::valueChanged, this, [this](const QVariant& done) {
-        m_layout = interpolateLayouts(m_from, m_to, done.toReal());
-        repaintAll();
-    });
     addViewActions();
     connect(&index, &TraceIndex::updated, this, [this] {
         m_time = std::max(m_time, m_index.now());
@@ -106,7 +86,6 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
     });
     connect(&m_input, &TopologyInputHandler::changed, this, &TopologyCanvas::invalidateScene);
     connect(&state, &ViewState::messageFilterChanged, this, &TopologyCanvas::invalidateScene);
-    relayout();
 }
 
 void TopologyCanvas::addViewActions() {
@@ -117,7 +96,7 @@ void TopologyCanvas::addViewActions() {
     };
     addZoom(tr("Zoom &in"), {Qt::Key_Plus, Qt::Key_Equal}, [this] { zoomBy(1, rect().center()); });
     addZoom(tr("Zoom &out"), {Qt::Key_Minus}, [this] { zoomBy(-1, rect().center()); });
-    addZoom(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({m_fitScale, {}}); });
+    addZoom(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({fitScale(), {}}); });
     m_viewActions << new QAction(this);
     m_viewActions.last()->setSeparator(true);
     const auto addExport = [this](const QString& text, const QString& name, const QString& keys, auto slot) {
@@ -136,11 +115,6 @@ void TopologyCanvas::addViewActions() {
 }
 
 // --- Displayed state -----------------------------------------------------------------------------------------------
-
-void TopologyCanvas::setTheme(const Theme& theme) {
-    m_theme = theme;
-    repaintAll();
-}
 
 void TopologyCanvas::setTime(VirtualTime time) {
     if (time == m_time) return;
@@ -173,7 +147,7 @@ void TopologyCanvas::setOverlayRect(const QRectF& box) {
 }
 
 bool TopologyCanvas::overlapsText(const QRectF& box) const {
-    const QRectF area = m_camera.toScene(box);
+    const QRectF area = camera().toScene(box);
     return std::ranges::any_of(m_cache.occupiedAreas(), [&area](const QRectF& each) { return each.intersects(area); });
 }
 
@@ -184,65 +158,16 @@ void TopologyCanvas::setSpotlightEnabled(bool on) {
 
 // --- Layout and view -----------------------------------------------------------------------------------------------
 
-int TopologyCanvas::minimumSceneHeight() const {
-    if (m_index.settings().protocol == Protocol::Paxos) return 400;
-    return m_index.nodes().size() <= 3 ? 250 : m_index.nodes().size() <= 6 ? 300 : 270;
-}
-
 void TopologyCanvas::relayout() {
-    constexpr qreal Steps = 20;  // quantize the scale so that a small resize does not rescale the scene
-    const qreal baseHeight = m_index.settings().protocol == Protocol::Paxos ? PaxosBaseHeight : BaseHeight;
-    const qreal ratio = std::min(width() / BaseWidth, height() / baseHeight) / fontScale();
-    // A scene that does not fit with large fonts, as in presenter mode, shrinks to at most the default font size.
-    const qreal space =
-        std::min(width() / MinSceneWidth, static_cast<qreal>(height()) / minimumSceneHeight()) / fontScale();
-    const qreal fit = space < 1 ? std::max(std::floor(space * Steps) / Steps, std::min(1.0, 1 / fontScale()))
-                                : std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
-    m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
-    m_fitScale = fit;
     m_isSceneStale = true;  // client cards must be repositioned for the new layout
-    placeNodes(false);
-}
-
-/// Lays out the nodes for the current size and partition. If `animate` is true, they move smoothly to their new
-/// positions.
-void TopologyCanvas::placeNodes(bool animate) {
-    m_animation.stop();
-    const QSizeF area = QSizeF(size()) / m_fitScale;
-    const trace::EnsembleSettings& setting = m_index.settings();
-    m_to = setting.protocol == Protocol::Paxos ? computePaxosLayout(setting.paxosRules, area, fontScale())
-                                               : computeCardLayout(m_members, m_sides, area, fontScale());
-    m_from = animate ? m_layout : m_to;
-    m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
-    m_cards.reset();
-    repaintAll();
-    if (animate) m_animation.start();
-}
-
-void TopologyCanvas::setCamera(const Camera& camera) {
-    m_camera = camera;
-    repaintAll();
+    TopologyView::relayout();
 }
 
 void TopologyCanvas::zoomBy(qreal steps, QPointF around) {
-    setCamera(m_camera.zoomedBy(std::pow(ZoomStep, steps), around));
-}
-
-void TopologyCanvas::resizeEvent(QResizeEvent*) {
-    relayout();
-}
-
-void TopologyCanvas::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::FontChange) relayout();
-    QWidget::changeEvent(event);
+    setCamera(camera().zoomedBy(std::pow(ZoomStep, steps), around));
 }
 
 // --- Painting ------------------------------------------------------------------------------------------------------
-
-void TopologyCanvas::repaintAll() {
-    m_cache.invalidate();
-    update();
-}
 
 void TopologyCanvas::invalidateScene() {
     m_isSceneStale = true;
@@ -257,17 +182,9 @@ void TopologyCanvas::refreshScene(bool animate) {
                                       m_input.hoveredItem(), m_pausedByUser && m_index.isLive()};
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
     m_traffic = m_flights.trafficSummary(m_scene);
-    std::vector<NodeSet> sides;
-    sides.reserve(m_scene.sides.size());
-    for (const PartitionSideItem& side : m_scene.sides)
-        sides.push_back(side.nodes);
-    if (sides != m_sides || m_members != m_index.membership()) {
-        m_members = m_index.membership();
-        m_sides = std::move(sides);
-        placeNodes(animate && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
-    }
-    if (m_to.hasCards()) addNodeCardData(m_scene, m_index, m_state);
-    m_cards.placeAll(m_scene, m_cache.scene(), m_to, QSizeF(size()) / m_fitScale);
+    updateLayout(m_index.membership(), animate && !m_reducedMotion);
+    if (nodeLayout().hasCards()) addNodeCardData(m_scene, m_index, m_state);
+    m_cards.placeAll(m_scene, m_cache.scene(), nodeLayout(), sceneSize());
 }
 
 /// Schedules a repaint of whatever has changed since the last frame. A hidden canvas catches up when it is shown.
@@ -278,7 +195,7 @@ void TopologyCanvas::repaintChanges(bool animate) {
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
     const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < ReducedMotionStep;
     for (const QRectF& box : m_clocks.dirtyRects(m_scene, m_layout, m_time, !skipsTimers))
-        update(m_camera.transform().mapRect(box).toAlignedRect());
+        update(camera().transform().mapRect(box).toAlignedRect());
 }
 
 void TopologyCanvas::placeMessages() {
@@ -289,43 +206,44 @@ void TopologyCanvas::placeMessages() {
     using enum MessageCardLayer::MotionMode;
     const auto motion = m_reducedMotion ? Static : m_paused || !m_index.isLive() ? Paused : Moving;
     std::vector<QRectF> occupied = m_cache.occupiedAreas();
-    if (!m_overlayRect.isEmpty()) occupied.push_back(m_camera.toScene(m_overlayRect));
+    if (!m_overlayRect.isEmpty()) occupied.push_back(camera().toScene(m_overlayRect));
     m_flights.placeMessageCards(m_scene, m_layout, m_time, motion, marked, occupied);
 }
 
 void TopologyCanvas::paintEvent(QPaintEvent*) {
     refreshScene();
+    const Theme colors = theme();
     QPainter p(this);
-    m_cache.paint(p, m_scene, m_cards, m_layout, m_camera, m_theme, *this);
+    m_cache.paint(p, m_scene, m_cards, m_layout, camera(), colors, *this);
     m_cards.setPaintedCards(m_scene.cards);
     p.save();
-    p.setTransform(m_camera.transform(), true);
-    m_clocks.paint(p, m_scene, m_layout, m_time, m_theme);
+    p.setTransform(camera().transform(), true);
+    m_clocks.paint(p, m_scene, m_layout, m_time, colors);
     paintClientMessages(p, m_scene.cards, m_cards.positions(), m_layout,
-                        m_reducedMotion ? VirtualTime::never() : m_time, m_theme);
+                        m_reducedMotion ? VirtualTime::never() : m_time, colors);
     placeMessages();
-    m_flights.paint(p, m_theme);
+    m_flights.paint(p, colors);
     p.restore();
     m_paintedTime = m_time;
     m_paintedTraffic = m_traffic;
-    if (m_spotlight) paintSpotlight(p, rect(), spot(), m_theme);
+    if (m_spotlight) paintSpotlight(p, rect(), spot(), colors);
 }
 
 /// Returns the spotlight position: the selected message while it is in flight, otherwise the focused node or the
 /// midpoint of the focused link.
 SpotlightCircle TopologyCanvas::spot() const {
     const qreal node =
-        std::max(m_layout.nodeRadius * NodeSpotlightRatio, m_layout.cardSize.width() * 0.6) * m_camera.scale;
+        std::max(m_layout.nodeRadius * NodeSpotlightRatio, m_layout.cardSize.width() * 0.6) * camera().scale;
     for (const MessageCardLayer::PlacedCard& card : m_flights.cards())
         if (card.sentSeq == m_state.selectedRecord())
-            return {m_camera.toView(card.box.center()), std::max(node / 2, card.box.width() * 0.6 * m_camera.scale)};
+            return {camera().toView(card.box.center()), std::max(node / 2, card.box.width() * 0.6 * camera().scale)};
     return {focusedItem().second ? pointOnLink(focusedItem(), 0.5) : nodePosition(focusedItem().first), node};
 }
 
 // --- Items at a point ----------------------------------------------------------------------------------------------
 
 TopologyCanvas::HitTestResult TopologyCanvas::hitTest(QPointF point) const {
-    const QPointF scene = m_camera.toScene(point);
+    const QPointF scene = camera().toScene(point);
     HitTestResult hit;
     if ((hit.card = m_cards.cardAt(scene))) {
         hit.node = hit.card->node;  // A click on a card selects its node, which keeps the card open.
@@ -363,7 +281,7 @@ QString TopologyCanvas::toolTipFor(QPointF point) const {
     static const RequestTracker noRequests;
     if (hit.client) return TopologyText::toolTip(*hit.client, m_requests ? *m_requests : noRequests);
     if (hit.proposal) return TopologyText::toolTip(*hit.proposal, m_index);
-    if (!hit.nodeOrLink()) return backgroundToolTip(m_camera.toScene(point));
+    if (!hit.nodeOrLink()) return backgroundToolTip(camera().toScene(point));
     const auto note = hit.node ? m_notes.find(*hit.node) : m_notes.end();
     const bool hasNote =
         note != m_notes.end() && !note->second.isEmpty() && m_index.isLive() && m_index.node(*hit.node).isAlive;

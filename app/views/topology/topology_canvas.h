@@ -1,30 +1,26 @@
-// The topology canvas shows nodes, links and every message in flight, as the trace records them. It owns the layout and
-// the camera, and composes each frame from SceneCache, ClientCardLayer, TimerLayer and MessageCardLayer.
-// TopologyInputHandler handles the mouse and the keyboard.
+// The topology view of a run. It shows nodes, links and every message in flight, as the trace records them, and composes
+// each frame from SceneCache, ClientCardLayer, TimerLayer and MessageCardLayer. TopologyInputHandler handles the mouse
+// and the keyboard.
 #pragma once
 
-#include <QVariantAnimation>
-#include <QWidget>
 #include <functional>
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
-#include "app/ui/style/theme.h"
 #include "app/views/topology/message_card_layer.h"
-#include "app/views/topology/scene_cache.h"
 #include "app/views/topology/spotlight.h"
 #include "app/views/topology/timer_layer.h"
 #include "app/views/topology/topology_input_handler.h"
+#include "app/views/topology/topology_view.h"
 
 namespace qs::app {
 
-class TopologyCanvas : public QWidget {
+class TopologyCanvas : public TopologyView {
     Q_OBJECT
 public:
     TopologyCanvas(const TraceIndex& index, ViewState& state, CommandSink& sink, QWidget* parent = nullptr);
 
-    void setTheme(const Theme& theme);
     /// Sets the virtual time to show, which determines the positions of the messages.
     void setTime(VirtualTime time);
     /// Sets whether the run is paused. If `byUser` is true, the cards of waiting clients indicate the pause.
@@ -51,8 +47,6 @@ public:
     /// Darkens everything except the selected message or the focused node or link.
     void setSpotlightEnabled(bool on);
     bool isSpotlightEnabled() const { return m_spotlight; }
-    const Camera& camera() const { return m_camera; }
-    void setCamera(const Camera& camera);
     /// Zooms in by `steps` mouse wheel steps, or out if `steps` is negative. The point `around`, in widget coordinates,
     /// stays fixed.
     void zoomBy(qreal steps, QPointF around);
@@ -61,14 +55,6 @@ public:
 
     /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
-    /// Returns the center of the node in widget coordinates.
-    QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
-    /// Returns the card of the node, or the bounding square of its circle, in widget coordinates.
-    QRectF nodeBounds(NodeId node) const { return m_camera.transform().mapRect(nodeRect(m_layout, node)); }
-    /// Returns the point at fraction `t` (0 to 1) along the link, in widget coordinates.
-    QPointF pointOnLink(DirectedLink link, qreal t) const {
-        return m_camera.toView(linkLine(m_layout, link).pointAt(t));
-    }
     /// Returns true if a client card, a quorum tally or a label overlaps `box`, which is in widget coordinates.
     bool overlapsText(const QRectF& box) const;
     /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
@@ -94,24 +80,18 @@ public:
     /// Returns the client whose card or symbol was hit, or nullopt if there is none or the client has no name.
     std::optional<SelectedClient> clientOf(const HitTestResult& hit) const;
 
-    /// Returns the height in pixels that the scene needs at the default font size.
-    int minimumSceneHeight() const;
     QSize sizeHint() const override { return {900, 620}; }
     QSize minimumSizeHint() const override { return {320, 200}; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
-    void changeEvent(QEvent* event) override;
+    void relayout() override;
 
 private:
     void addViewActions();
     void invalidateScene();
     void refreshScene(bool animate = false);
     void repaintChanges(bool animate);
-    void relayout();
-    void placeNodes(bool animate);
-    void repaintAll();
     void placeMessages();
     SpotlightCircle spot() const;
     QString backgroundToolTip(QPointF scene) const;
@@ -120,7 +100,6 @@ private:
     const ViewState& m_state;
     /// The source of the requests shown on client cards. If null, no cards are shown.
     const RequestTracker* m_requests = nullptr;
-    Theme m_theme = lightTheme();
     std::map<NodeId, QString> m_notes;
     /// The area that another widget covers and that message labels avoid, in widget coordinates.
     QRectF m_overlayRect;
@@ -131,24 +110,12 @@ private:
     bool m_reducedMotion = false;
     bool m_spotlight = false;
 
-    Membership m_members = m_index.membership();  ///< The nodes of the current layout.
-    std::vector<NodeSet> m_sides;  ///< The partition sides for which the target layout, m_to, was computed.
-    TopologyLayout m_from;
-    TopologyLayout m_to;
-    TopologyLayout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
-    QVariantAnimation m_animation;
-    qreal m_fitScale = 1;  ///< The magnification of the whole scene on a large canvas.
-    Camera m_camera;
-
     VirtualTime m_time;
     VirtualTime m_paintedTime;
-    TopologyScene m_scene;  ///< The scene at m_time, unless m_isSceneStale is set.
-    bool m_isSceneStale = true;
+    bool m_isSceneStale = true;  ///< Whether m_scene is older than m_time.
     MessageCardLayer::TrafficSummary m_traffic;
     MessageCardLayer::TrafficSummary m_paintedTraffic;
 
-    SceneCache m_cache;
-    ClientCardLayer m_cards;
     TimerLayer m_clocks;
     MessageCardLayer m_flights;
     TopologyCommands m_commands;

@@ -13,9 +13,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/value_mark.h"
 #include "app/ui/widgets/tooltip_refresh.h"
-#include "app/views/topology/scene_painter.h"
 #include "app/workspaces/compare/compare_text.h"
-#include "app/workspaces/compare/pane_layout.h"
 
 namespace qs::app {
 
@@ -23,25 +21,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int AnimationMs = 300;
 constexpr int ValueHeight = 30;
 constexpr int MinValueWidth = 132;  ///< Keeps the label's width stable as the register value changes.
-constexpr int ValueMargin = 12;     ///< Space between a value label and the bottom edge of its partition side.
-constexpr int StatusHeight = 28;
+constexpr int ValueMargin = 12;  ///< Space around the text of a value label, and below the label.
 constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay offered in a link's context menu.
 
 }  // namespace
 
 CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* parent)
-    : QWidget(parent), m_membership(membership) {
+    : TopologyView(membership, {}, parent), m_membership(membership) {
     setObjectName(QStringLiteral("comparedPicture"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Nodes"));
-    m_animation.setStartValue(0.0);
-    m_animation.setEndValue(1.0);
-    m_animation.setDuration(AnimationMs);
-    m_animation.setEasingCurve(QEasingCurve::InOutCubic);
-    connect(&m_animation, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
+    setMinimumScale(SmallViewScale);
 }
 
 void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
@@ -49,17 +41,11 @@ void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
     if (system.scene == m_scene && system.statusText == m_status && system.lastReadValues == m_values &&
         system.registerKey == m_key)
         return;
-    const bool isFirst = m_scene.nodes.empty();
-    const auto sameSides = [](const PartitionSideItem& a, const PartitionSideItem& b) { return a.nodes == b.nodes; };
-    const bool isLayoutUnchanged = std::ranges::equal(system.scene.sides, m_scene.sides, sameSides) &&
-                                   system.scene.connectivity.has_value() == m_scene.connectivity.has_value();
-    m_scene = system.scene;
     m_status = system.statusText;
     m_values = system.lastReadValues;
     m_key = system.registerKey;
-    if (!isLayoutUnchanged || isFirst) relayout(animate && !isFirst);
+    setScene(system.scene, m_membership, animate);
     setAccessibleDescription(accessibleText());
-    update();
     refreshToolTip(*this);
 }
 
@@ -70,34 +56,22 @@ QString CompareTopologyView::accessibleText() const {
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
 
-/// Recomputes the node positions. If there is no partition, reserves space for the status line above the nodes and the
-/// register value below them.
-void CompareTopologyView::relayout(bool animate) {
-    m_animation.stop();
-    m_startLayout = m_layout;
-    std::vector<NodeSet> sides;
-    sides.reserve(m_scene.sides.size());
-    for (const PartitionSideItem& side : m_scene.sides)
-        sides.push_back(side.nodes);
-    TopologyLayout corner;  // temporary layout for measuring the note about partial connectivity
-    corner.scale = fontScale();
-    const int above = m_scene.connectivity ? static_cast<int>(connectivityNoteBox(m_scene, corner).bottom())
-                      : sides.empty()      ? scaled(StatusHeight)
-                                           : 0;
-    const QRectF area = QRectF(rect()).adjusted(0, above, 0, 0);
-    m_layout = paneLayoutOf(m_membership, sides, area, scaled(ValueHeight + ValueMargin), fontScale());
-    if (animate) m_animation.start();
+/// Reserves a strip at the bottom for the values and the status.
+void CompareTopologyView::relayout() {
+    setContentsMargins(0, 0, 0, scaled(ValueHeight + ValueMargin));
+    TopologyView::relayout();
 }
 
-TopologyLayout CompareTopologyView::currentLayout() const {
-    if (m_animation.state() != QAbstractAnimation::Running) return m_layout;
-    return interpolateLayouts(m_startLayout, m_layout, m_animation.currentValue().toReal());
-}
-
-QPointF CompareTopologyView::valuePosition(std::size_t side) const {
-    const QRectF sideBox = m_layout.sides[side].box;
-    const QRectF bounds = sideBox.isNull() ? QRectF(rect()) : sideBox;
-    return {bounds.center().x(), bounds.bottom() - scaled(ValueMargin) - scaled(ValueHeight) / 2.0};
+/// Without a partition, the label is at the right end, and the status takes the rest of the strip. If the sides form
+/// several rows, their labels share the strip equally.
+QRectF CompareTopologyView::valueArea(std::size_t side) const {
+    const std::vector<PartitionSideRegion>& sides = nodeLayout().sides;
+    const QRectF strip(0, contentsRect().bottom(), width(), scaled(ValueHeight));
+    const QRectF box = camera().transform().mapRect(sides[side].box);
+    if (box.isNull()) return strip.adjusted(strip.width() - scaled(MinValueWidth + 2 * ValueMargin), 0, 0, 0);
+    if (sides.front().box.top() == sides.back().box.top()) return {box.left(), strip.top(), box.width(), strip.height()};
+    const qreal share = strip.width() / static_cast<qreal>(sides.size());
+    return {share * static_cast<qreal>(side), strip.top(), share, strip.height()};
 }
 
 bool CompareTopologyView::event(QEvent* event) {
@@ -105,11 +79,11 @@ bool CompareTopologyView::event(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     QString tip;
     for (std::size_t side = 0; side < m_values.size(); ++side)
-        if (m_values[side] && (valuePosition(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
+        if (m_values[side] && valueArea(side).contains(help->pos()))
             tip = valueText(side) + u"\n\n"_s +
                   tr("The value of this key as last read by a client on this side. Writes are numbered, so a higher "
                      "number means a later write.");
-    if (nodeAt(m_layout, help->pos()) || linkAt(m_layout, help->pos()))
+    if (const QPointF point = camera().toScene(help->pos()); nodeAt(m_layout, point) || linkAt(m_layout, point))
         tip = tr("Right-click to inject a fault into both systems.");
     QToolTip::showText(help->globalPos(), tip, this);
     return true;
@@ -127,7 +101,7 @@ QString CompareTopologyView::valueText(std::size_t side) const {
 void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
     if (!m_values[side]) return;
     const qreal high = scaled(ValueHeight);
-    const QPointF middle = valuePosition(side);
+    const QPointF middle = valueArea(side).center();
     const QFont font = uiFont(FontSize::Body, true);
     PaxosValueLabel line(theme);
     if (m_values[side]->isEmpty()) {
@@ -137,9 +111,7 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
     const auto same = std::ranges::find(m_values, m_values[side]);
     const auto number = static_cast<int>(same - m_values.begin());
     line.add(IndexedPaxosValue{{}, number}, font).add(valueText(side), font, valueColor(number, theme));
-    const QRectF sideBox = m_layout.sides[side].box;
-    const qreal minWidth = sideBox.isNull() ? scaled(MinValueWidth)
-                                            : std::min<qreal>(scaled(MinValueWidth), sideBox.width() - 2 * ValueMargin);
+    const qreal minWidth = std::min<qreal>(scaled(MinValueWidth), valueArea(side).width() - 2 * ValueMargin);
     const qreal wide = std::max(line.width() + scaled(ValueMargin), minWidth);
     p.setPen(QPen(valueColor(number, theme), 1.5));
     p.setBrush(theme.surface);
@@ -147,16 +119,11 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
     line.paintCentered(p, middle);
 }
 
-void CompareTopologyView::paintEvent(QPaintEvent*) {
-    if (m_scene.nodes.empty()) return;
+void CompareTopologyView::paintEvent(QPaintEvent* event) {
+    TopologyView::paintEvent(event);
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = themeOf(palette());
-    const TopologyLayout layout = currentLayout();
-    paintPartitionSides(p, m_scene, layout, theme);
-    paintLinks(p, m_scene, layout, theme);
-    for (const NodeItem& node : m_scene.nodes)
-        paintNodeCircle(p, node, layout, theme, nodeBackgroundColor(m_scene, node.id, theme));
+    const Theme theme = TopologyView::theme();
     for (std::size_t side = 0; side < m_values.size(); ++side)
         paintValue(p, side, theme);
     if (hasFocus() && m_showsFocusRing) {
@@ -167,7 +134,8 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
     if (!m_scene.sides.empty() || m_scene.connectivity) return;
     p.setFont(uiFont(FontSize::Body));
     p.setPen(theme.mutedText);
-    p.drawText(QRect(0, 0, width(), scaled(StatusHeight)), Qt::AlignCenter, m_status);
+    const QRectF status(ValueMargin, contentsRect().bottom(), valueArea(0).left() - ValueMargin, scaled(ValueHeight));
+    p.drawText(status, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, m_status);
 }
 
 void CompareTopologyView::addFaultAction(QMenu& menu, const FaultMenuItem& act) {
@@ -203,8 +171,8 @@ void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
 /// per node instead.
 void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const auto node = nodeAt(m_layout, event->pos());
-    const auto link = linkAt(m_layout, event->pos());
+    const auto node = nodeAt(m_layout, camera().toScene(event->pos()));
+    const auto link = linkAt(m_layout, camera().toScene(event->pos()));
     if (m_faultActions.empty() || (!byKey && !node && !link)) return event->ignore();
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -225,15 +193,6 @@ void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
 void CompareTopologyView::focusInEvent(QFocusEvent* event) {
     m_showsFocusRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
     QWidget::focusInEvent(event);
-}
-
-void CompareTopologyView::resizeEvent(QResizeEvent*) {
-    if (!m_scene.nodes.empty()) relayout(false);
-}
-
-void CompareTopologyView::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange && !m_scene.nodes.empty()) relayout(false);
 }
 
 }  // namespace qs::app

@@ -67,15 +67,18 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
 }
 
 /// Returns the topology scene without messages, proposals and clients, which change too quickly for the user to follow.
-TopologyScene staticSceneOf(const TraceIndex& index) {
-    const ViewState noSelection;
-    TopologyScene out = buildScene(index, noSelection, {});
+/// The cards show the register `key`.
+TopologyScene staticSceneOf(const TraceIndex& index, std::uint32_t key) {
+    ViewState view;
+    view.displayZnode(toQString(compare::registerPath(key)));
+    TopologyScene out = buildScene(index, view, {});
+    addNodeCardData(out, index, view);
     out.visibleLinks = {};
     out.proposals.clear();
     out.cards.clear();
     for (NodeItem& node : out.nodes) {
         node.clients.clear();
-        node.detailText.clear();
+        node.data.isValueNew = false;
     }
     for (PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
@@ -283,7 +286,7 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const TraceInde
     SystemState out;
     out.plan = system.plan();
     out.registerKey = key;
-    out.scene = staticSceneOf(index);
+    out.scene = staticSceneOf(index, key);
     out.statusText = writeAvailabilityText(index.shownState(), index.membership());
     std::vector<NodeSet> sides;
     sides.reserve(out.scene.sides.size());

@@ -11,9 +11,9 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/clients/session_view.h"
+#include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/debug/client_faults.h"
 #include "app/workspaces/debug/connect_string_bar.h"
-#include "app/workspaces/debug/ensemble_overview.h"
 #include "app/workspaces/debug/lock_status_bar.h"
 #include "app/workspaces/debug/request_view.h"
 
@@ -62,13 +62,18 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
       m_lock(new LockStatusBar(context, m_hooks.showLock)),
       m_requests(new RequestView(context)),
-      m_overview(new EnsembleOverview(context)),
+      m_overview(new TopologyCanvas(context.run.index, context.run.viewState, context.sink)),
       m_faults(new ClientFaultPanel(context)),
       m_znodeContainer(new QWidget),
       m_columns(new QSplitter(this)),
       m_replica(context.run.index.nodes().begin()->first) {
     setObjectName(u"debugPage"_s);
     setFocusProxy(m_requests);
+    m_overview->setObjectName(u"ensembleSketch"_s);
+    m_overview->setMinimumWidth(1);  // The column determines the width.
+    m_overview->setMinimumScale(TopologyView::SmallViewScale);
+    m_overview->setReducedMotion(true);
+    m_overview->setRequestTracker(context.run.clients.requests);
     (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);
     auto* middle = new QSplitter(Qt::Vertical);
     setUpSplitter(*middle);
@@ -166,7 +171,6 @@ void DebugPage::refresh() {
     m_sessions->refresh(m_replica);
     m_lock->refresh();
     m_requests->refresh();
-    m_overview->refresh();
     m_address->refresh();
     selectFirstClient();
     m_faults->refresh();

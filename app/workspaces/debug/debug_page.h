@@ -16,7 +16,7 @@ namespace qs::app {
 
 class ConnectStringBar;
 class ClientFaultPanel;
-class EnsembleOverview;
+class TopologyCanvas;
 class LockStatusBar;
 class RequestView;
 class SessionView;
@@ -58,7 +58,7 @@ private:
     SessionView* m_sessions;
     LockStatusBar* m_lock;
     RequestView* m_requests;
-    EnsembleOverview* m_overview;
+    TopologyCanvas* m_overview;
     ClientFaultPanel* m_faults;
     QWidget* m_znodeContainer;
     QSplitter* m_columns;

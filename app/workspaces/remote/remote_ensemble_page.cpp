@@ -15,9 +15,10 @@
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/second_click.h"
+#include "app/views/topology/topology_view.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/workspaces/remote/remote_session_page.h"
-#include "app/workspaces/remote/remote_topology.h"
+#include "app/workspaces/remote/remote_scene.h"
 #include "app/workspaces/remote/remote_watch_page.h"
 #include "app/workspaces/remote/remote_znodes.h"
 #include "app/workspaces/remote/server_charts.h"
@@ -143,7 +144,14 @@ QWidget* RemoteEnsemblePage::createTopology() {
     note->setText(
         tr("Each server is polled every five seconds. The lag is the approximate number of transactions behind the "
            "leader."));
-    vbox(out, {0, 8, 0, 0}, {{new RemoteTopology(*m_servers, out), 1}, createServerTable(), note});
+    const TopologyScene first = remoteSceneOf(*m_servers);
+    // Observers are placed like voters, so that a server does not move when it stops responding.
+    const Membership members = Membership::ofSize(static_cast<int>(first.nodes.size()), 0);
+    auto* topology = new TopologyView(members);
+    topology->setScene(first, members, false);
+    connect(m_servers, &QAbstractItemModel::dataChanged, topology,
+            [this, topology, members] { topology->setScene(remoteSceneOf(*m_servers), members, false); });
+    vbox(out, {0, 8, 0, 0}, {{topology, 1}, createServerTable(), note});
     return out;
 }
 

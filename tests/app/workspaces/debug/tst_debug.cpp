@@ -15,8 +15,8 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/views/clients/session_model.h"
+#include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/debug/debug_page.h"
-#include "app/workspaces/debug/ensemble_overview.h"
 #include "app/workspaces/debug/request_model.h"
 #include "tests/support/run_fixture.h"
 #include "tests/support/sliced_work.h"
@@ -250,7 +250,8 @@ private slots:
 
     void fiveNodesFormARing() {
         RunFixture b(5);
-        EnsembleOverview sketch(b.context);
+        TopologyCanvas sketch(b.run.index, b.run.viewState, b.context.sink);
+        sketch.setMinimumScale(TopologyView::SmallViewScale);
         sketch.setFixedSize(320, 160);
         sketch.show();
         std::map<NodeId, int> lefts;

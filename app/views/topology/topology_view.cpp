@@ -1,0 +1,129 @@
+#include "app/views/topology/topology_view.h"
+
+#include <QEvent>
+#include <QPainter>
+#include <algorithm>
+#include <cmath>
+
+#include "app/ui/style/fonts.h"
+#include "app/views/topology/card_layout.h"
+#include "app/views/topology/paxos_layout.h"
+
+namespace qs::app {
+
+namespace {
+
+// If the view exceeds the base width and height, the whole scene is scaled up, by a factor of at most MaxFitScale.
+constexpr qreal BaseWidth = 1004;
+constexpr qreal BaseHeight = 480;
+constexpr qreal PaxosBaseHeight = 600;
+constexpr qreal MinSceneWidth = 760;
+constexpr qreal MaxFitScale = 1.5;
+constexpr int AnimationMs = 300;
+
+}  // namespace
+
+TopologyView::TopologyView(Membership members, PaxosRules roles, QWidget* parent)
+    : QWidget(parent), m_roles(roles), m_members(std::move(members)) {
+    setAttribute(Qt::WA_OpaquePaintEvent);
+    setAccessibleName(tr("Topology"));
+    m_animation.setStartValue(0.0);
+    m_animation.setEndValue(1.0);
+    m_animation.setDuration(AnimationMs);
+    m_animation.setEasingCurve(QEasingCurve::InOutCubic);
+    connect(&m_animation, &QVariantAnimation::valueChanged, this, [this](const QVariant& done) {
+        m_layout = interpolateLayouts(m_from, m_to, done.toReal());
+        repaintAll();
+    });
+    TopologyView::relayout();
+}
+
+void TopologyView::setScene(TopologyScene scene, const Membership& members, bool animate) {
+    m_scene = std::move(scene);
+    updateLayout(members, animate);
+    update();
+}
+
+void TopologyView::setMinimumScale(qreal scale) {
+    m_minimumScale = scale;
+    relayout();
+}
+
+void TopologyView::setTheme(const Theme& theme) {
+    m_theme = theme;
+    repaintAll();
+}
+
+void TopologyView::setCamera(const Camera& camera) {
+    m_camera = camera;
+    repaintAll();
+}
+
+int TopologyView::minimumSceneHeight() const {
+    if (hasRoles()) return 400;
+    const int nodes = m_members.allMembers().size();
+    return nodes <= 3 ? 250 : nodes <= 6 ? 300 : 270;
+}
+
+void TopologyView::relayout() {
+    constexpr qreal Steps = 20;  // quantize the scale so that a small resize does not rescale the scene
+    const qreal baseHeight = hasRoles() ? PaxosBaseHeight : BaseHeight;
+    const QSizeF area = contentsRect().size();
+    const qreal ratio = std::min(area.width() / BaseWidth, area.height() / baseHeight) / fontScale();
+    // A scene that does not fit with large fonts, as in presenter mode, shrinks to at most the minimum scale.
+    const qreal space =
+        std::min(area.width() / MinSceneWidth, area.height() / minimumSceneHeight()) / fontScale();
+    const qreal fit = space < 1 ? std::max(std::floor(space * Steps) / Steps, std::min(1.0, m_minimumScale / fontScale()))
+                                : std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
+    m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
+    m_fitScale = fit;
+    placeNodes(false);
+}
+
+void TopologyView::updateLayout(const Membership& members, bool animate) {
+    std::vector<NodeSet> sides;
+    sides.reserve(m_scene.sides.size());
+    for (const PartitionSideItem& side : m_scene.sides)
+        sides.push_back(side.nodes);
+    if (sides == m_sides && members == m_members) return;
+    m_members = members;
+    m_sides = std::move(sides);
+    placeNodes(animate && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
+}
+
+/// Lays out the nodes for the current size and partition. If `animate` is true, they move smoothly to their new
+/// positions.
+void TopologyView::placeNodes(bool animate) {
+    m_animation.stop();
+    m_to = hasRoles() ? computePaxosLayout(m_roles, sceneSize(), fontScale())
+                      : computeCardLayout(m_members, m_sides, sceneSize(), fontScale());
+    m_from = animate ? m_layout : m_to;
+    m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
+    m_cards.reset();
+    repaintAll();
+    if (animate) m_animation.start();
+}
+
+void TopologyView::repaintAll() {
+    m_cache.invalidate();
+    update();
+}
+
+void TopologyView::resizeEvent(QResizeEvent*) {
+    relayout();
+}
+
+void TopologyView::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::FontChange) relayout();
+    if (event->type() == QEvent::PaletteChange) repaintAll();
+    QWidget::changeEvent(event);
+}
+
+void TopologyView::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    m_cache.paint(p, m_scene, m_cards, m_layout, m_camera, theme(), *this);
+}
+
+}  // namespace qs::app
+
+#include "moc_topology_view.cpp"

@@ -1,0 +1,81 @@
+// Draws a TopologyScene: partition sides, links and nodes. It owns the layout and the camera, fits the scene to its
+// size, and moves the nodes when a partition forms or heals. TopologyCanvas adds the messages and the input of a run.
+#pragma once
+
+#include <QVariantAnimation>
+#include <QWidget>
+
+#include "app/views/topology/scene_cache.h"
+
+namespace qs::app {
+
+/// The scene is laid out above the bottom margin of QWidget::contentsMargins().
+class TopologyView : public QWidget {
+    Q_OBJECT
+public:
+    /// The minimum scale of a view that shares a page with other content.
+    static constexpr qreal SmallViewScale = 0.8;
+
+    /// `roles` is empty unless the nodes run Paxos.
+    explicit TopologyView(Membership members, PaxosRules roles = {}, QWidget* parent = nullptr);
+
+    /// Shows a scene with the nodes `members`. If `animate` is true, nodes move smoothly to their new positions.
+    void setScene(TopologyScene scene, const Membership& members, bool animate);
+    const TopologyScene& scene() const { return m_scene; }
+    /// Returns the positions at which the nodes come to rest, in scene coordinates.
+    const TopologyLayout& nodeLayout() const { return m_to; }
+    /// Overrides the theme of the widget's palette.
+    void setTheme(const Theme& theme);
+    /// Lets a scene that does not fit shrink until its text has `scale` times the default font size. The default is 1.
+    void setMinimumScale(qreal scale);
+
+    const Camera& camera() const { return m_camera; }
+    void setCamera(const Camera& camera);
+    /// Returns the center of the node in widget coordinates.
+    QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
+    /// Returns the card of the node, or the bounding square of its circle, in widget coordinates.
+    QRectF nodeBounds(NodeId node) const { return m_camera.transform().mapRect(nodeRect(m_layout, node)); }
+    /// Returns the point at fraction `t` (0 to 1) along the link, in widget coordinates.
+    QPointF pointOnLink(DirectedLink link, qreal t) const {
+        return m_camera.toView(linkLine(m_layout, link).pointAt(t));
+    }
+
+    /// Returns the height in pixels that the scene needs at the default font size.
+    int minimumSceneHeight() const;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+    /// Fits the scene to the size of the widget.
+    virtual void relayout();
+    /// Moves the nodes if the partition sides of m_scene or the members have changed.
+    void updateLayout(const Membership& members, bool animate);
+    QSizeF sceneSize() const { return QSizeF(contentsRect().size()) / m_fitScale; }
+    qreal fitScale() const { return m_fitScale; }
+    Theme theme() const { return m_theme ? *m_theme : themeOf(palette()); }
+
+    TopologyScene m_scene;
+    TopologyLayout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
+    SceneCache m_cache;
+    ClientCardLayer m_cards;
+
+private:
+    void placeNodes(bool animate);
+    void repaintAll();
+    bool hasRoles() const { return !m_roles.acceptors.empty(); }
+
+    const PaxosRules m_roles;
+    Membership m_members;          ///< The nodes of the current layout.
+    std::vector<NodeSet> m_sides;  ///< The partition sides for which the target layout, m_to, was computed.
+    TopologyLayout m_from;
+    TopologyLayout m_to;
+    QVariantAnimation m_animation;
+    qreal m_minimumScale = 1;
+    qreal m_fitScale = 1;  ///< The magnification of the whole scene.
+    Camera m_camera;
+    std::optional<Theme> m_theme;
+};
+
+}  // namespace qs::app

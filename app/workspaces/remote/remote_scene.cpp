@@ -1,0 +1,57 @@
+#include "app/workspaces/remote/remote_scene.h"
+
+#include <QCoreApplication>
+
+namespace qs::app {
+
+namespace {
+
+/// The layouts have no space for more servers. The table lists all of them.
+constexpr int MaxDrawnServers = 9;
+
+struct RemoteSceneText {
+    Q_DECLARE_TR_FUNCTIONS(RemoteTopology)
+};
+
+NodeId nodeIdOfRow(int row) {
+    return NodeId{static_cast<std::uint8_t>(row + 1)};
+}
+
+NodeItem nodeOf(const ServerTableModel& servers, int row) {
+    const auto cell = [&](ServerTableModel::Column column) { return servers.index(row, column).data().toString(); };
+    NodeItem out;
+    out.id = nodeIdOfRow(row);
+    out.name = QString::number(row + 1);
+    out.roleText = cell(ServerTableModel::Role);
+    out.data.path = RemoteSceneText::tr("address");
+    out.data.value = cell(ServerTableModel::Address);
+    const std::optional<ServerReport>& report = servers.reportAt(row);
+    if (!report) return out;
+    out.hasStarted = out.alive = true;
+    out.isVoter = report->mode != u"observer";
+    out.role = report->mode == u"leader" || report->mode == u"standalone" ? trace::Role::Leading
+               : report->mode == u"follower"                              ? trace::Role::Following
+               : out.isVoter                                              ? trace::Role::Looking
+                                                                          : trace::Role::Observing;
+    out.detailText = cell(ServerTableModel::Zxid);
+    out.data.fields = {{{RemoteSceneText::tr("last zxid"), cell(ServerTableModel::Zxid)}, {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)}}};
+    return out;
+}
+
+}  // namespace
+
+TopologyScene remoteSceneOf(const ServerTableModel& servers) {
+    TopologyScene out;
+    const int count = std::min(servers.rowCount(), MaxDrawnServers);
+    const int leader = servers.leaderRow();
+    for (int row = 0; row < count; ++row) {
+        const trace::Role role = out.nodes.emplace_back(nodeOf(servers, row)).role;
+        const bool isLearner = role == trace::Role::Following || role == trace::Role::Observing;
+        if (isLearner && leader >= 0 && leader < count)
+            out.links.push_back(
+                {nodeIdOfRow(std::min(row, leader)), nodeIdOfRow(std::max(row, leader)), true, false, false, {}});
+    }
+    return out;
+}
+
+}  // namespace qs::app
