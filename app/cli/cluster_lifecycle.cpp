@@ -6,6 +6,7 @@
 #include <QThread>
 #include <algorithm>
 
+#include "app/backend/cluster/command_error.h"
 #include "app/backend/daemon/daemon_backend.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
@@ -89,6 +90,7 @@ std::optional<Error> ClusterLifecycle::launchDaemon() {
     std::optional<Error> problem = set->firstProblemOf(m_membership.allMembers());
     if (problem && !m_membership.isQuorum(startable)) return problem;
     QProcess launcher;
+    requestStructuredError(launcher);
     launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
     if (!launcher.waitForFinished(ServingTimeoutMs)) return plainError(launcher.errorString());
     if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0) {
@@ -96,7 +98,7 @@ std::optional<Error> ClusterLifecycle::launchDaemon() {
         return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
     }
     const QString reason =
-        QString::fromUtf8(launcher.readAllStandardError()).split(u"quorumscope: "_s).last().trimmed();
+        readStructuredError(launcher);
     return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
 }
 

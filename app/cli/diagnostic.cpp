@@ -2,6 +2,7 @@
 
 #include <cstdio>
 
+#include "app/backend/cluster/command_error.h"
 #include "engine/base/printable.h"
 
 namespace qs::app {
@@ -11,7 +12,9 @@ void printDiagnostic(const QString& line) {
 }
 
 void printError(std::string_view message) {
-    std::fprintf(stderr, "quorumscope: %s\n", toPrintable(message).c_str());
+    const std::string printable = toPrintable(message);
+    const std::optional<QByteArray> structured = encodeStructuredError(QString::fromStdString(printable));
+    std::fprintf(stderr, "%s\n", structured ? structured->constData() : ("quorumscope: " + printable).c_str());
 }
 
 int failWith(std::string_view message, int exitCode) {

@@ -13,7 +13,7 @@ inline constexpr int ExitViolation = 3;
 
 /// Writes `line` and a line feed.
 void printDiagnostic(const QString& line);
-/// Writes "quorumscope: ", `message` and a line feed.
+/// Writes "quorumscope: ", `message` and a line feed, or a structured error (app/backend/cluster/command_error.h).
 void printError(std::string_view message);
 /// Prints the error and returns `exitCode`.
 int failWith(std::string_view message, int exitCode = ExitBadInput);

@@ -142,11 +142,11 @@ void HeadlessRun::connectBackend() {
         onProgress(recording->progress());
     });
     connect(backend, &Backend::blockReceived, this, &HeadlessRun::onBlock);
-    connect(backend, &Backend::scenarioEnded, this, &HeadlessRun::onStepsEnded);
-    connect(backend, &Backend::clientResponseReceived, this, [this](const client::ResponseWithClientName& response) {
+    connect(&backend->scenarioSignals, &ScenarioSignals::scenarioEnded, this, &HeadlessRun::onStepsEnded);
+    connect(&backend->serverSignals, &ServerSignals::clientResponseReceived, this, [this](const client::ResponseWithClientName& response) {
         if (m_localRunner) m_localRunner->observe(response);
     });
-    connect(backend, &Backend::serverPaused, this, [this](NodeId server, VirtualTime time) {
+    connect(&backend->serverSignals, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
         if (m_localRunner) m_localRunner->onServerPaused(server, time);
     });
     connect(backend, &Backend::messageLogged, this,

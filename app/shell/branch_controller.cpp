@@ -86,8 +86,8 @@ BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& 
         m_run.markModified();
         publish();
     });
-    connect(&handle.backend(), &Backend::runReplaced, this, &BranchController::storePrevious);
-    connect(&handle.backend(), &Backend::runNotReplaced, this, [this](const Text& reason) {
+    connect(&handle.backend().runSignals, &RunSignals::runReplaced, this, &BranchController::storePrevious);
+    connect(&handle.backend().runSignals, &RunSignals::runNotReplaced, this, [this](const Text& reason) {
         m_change.reset();
         m_state.setMode(BranchState::Mode::Ready);
         emit m_state.replayFinished(false);

@@ -29,6 +29,71 @@
 
 namespace qs::app {
 
+/// The signals that belong to TimeControl.
+class TimeSignals : public QObject {
+    Q_OBJECT
+public:
+    using QObject::QObject;
+
+signals:
+    /// `speed` is in virtual seconds per real second. `reason` is "paused", "slow: messages in flight" or a speed such
+    /// as "2x". It is empty for a backend that runs in real time.
+    void speedChanged(double speed, const qs::Text& reason);
+    /// `delayed` is true if slow motion delays the response to an external client by more than one real second.
+    void externalClientDelayed(bool delayed);
+    /// The backend has paused because the stop condition of TimeControl::runUntil() was met or a replay ended.
+    /// `recordSeq` is the sequence number of the trace record that met the condition, or 0 if no single record did.
+    void goalReached(quint64 recordSeq);
+};
+
+/// The signals that belong to ScenarioControl and LessonControl.
+class ScenarioSignals : public QObject {
+    Q_OBJECT
+public:
+    using QObject::QObject;
+
+signals:
+    /// The scenario has finished.
+    void scenarioEnded(const qs::scenario::ScenarioReport& report);
+    /// The scenario has ended early because the user intervened.
+    void scenarioInterrupted();
+    /// The lesson has advanced to another page or stage.
+    void lessonAdvanced(const qs::LessonPosition& position);
+};
+
+/// The signals that belong to RunRecorder and BranchControl.
+class RunSignals : public QObject {
+    Q_OBJECT
+public:
+    using QObject::QObject;
+
+signals:
+    /// The result of RunRecorder::requestRunScenario(): a scenario that reproduces the run up to now.
+    void runScenarioReady(const QString& text);
+    /// Emitted just before TraceStore::beginRun(). `previous` reproduces the run that has ended. See BranchControl.
+    void runReplaced(const qs::scenario::Scenario& previous);
+    void runNotReplaced(const qs::Text& reason);
+};
+
+/// The signals of a backend with server processes.
+class ServerSignals : public QObject {
+    Q_OBJECT
+public:
+    using QObject::QObject;
+
+signals:
+    /// A built-in client has received a response.
+    void clientResponseReceived(const qs::client::ResponseWithClientName& response);
+    void serversReported(const qs::app::ServersReport& report);
+    /// A trigger has paused the server. The trace up to `time` contains the records that matched.
+    void serverPaused(qs::NodeId server, qs::VirtualTime time);
+    /// Emitted once a second, with one entry for each running process.
+    void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
+    void readTracingChanged(bool on);
+    /// The cluster is running again after Backend::failed(). A new backend is required to show it.
+    void clusterRestarted();
+};
+
 class Backend : public QObject {
     Q_OBJECT
 public:
@@ -62,43 +127,24 @@ public:
         QMetaObject::invokeMethod(this, &Backend::runPosted, Qt::QueuedConnection);
     }
 
+    // The signals of the optional features. A backend without a feature never emits them.
+    TimeSignals timeSignals{this};
+    ScenarioSignals scenarioSignals{this};
+    RunSignals runSignals{this};
+    ServerSignals serverSignals{this};
+
 signals:
     /// Delivers the next batch of trace records, usually at most once per frame (16 ms). Exactly one consumer must call
     /// acknowledge() for each batch.
     void batchReady(qs::trace::BatchPtr batch);
     void commandFinished(const QString& command, bool ok, const qs::Text& text);
     void statusReported(const QString& text);
-    /// A built-in client has received a response. Emitted only by backends that do not set
-    /// Capabilities::canPlayScenarios.
-    void clientResponseReceived(const qs::client::ResponseWithClientName& response);
-    /// The scenario has finished. Emitted only by backends that set Capabilities::canPlayScenarios.
-    void scenarioEnded(const qs::scenario::ScenarioReport& report);
-    void serversReported(const qs::app::ServersReport& report);
-    /// A trigger has paused the server. The trace up to `time` contains the records that matched.
-    void serverPaused(qs::NodeId server, qs::VirtualTime time);
-    /// The cluster is running again after failed(). A new backend is required to show it.
-    void clusterRestarted();
     void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     /// `leader` is the established leader, or null if no leader is serving.
     void leaderChanged(qs::NodeId leader);
-    /// `speed` is in virtual seconds per real second. `reason` is "paused", "slow: messages in flight" or a speed such
-    /// as "2x". It is empty for a backend that runs in real time.
-    void speedChanged(double speed, const qs::Text& reason);
-    /// `delayed` is true if slow motion delays the response to an external client by more than one real second.
-    void externalClientDelayed(bool delayed);
     /// Emitted up to twice a second. `measuredSpeed` is in virtual seconds per real second.
     void rateMeasured(double recordsPerSecond, double measuredSpeed);
-    /// Emitted once a second by backends with server processes, with one entry for each running process.
-    void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
-    /// The backend has paused because the stop condition of TimeControl::runUntil() was met or a replay ended.
-    /// `recordSeq` is the sequence number of the trace record that met the condition, or 0 if no single record did.
-    void goalReached(quint64 recordSeq);
-    /// The result of RunRecorder::requestRunScenario(): a scenario that reproduces the run up to now.
-    void runScenarioReady(const QString& text);
-    /// Emitted just before TraceStore::beginRun(). `previous` reproduces the run that has ended. See BranchControl.
-    void runReplaced(const qs::scenario::Scenario& previous);
-    void runNotReplaced(const qs::Text& reason);
     /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is a
     /// one-line message, which may suggest the next free port range.
     void startFailed(const qs::Text& text);
@@ -106,16 +152,11 @@ signals:
     /// `text` names a file with the seed and commands that reproduce the failure.
     void failed(const qs::Text& text);
     void messageLogged(const qs::Text& line);
-    /// The scenario has ended early because the user intervened.
-    void scenarioInterrupted();
-    void readTracingChanged(bool on);
     /// Emitted instead of any batches by a backend whose trace is already a recording. The consumer takes it over. If
     /// `isGrowing` is true, the rest arrives through blockReceived().
     void recordingOpened(const std::shared_ptr<qs::trace::Recording>& recording, bool isGrowing);
     /// Delivers the input of Recording::appendBlock(). Each block must be acknowledged like a batch.
     void blockReceived(const QByteArray& block);
-    /// The lesson has advanced to another page or stage.
-    void lessonAdvanced(const qs::LessonPosition& position);
 
 protected:
     bool isConsumerBehind() const { return m_unackedBatches.load(std::memory_order_relaxed) > MaxUnackedBatches; }

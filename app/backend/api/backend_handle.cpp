@@ -21,9 +21,9 @@ public:
 /// Calls handoff::releaseFence() whenever one of the signals is emitted. Must be called before anything else is
 /// connected to the signals, because slots run in connection order.
 template <typename... Signals>
-void releaseOnEmit(Backend& backend, Signals... each) {
+void releaseOnEmit(auto& sender, Signals... each) {
     (QObject::connect(
-         &backend, each, &backend, [] { handoff::releaseFence(); }, Qt::DirectConnection),
+         &sender, each, &sender, [] { handoff::releaseFence(); }, Qt::DirectConnection),
      ...);
 }
 
@@ -33,10 +33,12 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
     : m_backend(std::move(backend)), m_acquireFilter(std::make_unique<AcquireFilter>()) {
     // batchReady is not listed here, because Backend::emitBatch() already calls handoff::releaseFence() for each batch.
     releaseOnEmit(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
-                  &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
-                  &Backend::usageMeasured, &Backend::goalReached, &Backend::runScenarioReady, &Backend::startFailed,
-                  &Backend::failed, &Backend::messageLogged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced,
-                  &Backend::runReplaced, &Backend::runNotReplaced, &Backend::recordingOpened);
+                  &Backend::clientsChanged, &Backend::leaderChanged, &Backend::rateMeasured, &Backend::startFailed,
+                  &Backend::failed, &Backend::messageLogged, &Backend::recordingOpened);
+    releaseOnEmit(m_backend->timeSignals, &TimeSignals::speedChanged, &TimeSignals::goalReached);
+    releaseOnEmit(m_backend->scenarioSignals, &ScenarioSignals::scenarioInterrupted, &ScenarioSignals::lessonAdvanced);
+    releaseOnEmit(m_backend->runSignals, &RunSignals::runScenarioReady, &RunSignals::runReplaced, &RunSignals::runNotReplaced);
+    releaseOnEmit(m_backend->serverSignals, &ServerSignals::usageMeasured);
     QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));
     m_backend->moveToThread(&m_thread);

@@ -29,7 +29,7 @@ public:
     /// Executes events until a node receives a message, not counting heartbeats and messages that open a session. If no
     /// such message arrives within one virtual second, time does not advance. Does nothing unless paused.
     virtual void stepMessage() = 0;
-    /// Runs until the stop condition is met, then pauses and emits Backend::goalReached(). Calling setSpeed() cancels
+    /// Runs until the stop condition is met, then pauses and emits TimeSignals::goalReached(). Calling setSpeed() cancels
     /// the condition.
     virtual void runUntil(const StopCondition& goal) = 0;
 };
@@ -57,15 +57,15 @@ class RunRecorder {
 public:
     virtual ~RunRecorder() = default;
 
-    /// Emits Backend::runScenarioReady() with the run as a scenario. Does nothing if the backend has stopped.
+    /// Emits RunSignals::runScenarioReady() with the run as a scenario. Does nothing if the backend has stopped.
     virtual void requestRunScenario(const SavedRunExtras& extras) = 0;
     /// Adds a caption to the run, like the scenario step `say`.
     virtual void showCaption(const QString& caption) = 0;
 };
 
-/// Replaces the run with another branch. Each function disconnects external clients and emits Backend::runReplaced().
-/// The backend then replays the new run, pauses, and emits Backend::goalReached(). If the current run is
-/// too long to keep, it emits Backend::runNotReplaced() instead.
+/// Replaces the run with another branch. Each function disconnects external clients and emits RunSignals::runReplaced().
+/// The backend then replays the new run, pauses, and emits TimeSignals::goalReached(). If the current run is
+/// too long to keep, it emits RunSignals::runNotReplaced() instead.
 class BranchControl {
 public:
     virtual ~BranchControl() = default;
@@ -84,7 +84,7 @@ class ReadTracingControl {
 public:
     virtual ~ReadTracingControl() = default;
 
-    /// Emits Backend::readTracingChanged().
+    /// Emits ServerSignals::readTracingChanged().
     virtual void setReadTracing(bool on) = 0;
 };
 
@@ -93,7 +93,7 @@ class ScenarioControl {
 public:
     virtual ~ScenarioControl() = default;
 
-    /// Emits Backend::scenarioEnded() when the last step is complete or a step has failed.
+    /// Emits ScenarioSignals::scenarioEnded() when the last step is complete or a step has failed.
     virtual void playSteps(const scenario::Scenario& steps) = 0;
 };
 
@@ -102,7 +102,7 @@ class ServerControl {
 public:
     virtual ~ServerControl() = default;
 
-    /// Emits one Backend::serversReported().
+    /// Emits one ServerSignals::serversReported().
     virtual void reportServers() = 0;
 };
 
@@ -112,7 +112,7 @@ public:
     virtual ~TriggerControl() = default;
 
     /// Replaces the trigger of all servers. Emits one Backend::commandFinished() once they have armed it, and
-    /// Backend::serverPaused() for each match.
+    /// ServerSignals::serverPaused() for each match.
     virtual void setTrigger(const control::SetTrigger& trigger) = 0;
     virtual void resumeServer(NodeId server) = 0;
 };

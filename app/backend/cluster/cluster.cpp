@@ -1,5 +1,6 @@
 #include "app/backend/cluster/cluster.h"
 
+#include <csignal>
 #include <sys/stat.h>
 
 #include <QDir>
@@ -422,6 +423,11 @@ Cluster::State Cluster::state() const {
     if (FileLock::holderOf(daemonLockPath())) return State::Running;
     if (!QFileInfo::exists(m_directory + u'/' + SocketName)) return State::Stopped;
     return FileLock::holderOf(daemonLockPath()) ? State::Running : State::Crashed;  // A daemon may have just started.
+}
+
+void Cluster::interruptCommand() const {
+    const auto command = FileLock::holderOf(commandLockPath());
+    if (command && command->pid > 0) ::kill(static_cast<pid_t>(command->pid), SIGTERM);
 }
 
 qint64 Cluster::owner() const {

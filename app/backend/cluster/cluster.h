@@ -94,6 +94,8 @@ public:
     /// publishes them by passing daemonLockNote() to its lock. Must not be called by the daemon.
     std::optional<Membership> initialMembers() const;
     static QByteArray daemonLockNote(const Membership& members);
+    /// Asks the command that is changing the cluster, if any, to stop after its current step.
+    void interruptCommand() const;
     /// Returns the ID of the process whose exit stops the cluster, or 0 if the cluster runs in the background.
     qint64 owner() const;
     std::optional<Error> setOwner(qint64 pid) const;

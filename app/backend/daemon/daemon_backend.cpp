@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <utility>
 
+#include "app/backend/cluster/command_error.h"
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/backend/daemon/socket_address.h"
 #include "app/backend/recording/cluster_history.h"
@@ -61,6 +62,7 @@ void DaemonBackend::start() {
 
 void DaemonBackend::launch() {
     m_launcher = std::make_unique<QProcess>();
+    requestStructuredError(*m_launcher);
     m_launcher->start(quorumscopeProgramPath(), QStringList{u"cluster"_s} + m_options.startCommand);
 }
 
@@ -69,7 +71,7 @@ void DaemonBackend::onTimer() {
     if (m_state != State::Stopped) return read();
     const qint64 pid = daemonPidOf(m_options.cluster);
     if (pid == 0 || pid == m_daemonPid) return m_timer->start(RestartCheckIntervalMs);
-    emit clusterRestarted();
+    emit serverSignals.clusterRestarted();
 }
 
 void DaemonBackend::onConnected() {
@@ -89,8 +91,8 @@ void DaemonBackend::onRefused() {
     const auto notRunning = DaemonConnection::checkRunning(m_options.cluster);
     if ((isLaunching || !notRunning) && ++m_attempts < MaxAttempts) return m_timer->start(RetryIntervalMs);
     m_daemonPid = daemonPidOf(m_options.cluster);
-    const QString output = m_launcher ? QString::fromUtf8(m_launcher->readAllStandardError()).trimmed() : QString();
-    if (!output.isEmpty()) return failWithReason(output.split(u"quorumscope: "_s).last().toStdString());
+    const QString error = m_launcher ? readStructuredError(*m_launcher) : QString();
+    if (!error.isEmpty()) return failWithReason(error.toStdString());
     failWithReason(notRunning ? notRunning->text : qs::makeText<Phrase::DaemonUnreachable>());
 }
 
@@ -196,7 +198,7 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
                     for (const PendingRequest& each : std::as_const(m_pending))
                         m_socket->write(daemon_protocol::encode(each.message));
                 }
-                emit speedChanged(1.0, {});
+                emit timeSignals.speedChanged(1.0, {});
                 return true;
             },
             [this](const daemon_protocol::TraceStart& m) { return openRecording(m); },
@@ -205,12 +207,12 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
             [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
             [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond, 1.0), true; },
-            [this](const daemon_protocol::UsageReport& m) { return emit usageMeasured(m.usage), true; },
-            [this](const daemon_protocol::ReadTracing& m) { return emit readTracingChanged(m.isOn), true; },
+            [this](const daemon_protocol::UsageReport& m) { return emit serverSignals.usageMeasured(m.usage), true; },
+            [this](const daemon_protocol::ReadTracing& m) { return emit serverSignals.readTracingChanged(m.isOn), true; },
             [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
-            [this](const daemon_protocol::ServerPaused& m) { return emit serverPaused(m.server, m.time), true; },
+            [this](const daemon_protocol::ServerPaused& m) { return emit serverSignals.serverPaused(m.server, m.time), true; },
             [this](const daemon_protocol::ClientResponse& m) {
-                return emit clientResponseReceived(toResponse(m)), true;
+                return emit serverSignals.clientResponseReceived(toResponse(m)), true;
             },
             [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
             [this](const auto&) { return failWithReason(qs::makeText<Phrase::DaemonProtocolError>()), false; },

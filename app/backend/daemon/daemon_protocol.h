@@ -72,7 +72,7 @@ struct ClientResponse {
     Text summary;
     bool operator==(const ClientResponse&) const = default;
 };
-/// See Backend::serverPaused(). Only the client that set the trigger receives this message.
+/// See ServerSignals::serverPaused(). Only the client that set the trigger receives this message.
 struct ServerPaused {
     NodeId server;
     VirtualTime time;

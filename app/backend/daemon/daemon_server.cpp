@@ -41,27 +41,27 @@ void DaemonServer::forwardSignals(const Backend* from) {
         m_leader = {leader};
         broadcast(m_leader);
     });
-    connect(from, &Backend::readTracingChanged, this, [this](bool on) {
+    connect(&from->serverSignals, &ServerSignals::readTracingChanged, this, [this](bool on) {
         m_readTracing = {on};
         broadcast(m_readTracing);
     });
     connect(from, &Backend::rateMeasured, this,
             [this](double records, double) { broadcast(daemon_protocol::RecordRate{records}); });
-    connect(from, &Backend::usageMeasured, this,
+    connect(&from->serverSignals, &ServerSignals::usageMeasured, this,
             [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
     connect(from, &Backend::messageLogged, this,
             [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
-    connect(from, &Backend::clientResponseReceived, this, [this](const client::ResponseWithClientName& r) {
+    connect(&from->serverSignals, &ServerSignals::clientResponseReceived, this, [this](const client::ResponseWithClientName& r) {
         const daemon_protocol::ClientResponse message{r.client,    r.requestNumber, r.error, r.connectionLoss,
                                                       r.withdrawn, r.path,          r.data,  client::formatResponse(r)};
         broadcast(message);
         const auto waiting = m_requesters.extract({r.client, r.requestNumber});
         if (waiting && waiting.mapped()) waiting.mapped()->write(daemon_protocol::encode(message));
     });
-    connect(from, &Backend::serversReported, this, [this](const ServersReport& report) {
+    connect(&from->serverSignals, &ServerSignals::serversReported, this, [this](const ServersReport& report) {
         if (const auto socket = m_reportRequesters.dequeue()) socket->write(daemon_protocol::encode(report));
     });
-    connect(from, &Backend::serverPaused, this, [this](NodeId server, VirtualTime time) {
+    connect(&from->serverSignals, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
         if (m_triggerOwner) m_triggerOwner->write(daemon_protocol::encode(daemon_protocol::ServerPaused{server, time}));
     });
 }

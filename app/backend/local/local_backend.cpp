@@ -51,9 +51,9 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
     connect(&m_servers, &ServerSupervisor::messageLogged, this, &LocalBackend::messageLogged);
     connect(&m_servers, &ServerSupervisor::leaderChanged, this, &LocalBackend::leaderChanged);
     connect(&m_servers, &ServerSupervisor::endpointsChanged, this, &LocalBackend::endpointsChanged);
-    connect(&m_servers, &ServerSupervisor::usageMeasured, this, &LocalBackend::usageMeasured);
+    connect(&m_servers, &ServerSupervisor::usageMeasured, &serverSignals, &ServerSignals::usageMeasured);
     connect(&m_servers, &ServerSupervisor::serverPaused, this,
-            [this](NodeId server) { emit serverPaused(server, monotonicNow() - m_trace.origin()); });
+            [this](NodeId server) { emit serverSignals.serverPaused(server, monotonicNow() - m_trace.origin()); });
     connect(&m_servers, &ServerSupervisor::serverExited, this, [this](const Text& message) {
         if (m_stopped) return;
         if (!m_servers.hasFailedToStart()) return emit messageLogged(message);
@@ -92,7 +92,7 @@ void LocalBackend::start() {
     m_frameTimer.start(FrameMs);
     m_membershipTimer.start(MembershipStepMs);
     startClients();
-    emit speedChanged(1.0, {});
+    emit timeSignals.speedChanged(1.0, {});
     m_servers.announceEndpoints();
 }
 
@@ -129,7 +129,7 @@ void LocalBackend::startClients() {
                 if (m_clients->recipes().contains(response.client)) return;
                 if (response.withdrawn || response.connectionLoss) m_target->recordAbandonedRequest(response);
                 emit messageLogged(client::formatResponse(response));
-                emit clientResponseReceived(response);
+                emit serverSignals.clientResponseReceived(response);
             });
 }
 
@@ -170,13 +170,13 @@ void LocalBackend::reportServers() {
     if (m_target) report.faults = m_target->activeFaults();
     report.violationCount = m_trace.violationCount();
     report.isChecked = m_trace.isChecked();
-    emit serversReported(report);
+    emit serverSignals.serversReported(report);
 }
 
 void LocalBackend::setReadTracing(bool on) {
     m_servers.setReadTracing(on);
     // The signal follows once the servers have executed the command. A server that is late will execute it eventually.
-    const auto announce = [this, on](auto...) { emit readTracingChanged(on); };
+    const auto announce = [this, on](auto...) { emit serverSignals.readTracingChanged(on); };
     m_responses.enqueue(announce, announce);
 }
 

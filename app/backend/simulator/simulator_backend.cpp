@@ -118,7 +118,7 @@ void SimulatorBackend::createRun(const std::optional<Cursor>& end, const Simulat
 void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end) {
     guarded([&] {
         const Result<scenario::Scenario> previous = m_run->toScenario();
-        if (!previous) return emit runNotReplaced(previous.error().text);
+        if (!previous) return emit runSignals.runNotReplaced(previous.error().text);
         m_options.scenario = next.value_or(*previous);
         m_options.isReplay = true;
         m_options.lessonPage = 0;
@@ -130,7 +130,7 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
         m_bridge.reset();
         m_gateway.reset();
         emit clientsChanged({});
-        emit runReplaced(*previous);
+        emit runSignals.runReplaced(*previous);
         createRun(end, m_checkpoints->rewind(end ? end->recordSeq : 0));
         if (next && !next->file.empty()) m_run->limitReplayTraceSize();
         openPorts();
@@ -241,7 +241,7 @@ void SimulatorBackend::requestRunScenario(const SavedRunExtras& extras) {
             all.view = extras.view;
             text = scenario::format(all);
         }
-        emit runScenarioReady(QString::fromStdString(text));
+        emit runSignals.runScenarioReady(QString::fromStdString(text));
     });
 }
 
@@ -525,7 +525,7 @@ void SimulatorBackend::stopAtGoal(quint64 record) {
     m_timer->start(PausedTickMs);
     m_reporter->reportSpeed(m_clock.speedReport(0));
     flush();
-    emit goalReached(record);
+    emit timeSignals.goalReached(record);
 }
 
 SimulatorReporter::CollectedTrace SimulatorBackend::collect() {

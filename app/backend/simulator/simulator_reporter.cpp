@@ -14,7 +14,7 @@ SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
     append(m_pending, m_run.takeBatch());
     if (!m_backend.thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
         if ((m_run.failure() || m_run.isInterrupted()) && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
-        if (const auto report = m_run.takeReport()) emit m_backend.scenarioEnded(*report);
+        if (const auto report = m_run.takeReport()) emit m_backend.scenarioSignals.scenarioEnded(*report);
     }
     m_rateRecords += m_pending.records.size() - records;
     return {std::span(m_pending.records).subspan(records), std::span(m_pending.violations).subspan(violations)};
@@ -25,7 +25,7 @@ SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
     std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });
-    if (m_run.isInterrupted()) return emit m_backend.scenarioInterrupted();
+    if (m_run.isInterrupted()) return emit m_backend.scenarioSignals.scenarioInterrupted();
     const LessonPosition::Stage stage = m_run.lessonPosition().stage;
     if (stage == LessonPosition::Stage::Finished) return;
     const bool builtIn = QFileInfo(m_scenarioFile).path() == builtInScenarioDirectory();
@@ -53,13 +53,13 @@ void SimulatorReporter::reportChanges() {
 void SimulatorReporter::reportLessonProgress() {
     if (m_run.lessonPosition() == m_lesson) return;
     m_lesson = m_run.lessonPosition();
-    emit m_backend.lessonAdvanced(m_lesson);
+    emit m_backend.scenarioSignals.lessonAdvanced(m_lesson);
 }
 
 void SimulatorReporter::reportSpeed(const SimulatorClock::SpeedReport& speed) {
     if (m_speed == speed) return;
     m_speed = speed;
-    emit m_backend.speedChanged(speed.speed, speed.reason);
+    emit m_backend.timeSignals.speedChanged(speed.speed, speed.reason);
 }
 
 void SimulatorReporter::reportRate(qint64 nowUs) {
@@ -79,7 +79,7 @@ void SimulatorReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, 
     if (longestWaitMs > OverdueMs) m_lastLongWaitUs = nowUs;
     if (!slowMotion) m_lastLongWaitUs = 0;
     const bool waits = m_lastLongWaitUs > 0 && nowUs - m_lastLongWaitUs < HoldUs;
-    if (std::exchange(m_clientWaits, waits) != waits) emit m_backend.externalClientDelayed(waits);
+    if (std::exchange(m_clientWaits, waits) != waits) emit m_backend.timeSignals.externalClientDelayed(waits);
 }
 
 }  // namespace qs::app

@@ -22,7 +22,7 @@ void CallList::apply(const trace::Record& record) {
         onReturn(record, *response);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
         onDisconnected(record, *disconnected);
-    } else if (const auto command = connectionResetOf(record, m_index.tables())) {
+    } else if (const auto command = connectionResetOf(record, m_index->tables())) {
         if (const auto* reset = std::get_if<command::ResetClient>(&*command))
             m_resetCommands[reset->client] = record.seq;
         if (const auto* close = std::get_if<command::CloseClientConnection>(&*command))
@@ -30,7 +30,7 @@ void CallList::apply(const trace::Record& record) {
     } else if (trace::as<trace::NodeKilled>(record)) {
         abortPending(record, [&record](const auto& open) { return open.second.node == record.node; });
     } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
-        onFault(record, m_index.tables().text(link->text));
+        onFault(record, m_index->tables().text(link->text));
     } else if (trace::as<trace::WatchFired>(record) || trace::as<trace::SessionOpened>(record) ||
                trace::as<trace::SessionExpired>(record)) {
         add(record);
@@ -38,14 +38,14 @@ void CallList::apply(const trace::Record& record) {
 }
 
 void CallList::add(const trace::Record& record) {
-    m_calls.push_back({record.seq, 0, m_index.clientIndex().lastApplied(record.node), 0, 0});
+    m_calls.push_back({record.seq, 0, m_index->clientIndex().lastApplied(record.node), 0, 0});
 }
 
 /// Lists a disconnect. Clients retry failed connection attempts indefinitely, so most failed attempts are omitted. An
 /// attempt is listed if the session has expired, or if it is the first one rejected because the client has seen a newer
 /// zxid than the node.
 void CallList::onDisconnected(const trace::Record& record, const trace::ClientDisconnected& disconnected) {
-    const Text& reason = m_index.tables().translatableText(disconnected.reason);
+    const Text& reason = m_index->tables().translatableText(disconnected.reason);
     abortPending(record, [&disconnected](const auto& open) { return open.first.first == disconnected.connection; });
     const bool isBehind = reason.phrase == Phrase::ClientIsAhead;
     const bool isNotable =
@@ -53,7 +53,7 @@ void CallList::onDisconnected(const trace::Record& record, const trace::ClientDi
     if (!disconnected.session && !isNotable) return;
     add(record);
     if (reason.phrase != Phrase::ClientClosed) return;
-    if (const auto client = m_resetCommands.extract(m_requests.clientNameOf(disconnected.session)))
+    if (const auto client = m_resetCommands.extract(m_requests->clientNameOf(disconnected.session)))
         m_calls.back().endSeq = client.mapped();
     if (const auto connection = m_closeCommands.extract(disconnected.connection))
         m_calls.back().endSeq = connection.mapped();
@@ -63,7 +63,7 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
     const auto open = m_pending.find({response.connection, response.xid});
     if (open == m_pending.end()) return;
     ClientCallEntry& call = m_calls[open->second.callIndex];
-    call.lastApplied = m_index.clientIndex().lastApplied(record.node);
+    call.lastApplied = m_index->clientIndex().lastApplied(record.node);
     const ClientFault fault = faultOf(response.session, record);
     if (fault.unreachableNodes.contains(record.node)) {
         open->second.blockedResponseSeq = record.seq;
@@ -77,13 +77,13 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
 
 /// When a client's link is healed, delivers the responses that the link was blocking.
 void CallList::onFault(const trace::Record& record, const std::string& client) {
-    const ClientFault fault = m_index.intervals().clientFault(client, record.seq);
-    const bool hasChanged = fault != m_index.intervals().clientFault(client, record.seq - 1);
-    if (hasChanged && !isCausedByRename(record, m_index.records())) add(record);
+    const ClientFault fault = m_index->intervals().clientFault(client, record.seq);
+    const bool hasChanged = fault != m_index->intervals().clientFault(client, record.seq - 1);
+    if (hasChanged && !isCausedByRename(record, m_index->records())) add(record);
     std::erase_if(m_pending, [&](const auto& each) {
         const PendingCall& open = each.second;
         const bool arrives = open.blockedResponseSeq != 0 && !fault.unreachableNodes.contains(open.node) &&
-                             m_requests.clientNameOf(open.session) == client;
+                             m_requests->clientNameOf(open.session) == client;
         if (!arrives) return false;
         m_calls[open.callIndex].endSeq = open.blockedResponseSeq;
         m_calls[open.callIndex].responseDelayMs = msOf(record.at - open.returnedAt + fault.delay);
@@ -102,7 +102,7 @@ void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) 
 }
 
 ClientFault CallList::faultOf(SessionId session, const trace::Record& record) const {
-    return m_index.intervals().clientFault(m_requests.clientNameOf(session), record.seq);
+    return m_index->intervals().clientFault(m_requests->clientNameOf(session), record.seq);
 }
 
 }  // namespace qs::app

@@ -29,7 +29,7 @@ struct ClientCallEntry {
 class CallList final : public Projection {
 public:
     /// Requires: `index` and `requests` must apply each trace record before this object does.
-    CallList(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
+    CallList(const TraceIndex& index, const RequestTracker& requests) : m_index(&index), m_requests(&requests) {}
 
     void apply(const trace::Record& record) override;
     /// Returns all calls, ordered by `beginSeq`.
@@ -53,8 +53,8 @@ private:
     void abortPending(const trace::Record& record, Predicate shouldAbort);
     ClientFault faultOf(SessionId session, const trace::Record& record) const;
 
-    const TraceIndex& m_index;
-    const RequestTracker& m_requests;
+    const TraceIndex* m_index;
+    const RequestTracker* m_requests;
     std::vector<ClientCallEntry> m_calls;
     std::map<RequestKey, PendingCall> m_pending;  ///< Includes requests whose response is blocked by a cut link.
     std::map<std::string, std::uint64_t> m_resetCommands;  ///< The latest connection reset command, by client name.

@@ -56,11 +56,11 @@ void ClientInfo::prepareRestart(bool isContinuous) {
             request.isOutcomeKnown = false;
             m_responses.push_back(std::move(request));
         }
-        reconstruct(requests, sessions, m_index.tables());
+        requests = RequestTracker(sessions, m_index.tables());
     }
-    reconstruct(expiryTracker, m_index, requests);
-    reconstruct(locks, sessions, m_index.tables());
-    reconstruct(calls, m_index, requests);
+    expiryTracker = ExpiryTracker(m_index, requests);
+    locks = LockTracker(sessions, m_index.tables());
+    calls = CallList(m_index, requests);
     m_reportedWatches = 0;
 }
 

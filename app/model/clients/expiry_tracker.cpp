@@ -25,8 +25,8 @@ void ExpiryTracker::apply(const trace::Record& r) {
         if (verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
         if (!disconnected->session &&
-            m_index.tables().translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
-            onRejected({r.seq, r.at, {}, isExternal(m_index.clientIndex().connection(disconnected->connection))});
+            m_index->tables().translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
+            onRejected({r.seq, r.at, {}, isExternal(m_index->clientIndex().connection(disconnected->connection))});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotifiedExpiries.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.
         std::erase_if(m_unnotifiedExpiries, [opened](const Event& each) { return each.session == opened->session; });
@@ -36,7 +36,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
 
 void ExpiryTracker::advance(VirtualTime now) {
     std::erase_if(m_unnamedSessions, [&](const Event& opened) {
-        if (m_requests.clientNameOf(opened.session).empty()) return now - opened.at > MaxMatchDelay;
+        if (m_requests->clientNameOf(opened.session).empty()) return now - opened.at > MaxMatchDelay;
         onNewSession(opened);
         return true;
     });
@@ -46,20 +46,20 @@ void ExpiryTracker::advance(VirtualTime now) {
 
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (std::ranges::count(m_unnotifiedExpiries, session, &Event::session) != 0) return;
-    const ConnectionSpan* last = m_index.clientIndex().connectionOf(session, record.at);
+    const ConnectionSpan* last = m_index->clientIndex().connectionOf(session, record.at);
     m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
     m_running.push_back(m_unnotifiedExpiries.back());
-    const bool isFaulty = m_index.intervals().clientFault(m_requests.clientNameOf(session), record.seq).isActive();
+    const bool isFaulty = m_index->intervals().clientFault(m_requests->clientNameOf(session), record.seq).isActive();
     if (last && last->isClosedByClient && last->closedAt <= record.at && !isFaulty)
         onClientExited(session, last->closedAt);
 }
 
 /// Records the exit time for all of the client's expired sessions.
 void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
-    const std::string& name = m_requests.clientNameOf(session);
+    const std::string& name = m_requests->clientNameOf(session);
     std::erase_if(m_running, [&](const Event& each) {
         const bool isSameClient =
-            each.session == session || (!name.empty() && m_requests.clientNameOf(each.session) == name);
+            each.session == session || (!name.empty() && m_requests->clientNameOf(each.session) == name);
         if (isSameClient) m_exitTimes.emplace(each.session, at);
         return isSameClient;
     });
@@ -90,7 +90,7 @@ void ExpiryTracker::onRejected(Event rejection) {
 void ExpiryTracker::onNewSession(const Event& opened) {
     const auto expired = std::ranges::find_if(m_unnotifiedExpiries, [&](const Event& each) {
         return each.seq < opened.seq &&
-               m_requests.clientNameOf(each.session) == m_requests.clientNameOf(opened.session);
+               m_requests->clientNameOf(each.session) == m_requests->clientNameOf(opened.session);
     });
     if (expired == m_unnotifiedExpiries.end()) return;
     for (auto rejection = m_rejections.rbegin(); rejection != m_rejections.rend(); ++rejection) {

@@ -31,7 +31,7 @@ public:
     static constexpr VirtualTime ReconnectTimeout = VirtualTime::ofMs(600'000);
 
     /// Requires: `index` and `requests` must apply each trace record before this object does.
-    ExpiryTracker(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
+    ExpiryTracker(const TraceIndex& index, const RequestTracker& requests) : m_index(&index), m_requests(&requests) {}
 
     void apply(const trace::Record& r) override;
     /// Matches each client's new session to the expired session that it replaces, once the client's name is known.
@@ -63,8 +63,8 @@ private:
     void onNewSession(const Event& opened);
     void recordNotice(SessionId session, ExpiryNotice notice);
 
-    const TraceIndex& m_index;
-    const RequestTracker& m_requests;
+    const TraceIndex* m_index;
+    const RequestTracker* m_requests;
     std::vector<Event> m_unnotifiedExpiries;  ///< Expiries whose clients have not been notified, oldest first.
     /// Reconnect attempts that were rejected because the session had expired, oldest first.
     std::vector<Event> m_rejections;

@@ -24,7 +24,7 @@ void LockTracker::apply(const trace::Record& record) {
     m_now = record.at;
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
         const auto verb = verbForOpcode(call->opcode);
-        if (verb == command::ClientVerb::Delete && !m_lost.empty()) markReleased(m_tables.text(call->path));
+        if (verb == command::ClientVerb::Delete && !m_lost.empty()) markReleased(m_tables->text(call->path));
         if (verb == command::ClientVerb::Create) m_creates[{call->session, call->xid}] = call->path;
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         onCreateReturned(*response);
@@ -32,13 +32,13 @@ void LockTracker::apply(const trace::Record& record) {
         onWatchSet(*watch);
     }
     const auto* applied = trace::as<trace::Applied>(record);
-    const Zxid known = m_tables.zxid(m_applied);
+    const Zxid known = m_tables->zxid(m_applied);
     if (!applied || applied->zxid <= known) return;
     std::vector<trace::TxnRef> newTxns;
-    for (trace::TxnRef txn = applied->txn; m_tables.zxid(txn) > known; txn = m_tables.previous(txn))
+    for (trace::TxnRef txn = applied->txn; m_tables->zxid(txn) > known; txn = m_tables->previous(txn))
         newTxns.push_back(txn);
     for (; !newTxns.empty(); newTxns.pop_back())
-        applyTxn(*m_tables.txn(newTxns.back()));
+        applyTxn(*m_tables->txn(newTxns.back()));
     m_applied = applied->txn;
 }
 
@@ -47,7 +47,7 @@ void LockTracker::restoreFrom(const TraceIndex& index) {
     m_seq = checkpoint.lastSeq;
     m_now = checkpoint.time;
     for (const auto& [node, log] : checkpoint.logs)
-        if (m_tables.zxid(log.lastCommittedTxn) > m_tables.zxid(m_applied)) m_applied = log.lastCommittedTxn;
+        if (m_tables->zxid(log.lastCommittedTxn) > m_tables->zxid(m_applied)) m_applied = log.lastCommittedTxn;
     const tree::Tree tree = index.treeAfter(m_applied);
     std::multimap<Zxid, std::string> ephemerals;  // in the order of creation
     tree.sessions().forEach([&](SessionId session, const tree::SessionInfo&) {
@@ -87,7 +87,7 @@ std::optional<Contender> LockTracker::contenderOf(const std::string& path, Zxid 
 void LockTracker::onCreateReturned(const trace::ClientReturn& response) {
     const auto request = m_creates.extract({response.session, response.xid});
     if (!request || response.error != tree::ErrorCode::NodeExists) return;
-    const auto znode = m_singleZnodes.find(m_tables.text(request.mapped()));
+    const auto znode = m_singleZnodes.find(m_tables->text(request.mapped()));
     if (znode == m_singleZnodes.end()) return;
     std::map<SessionId, VirtualTime>& rivals = znode->second.rivals;
     rivals.insert_or_assign(response.session, m_now);
@@ -97,7 +97,7 @@ void LockTracker::onCreateReturned(const trace::ClientReturn& response) {
 
 /// kazoo's read lock waits for any writer in the queue, even for one that came later.
 void LockTracker::onWatchSet(const trace::WatchSet& watch) {
-    const std::string& znode = m_tables.text(watch.path);
+    const std::string& znode = m_tables->text(watch.path);
     const auto watched = recipes::parseContender(tree::baseName(znode));
     if (!watched || watched->library != Contender::Library::Kazoo) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), watched->library});
@@ -130,7 +130,7 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
     const auto owned = m_owned.extract(txn.session);
     if (!owned) return;
     for (const std::string& znode : owned.mapped())
-        onDeleted(znode, m_clients.expiredAt(txn.session) <= m_now);
+        onDeleted(znode, m_clients->expiredAt(txn.session) <= m_now);
 }
 
 /// A znode is sequential if the server has extended the requested path. The lock libraries themselves go by the name.
@@ -138,7 +138,7 @@ void LockTracker::noteCreationMode(const tree::CreateTxn& create, const tree::Tx
     const auto contender = recipes::parseContender(tree::baseName(create.path));
     const auto request = m_creates.find({txn.session, txn.cxid});
     if (!contender || contender->kind != Contender::Kind::Unknown || request == m_creates.end()) return;
-    const bool isSequential = m_tables.text(request->second) != create.path;
+    const bool isSequential = m_tables->text(request->second) != create.path;
     if (isSequential == contender->hasLongerNumber) m_misleadingNames.insert(txn.zxid);
 }
 

@@ -36,7 +36,7 @@ public:
     static constexpr std::size_t MaxLockHolds = 4096;
 
     /// Requires: `clients` must apply each trace record before this object does.
-    LockTracker(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}
+    LockTracker(const ClientIndex& clients, const trace::Tables& tables) : m_clients(&clients), m_tables(&tables) {}
 
     void apply(const trace::Record& record) override;
     /// Queues the lock znodes that exist at the checkpoint of `index`.
@@ -94,8 +94,8 @@ private:
     void retractHold(const LockHold& lockHold);
     void endHold(const std::string& znode, const LockHold& lockHold, bool isLost);
 
-    const ClientIndex& m_clients;
-    const trace::Tables& m_tables;
+    const ClientIndex* m_clients;
+    const trace::Tables* m_tables;
     std::uint64_t m_seq = 0;  ///< Sequence number of the last applied record.
     VirtualTime m_now;        ///< The time of the last record.
     trace::TxnRef m_applied;  ///< The latest transaction that any node has applied.

@@ -33,11 +33,11 @@ void ActivityBucket::merge(const ActivityBucket& later) {
 ActivityHistory::ActivityHistory(const Membership& membership, const RecordStore& records,
                                  const IntervalIndex& intervals, const ClientIndex& clients,
                                  const ClusterState& stateBefore)
-    : m_records(records),
+    : m_records(&records),
       m_begin{records.checkpoint().time.us / BucketWidth.us * BucketWidth.us},
-      m_intervals(intervals),
-      m_clients(clients),
-      m_before(stateBefore),
+      m_intervals(&intervals),
+      m_clients(&clients),
+      m_before(&stateBefore),
       m_nodes(membership.allMembers().nodes()),
       m_applied(m_nodes.size()),
       m_levels(m_nodes.size()) {
@@ -49,15 +49,15 @@ ActivityHistory::ActivityHistory(const Membership& membership, const RecordStore
 
 void ActivityHistory::apply(const trace::Record& r) {
     if (trace::establishesLeader(r)) ++ensureBucket(r.at).electionCount;
-    if (trace::as<trace::Committed>(r) && r.seq >= m_records.firstSeq()) ++ensureBucket(r.at).commitCount;
+    if (trace::as<trace::Committed>(r) && r.seq >= m_records->firstSeq()) ++ensureBucket(r.at).commitCount;
     applyToNodes(r);
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
     const auto* response = trace::as<trace::ClientReturn>(r);
     if (!response) return;
-    const auto request = m_clients.pendingRequests().find({response->connection, response->xid});
-    if (request != m_clients.pendingRequests().end() && request->second.isWrite)
+    const auto request = m_clients->pendingRequests().find({response->connection, response->xid});
+    if (request != m_clients->pendingRequests().end() && request->second.isWrite)
         ensureBucket(r.at).writeLatency.add((r.at - request->second.receivedAt).us);
 }
 
@@ -73,7 +73,7 @@ void ActivityHistory::applyToNodes(const trace::Record& r) {
         m_outages.close({ServiceState::Absent, r.node, {}}, r.at);
         m_outages.open({ServiceState::Down, r.node, {}}, r.at);
     } else if (trace::as<trace::ServerRemoved>(r) && m_indexOf.contains(r.node)) {
-        for (const auto& [seq, flight] : m_before.inFlightMessages())
+        for (const auto& [seq, flight] : m_before->inFlightMessages())
             if (flight.from == r.node && !trace::isHeartbeat(flight.message.kind))
                 adjustInFlight(r.at, flight.message.to, -1);
         m_levels[m_indexOf.extract(r.node).mapped()] = {};
@@ -83,16 +83,16 @@ void ActivityHistory::applyToNodes(const trace::Record& r) {
 }
 
 void ActivityHistory::applyToBands(const trace::Record& r) {
-    for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
+    for (const FaultSpan& fault : m_intervals->faultsChangedBy(r.seq)) {
         if (fault.beginSeq == r.seq) m_faults.open({fault.kind, fault.from, fault.to}, r.at, fault.endAt);
         if (fault.endSeq == r.seq) m_faults.close({fault.kind, fault.from, fault.to}, r.at);
     }
     if (!m_indexOf.contains(r.node)) return;
-    const NodeSpan& node = m_intervals.spans(r.node).back();
+    const NodeSpan& node = m_intervals->spans(r.node).back();
     const auto* readOnly = trace::as<trace::ReadOnlyChanged>(r);
     if (node.seq != r.seq && !readOnly) return;
-    const bool wasReadOnly = m_before.node(r.node).isReadOnly;
-    const ServiceState was = serviceOf(m_intervals.spanAt(r.node, r.seq - 1), wasReadOnly);
+    const bool wasReadOnly = m_before->node(r.node).isReadOnly;
+    const ServiceState was = serviceOf(m_intervals->spanAt(r.node, r.seq - 1), wasReadOnly);
     const ServiceState now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly);
     if (now == was) return;
     m_outages.close({was, r.node, {}}, r.at);
@@ -179,8 +179,8 @@ std::int64_t ActivityHistory::electionCountBefore(VirtualTime time) const {
 
 void ActivityHistory::applyToQueues(const trace::Record& r) {
     const auto ended = [&](std::uint64_t sent) {
-        const auto it = m_before.inFlightMessages().find(sent);
-        if (it == m_before.inFlightMessages().end() || trace::isHeartbeat(it->second.message.kind)) return;
+        const auto it = m_before->inFlightMessages().find(sent);
+        if (it == m_before->inFlightMessages().end() || trace::isHeartbeat(it->second.message.kind)) return;
         adjustInFlight(r.at, it->second.message.to, -1);
     };
     if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -225,13 +225,13 @@ void ActivityHistory::setOutstanding(VirtualTime at, NodeId leader, int open) {
 
 void ActivityHistory::applyToLags(const trace::Record& r) {
     const auto decided = [&](trace::TxnRef txn) {
-        m_decided = std::max(m_decided, m_records.positionOf(txn));
+        m_decided = std::max(m_decided, m_records->positionOf(txn));
         setLags(r.at);
     };
     const auto setApplied = [&](trace::TxnRef txn) {
         const auto it = m_indexOf.find(r.node);
         if (it == m_indexOf.end()) return;
-        m_applied[it->second] = m_records.positionOf(txn);
+        m_applied[it->second] = m_records->positionOf(txn);
         setLags(r.at);
     };
     if (const auto* committed = trace::as<trace::Committed>(r)) decided(committed->txn);
@@ -244,8 +244,8 @@ void ActivityHistory::restore(const trace::Checkpoint& checkpoint) {
     for (const auto& [node, log] : checkpoint.logs) {
         if (m_indexOf.contains(node))
             m_applied[m_indexOf.at(node)] =
-                m_records.positionOf(log.lastAppliedTxn ? log.lastAppliedTxn : log.lastCommittedTxn);
-        m_decided = std::max(m_decided, m_records.positionOf(log.lastCommittedTxn));
+                m_records->positionOf(log.lastAppliedTxn ? log.lastAppliedTxn : log.lastCommittedTxn);
+        m_decided = std::max(m_decided, m_records->positionOf(log.lastCommittedTxn));
     }
     m_recent.clear();  // The retained records have distorted the peaks of the first bucket.
     std::ranges::for_each(m_levels, [](NodeActivity& level) { level.lagTxnCount = 0; });

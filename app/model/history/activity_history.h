@@ -81,11 +81,11 @@ private:
     void setOutstanding(VirtualTime at, NodeId leader, int open);
     void setLags(VirtualTime at);
 
-    const RecordStore& m_records;
-    const VirtualTime m_begin;  ///< The start of the first bucket.
-    const IntervalIndex& m_intervals;
-    const ClientIndex& m_clients;
-    const ClusterState& m_before;
+    const RecordStore* m_records;
+    VirtualTime m_begin;  ///< The start of the first bucket.
+    const IntervalIndex* m_intervals;
+    const ClientIndex* m_clients;
+    const ClusterState* m_before;
     std::vector<NodeId> m_nodes;
     std::map<NodeId, std::size_t> m_indexOf;  ///< The positions in m_nodes of the nodes that still exist.
     BandList<FaultKind> m_faults;

@@ -177,8 +177,8 @@ bool CaptionLog::isNotable(const Caption& caption) const {
 
 void CaptionLog::apply(const trace::Record& r) {
     // The state before a retained record is incomplete, so its caption could be wrong.
-    if (r.seq < m_records.firstSeq()) return m_undecided.apply(r);
-    std::optional<Caption> found = captionOf(r, {m_before, m_records, m_undecided, m_clients});
+    if (r.seq < m_records->firstSeq()) return m_undecided.apply(r);
+    std::optional<Caption> found = captionOf(r, {*m_before, *m_records, m_undecided, *m_clients});
     const bool shouldAdd = found && isNotable(*found);
     m_undecided.apply(r);
     const auto* issued = trace::as<trace::CommandIssued>(r);
@@ -212,7 +212,7 @@ void CaptionLog::mergeAndAppend(Caption found) {
     for (auto it = m_captions.end(); maxGap.us > 0 && it != oldest;) {
         --it;
         const bool joins = now - it->record.at < maxGap && now - it->firstRecordTime < MaxCaptionDuration;
-        if (!joins || !canMerge(*it, found, m_records.tables()) || !stillHolds(*it, m_before)) continue;
+        if (!joins || !canMerge(*it, found, m_records->tables()) || !stillHolds(*it, *m_before)) continue;
         absorb(found, *it);
         const auto position = firstAfter(m_merged, it->record.seq);
         m_merged.insert(position, std::move(*it));

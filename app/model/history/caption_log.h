@@ -15,7 +15,7 @@ class CaptionLog final : public Projection {
 public:
     /// Requires: `clients` and `before` must apply each trace record after this object does.
     CaptionLog(const RecordStore& records, const ClientIndex& clients, const ClusterState& before)
-        : m_records(records), m_clients(clients), m_before(before) {}
+        : m_records(&records), m_clients(&clients), m_before(&before) {}
 
     void apply(const trace::Record& r) override;
 
@@ -62,9 +62,9 @@ private:
     /// Returns the last position with a caption or narration at or before record `seq`.
     std::optional<Cursor> lastStop(std::uint64_t seq) const;
 
-    const RecordStore& m_records;
-    const ClientIndex& m_clients;
-    const ClusterState& m_before;
+    const RecordStore* m_records;
+    const ClientIndex* m_clients;
+    const ClusterState* m_before;
     std::deque<Caption> m_captions;
     std::deque<Caption> m_merged;  ///< The captions that were merged into newer ones, in record order.
     std::vector<trace::Narration> m_narrations;

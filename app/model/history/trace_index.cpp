@@ -66,16 +66,16 @@ void TraceIndex::notifyUpdated() {
 
 void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch& batch) {
     const Membership& members = m_settings.membership;
-    reconstruct(m_records, m_settings.paxosRules, checkpoint);
+    m_records = RecordStore(m_settings.paxosRules, checkpoint);
     m_records.append(batch);
-    reconstruct(m_histories, m_settings.firstSequenceNumber);
-    reconstruct(m_live, m_settings, tables(), m_histories);
-    reconstruct(m_intervals, m_records, members);
-    reconstruct(m_clients, tables());
-    reconstruct(m_captions, m_records, m_clients, m_live);
+    m_histories = DataTreeCache(m_settings.firstSequenceNumber);
+    m_live = ClusterState(m_settings, tables(), m_histories);
+    m_intervals = IntervalIndex(m_records, members);
+    m_clients = ClientIndex(tables());
+    m_captions = CaptionLog(m_records, m_clients, m_live);
     const bool isContinuous = checkpoint.lastSeq >= m_appliedAfter && checkpoint.lastSeq <= m_appliedUpTo;
     if (!isContinuous) {
-        reconstruct(m_activity, members, m_records, m_intervals, m_clients, m_live);
+        m_activity = ActivityHistory(members, m_records, m_intervals, m_clients, m_live);
         m_appliedUpTo = 0;
     }
     emit aboutToRestart(isContinuous);

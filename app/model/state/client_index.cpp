@@ -78,7 +78,7 @@ void ClientIndex::onSession(const trace::Record& record) {
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
         const auto span = m_connections.find(disconnected->connection);
         if (span == m_connections.end()) return;
-        span->second.isClosedByClient = m_tables.translatableText(disconnected->reason).phrase == Phrase::ClientClosed;
+        span->second.isClosedByClient = m_tables->translatableText(disconnected->reason).phrase == Phrase::ClientClosed;
         close(span->second, record.at);
     } else if (trace::as<trace::NodeKilled>(record)) {
         // Close the killed node's connections here, because a killed process emits no disconnect records.
@@ -95,7 +95,7 @@ void ClientIndex::onSession(const trace::Record& record) {
         state->second.hasExpired = true;
         state->second.expiryCauseSeq = record.cause;
     } else if (const auto* committed = trace::as<trace::Committed>(record)) {
-        const tree::Txn& txn = *m_tables.txn(committed->txn);
+        const tree::Txn& txn = *m_tables->txn(committed->txn);
         if (std::holds_alternative<tree::CloseSessionTxn>(txn.body)) m_sessions.erase(txn.session);
     }
 }
@@ -123,7 +123,7 @@ void ClientIndex::onWatch(const trace::Record& record) {
     // With `oneTimeOnly`, persistent watches remain.
     const auto end = [&](ConnectionSpan& span, bool data, bool child, bool oneTimeOnly, trace::TextRef path) {
         auto& active = m_activeWatches[span.id];
-        for (auto [it, last] = active.equal_range(m_tables.text(path)); it != last;) {
+        for (auto [it, last] = active.equal_range(m_tables->text(path)); it != last;) {
             WatchSpan& watch = span.watches[it->second];
             const bool ends = !oneTimeOnly || !isPersistent(watch.kind);
             if (ends && data) watch.dataWatchEnd = std::min(watch.dataWatchEnd, record.at);
@@ -137,7 +137,7 @@ void ClientIndex::onWatch(const trace::Record& record) {
         const bool data = inDataTable(set->kind);
         const bool child = inChildTable(set->kind);
         end(span->second, data, child, false, set->path);
-        m_activeWatches[set->connection].emplace(m_tables.text(set->path), span->second.watches.size());
+        m_activeWatches[set->connection].emplace(m_tables->text(set->path), span->second.watches.size());
         const VirtualTime open = VirtualTime::never();
         span->second.watches.push_back({set->kind, set->path, record.seq, lastApplied(record.node), record.at,
                                         data ? open : record.at, child ? open : record.at});
@@ -216,7 +216,7 @@ std::vector<trace::TxnRef> ClientIndex::lastAppliedAtReads(SessionId session, co
         const std::vector<WatchSpan>& watches = m_connections.at(*id).watches;
         const auto last = std::min(NewestWatches, std::ssize(watches));
         for (auto watch = watches.rbegin(); watch != watches.rbegin() + last; ++watch)
-            if (watch->kind == kind && watch->startTime <= t && m_tables.text(watch->path) == path)
+            if (watch->kind == kind && watch->startTime <= t && m_tables->text(watch->path) == path)
                 out.push_back(watch->lastApplied);
     }
     return out;

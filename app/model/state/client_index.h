@@ -82,7 +82,7 @@ public:
     enum class HistoryPolicy { Keep, Discard };
 
     explicit ClientIndex(const trace::Tables& tables, HistoryPolicy history = HistoryPolicy::Keep)
-        : m_tables(tables), m_keepsHistory(history == HistoryPolicy::Keep) {}
+        : m_tables(&tables), m_keepsHistory(history == HistoryPolicy::Keep) {}
 
     void apply(const trace::Record& record) override;
     void restore(const trace::Checkpoint& checkpoint) override;
@@ -129,8 +129,8 @@ private:
     void onSession(const trace::Record& record);
     void onWatch(const trace::Record& record);
 
-    const trace::Tables& m_tables;
-    const bool m_keepsHistory;
+    const trace::Tables* m_tables;
+    bool m_keepsHistory;
     std::map<ConnectionId, ConnectionSpan> m_connections;
     std::map<SessionId, std::vector<ConnectionId>> m_bySession;
     std::map<SessionId, VirtualTime> m_expired;

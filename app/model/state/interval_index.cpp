@@ -29,13 +29,13 @@ std::optional<command::Command> connectionResetOf(const trace::Record& r, const 
     return resets ? std::optional(*parsed) : std::nullopt;
 }
 
-IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membership) : m_records(records) {
+IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membership) : m_records(&records) {
     for (const NodeId node : membership.allMembers().nodes())
         m_nodes[node].emplace_back();
 }
 
 void IntervalIndex::apply(const trace::Record& r) {
-    m_active.apply(r, m_records.tables());
+    m_active.apply(r, m_records->tables());
     if (trace::as<trace::ServerAdded>(r)) m_nodes.try_emplace(r.node, 1);
     if (trace::as<trace::ServerRemoved>(r)) {
         for (const auto& [location, history] : m_byLocation)
@@ -76,7 +76,7 @@ void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& s
 }
 
 void IntervalIndex::applyFault(const trace::Record& r, const trace::FaultChanged& e) {
-    const Fault fault = trace::toFault(e, m_records.tables());
+    const Fault fault = trace::toFault(e, m_records->tables());
     if (e.kind == FaultKind::ClientLink) return m_clients[fault.text].push_back({r.seq, r.at, e.clientFault()});
     const FaultKind group = fault.type().group();
     if (*typeOf(group).texts.marker == 0) return;
@@ -94,7 +94,7 @@ void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from
         m_faults.push_back({kind, from, to, r.seq, 0, r.at, until});
     }
     FaultSpan& fault = m_faults[history.back()];
-    const auto* issued = commandBehind(r, m_records);
+    const auto* issued = commandBehind(r, *m_records);
     const bool isStaged = kind == FaultKind::Hold && issued && issued->source == trace::CommandSource::Scenario;
     if (!active) {
         fault.endSeq = r.seq;

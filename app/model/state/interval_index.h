@@ -90,7 +90,7 @@ private:
     void setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
                   VirtualTime until = VirtualTime::never());
 
-    const RecordStore& m_records;
+    const RecordStore* m_records;
     trace::ActiveFaults m_active;
     std::vector<FaultSpan> m_faults;
     /// Ascending indices into m_faults, keyed by fault kind and location. Only the last fault in each list can be

@@ -1,16 +1,13 @@
 // The interface for classes that build view state from trace records.
 #pragma once
 
-#include <memory>
-#include <utility>
-
 #include "engine/trace/record/checkpoint.h"
 
 namespace qs::app {
 
 /// A projection builds view state by applying each trace record of a run once, in order. Dependencies, such as the
 /// trace tables or other projections, are passed to its constructor. TraceIndex defines the order in which projections
-/// receive each record.
+/// receive each record. When the records in memory are replaced, it assigns a new value to each projection.
 class Projection {
 public:
     virtual ~Projection() = default;
@@ -20,13 +17,5 @@ public:
     /// Called after the retained records of a checkpoint have been applied, to restore the rest of its state.
     virtual void restore(const trace::Checkpoint&) {}
 };
-
-/// Replaces `object` with a new one at the same address, so that references to it stay valid. This is how projections
-/// drop their state when the records in memory are replaced (see TraceIndex::restarted()).
-template <class T, class... Arguments>
-void reconstruct(T& object, Arguments&&... arguments) {
-    std::destroy_at(&object);
-    std::construct_at(&object, std::forward<Arguments>(arguments)...);
-}
 
 }  // namespace qs::app

@@ -76,7 +76,7 @@ void ClusterMonitor::Poll::run() {
     details.directory = selected->directory();
     details.ownerPid = selected->owner();
     if (const auto command = FileLock::holderOf(selected->commandLockPath())) {
-        details.commandPid = command->pid;
+        details.isBusy = true;
         details.progress = RestartProgress::fromNote(command->note);
     }
     const auto set = selected->servers();

@@ -16,7 +16,7 @@ struct ClusterDetails {
     QString directory;
     ServerSet servers;  ///< Empty if the configuration files cannot be read.
     qint64 ownerPid = 0;
-    std::optional<qint64> commandPid;  ///< The process that is changing the cluster, if any.
+    bool isBusy = false;  ///< Whether a command is changing the cluster.
     RestartProgress progress;
     QList<ConfigEntry> settings;
     QStringList recordings;  ///< File names, newest first.

@@ -1,7 +1,5 @@
 #include "app/workspaces/clusters/cluster_page.h"
 
-#include <signal.h>
-
 #include <QCheckBox>
 #include <QDateTime>
 #include <QDesktopServices>
@@ -101,7 +99,7 @@ QWidget* ClusterPage::createBanner() {
     connect(m_bannerButton, &QPushButton::clicked, this, [this] {
         if (m_details.progress.total == 0)
             return request(u"restart"_s, canRestartRolling() ? QStringList{u"--rolling"_s} : QStringList());
-        if (m_details.commandPid > 0) ::kill(static_cast<pid_t>(*m_details.commandPid), SIGTERM);
+        if (const auto cluster = Cluster::open(m_details.status.name)) cluster->interruptCommand();
     });
     return m_banner = frame;
 }
@@ -187,7 +185,7 @@ void ClusterPage::reset(const QString& name) {
     m_logs->clear();
     ClusterDetails empty;
     empty.status.name = name;
-    empty.commandPid = 0;  // disables the actions
+    empty.isBusy = true;  // disables the actions
     setDetails(empty);
 }
 
@@ -198,7 +196,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     }
     const ServersReport& report = details.status.report;
     const bool isRunning = details.status.state == Cluster::State::Running;
-    const bool isBusy = details.commandPid.has_value();
+    const bool isBusy = details.isBusy;
     m_title->setText(details.status.name);
     QStringList summary{clusterStateText(details.status), protocolTitle(details.status)};
     if (isRunning && !details.status.error)

@@ -7,6 +7,7 @@
 #include <QSettings>
 
 #include "app/backend/cluster/cluster_config.h"
+#include "app/backend/cluster/command_error.h"
 #include "app/backend/daemon/daemon_backend.h"
 
 namespace qs::app {
@@ -30,10 +31,9 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
                        const std::function<void(bool ok, const QString& message)>& done) {
     auto* process = new QProcess(qApp);
     QObject::connect(process, &QProcess::finished, context, [process, done](int code, QProcess::ExitStatus status) {
-        const bool ok = status == QProcess::NormalExit && code == 0;
-        const QString output =
-            QString::fromUtf8(ok ? process->readAllStandardOutput() : process->readAllStandardError());
-        done(ok, !ok && output.isEmpty() ? process->errorString() : output.split(u"quorumscope: "_s).last().trimmed());
+        if (status == QProcess::NormalExit && code == 0) return done(true, QString::fromUtf8(process->readAllStandardOutput()).trimmed());
+        const QString error = readStructuredError(*process);
+        done(false, error.isEmpty() ? process->errorString() : error);
     });
     QObject::connect(process, &QProcess::errorOccurred, context, [process, done](QProcess::ProcessError error) {
         if (error != QProcess::FailedToStart) return;
@@ -48,6 +48,7 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
     });
     QStringList all = QStringList{u"cluster"_s, arguments.first()} + languageArguments() + arguments.mid(1);
     const QByteArray secrets = takeSecrets(all);
+    requestStructuredError(*process);
     process->start(quorumscopeProgramPath(), all);
     if (!secrets.isEmpty()) process->write(secrets);
     process->closeWriteChannel();

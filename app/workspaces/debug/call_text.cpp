@@ -98,26 +98,26 @@ QString CallText::operationList() const {
 }
 
 const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
-    if (!m_tree || txn != m_txn) m_tree = m_run.index.treeAfter(txn);
+    if (!m_tree || txn != m_txn) m_tree = m_run->index.treeAfter(txn);
     m_txn = txn;
     return *m_tree;
 }
 
 std::string CallFormatter::clientNameOf(const ClientCallEntry& call) const {
-    const auto* fault = trace::asFault(m_run.index.records().at(call.beginSeq), FaultKind::ClientLink);
-    const RequestTracker& requests = m_run.clients.requests;
-    return fault ? requests.currentName(m_run.index.tables().text(fault->text), call.beginSeq)
+    const auto* fault = trace::asFault(m_run->index.records().at(call.beginSeq), FaultKind::ClientLink);
+    const RequestTracker& requests = m_run->clients.requests;
+    return fault ? requests.currentName(m_run->index.tables().text(fault->text), call.beginSeq)
                  : requests.clientNameOf(sessionOf(call));
 }
 
 SessionId CallFormatter::sessionOf(const ClientCallEntry& call) const {
-    if (const SessionId refused = m_run.clients.expiryTracker.rejectedSession(call.beginSeq)) return refused;
+    if (const SessionId refused = m_run->clients.expiryTracker.rejectedSession(call.beginSeq)) return refused;
     return std::visit(
         [](const auto& event) {
             if constexpr (requires { event.session; }) return SessionId{event.session};
             return SessionId{};
         },
-        m_run.index.records().at(call.beginSeq).event);
+        m_run->index.records().at(call.beginSeq).event);
 }
 
 QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& path) const {
@@ -139,10 +139,10 @@ QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& 
 QString CallFormatter::successText(const ClientCallEntry& call, const trace::ClientCall& clientCall,
                                    const trace::ClientReturn& response) {
     using enum command::ClientVerb;
-    const std::string& path = m_run.index.tables().text(clientCall.path);
+    const std::string& path = m_run->index.tables().text(clientCall.path);
     const auto verb = verbForOpcode(clientCall.opcode);
     if (verb == Create || verb == Set || verb == Delete || verb == Multi) {
-        const tree::Txn* txn = txnOf(response.zxid, call.lastApplied, m_run.index.tables());
+        const tree::Txn* txn = txnOf(response.zxid, call.lastApplied, m_run->index.tables());
         return txn ? writeResultText(*txn, path) : CallStrings::tr("done");
     }
     if (verb != Get && verb != Exists && verb != List) return CallStrings::tr("done");
@@ -153,15 +153,15 @@ QString CallFormatter::successText(const ClientCallEntry& call, const trace::Cli
 }
 
 void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::ClientCall& clientCall, CallText& out) {
-    const RecordStore& records = m_run.index.records();
-    const VirtualTime now = m_run.index.now();
+    const RecordStore& records = m_run->index.records();
+    const VirtualTime now = m_run->index.now();
     const VirtualTime sent = out.time - VirtualTime::ofMs(call.requestDelayMs);
     out.verb = verbOfCall(clientCall.opcode);
-    const std::string& path = m_run.index.tables().text(clientCall.path);
+    const std::string& path = m_run->index.tables().text(clientCall.path);
     const bool hasOperations = trace::hasOperations(clientCall.opcode);
     out.target = toQString(hasOperations ? trace::summarizeOperations(path) : path);
     if (hasOperations) out.operations = toQString(path).split(u'\n', Qt::SkipEmptyParts);
-    const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run.index.shownState().seq();
+    const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run->index.shownState().seq();
     const VirtualTime receivedAt =
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
     if (receivedAt > now) {
@@ -178,7 +178,7 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
     }
     tree::ErrorCode error = response->error;
     if (error == tree::ErrorCode::Ok && verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
-        const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run.index.tables());
+        const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run->index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
         if (!txn) {  // The response to a failed multi has no error in its header.
             out.status = CardResponseStatus::Outdated;
@@ -199,7 +199,7 @@ void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::Clie
 /// Formats a session expiry. The trace does not record pings, so the text gives only a lower bound on the time since
 /// the last heartbeat.
 void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::SessionExpired& expired, CallText& out) {
-    const RecordStore& records = m_run.index.records();
+    const RecordStore& records = m_run->index.records();
     const std::uint64_t cause = records.at(call.beginSeq).cause;
     const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
@@ -214,14 +214,14 @@ void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::Sessi
 /// Formats a disconnect. A connection that never established a session is shown as a connection attempt.
 void CallFormatter::formatDisconnect(const ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
                                      CallText& out) const {
-    const Text& why = m_run.index.tables().translatableText(disconnected.reason);
-    const ConnectionSpan* span = m_run.clients.sessions.connection(disconnected.connection);
+    const Text& why = m_run->index.tables().translatableText(disconnected.reason);
+    const ConnectionSpan* span = m_run->clients.sessions.connection(disconnected.connection);
     const bool isAttempt = !disconnected.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
     out.status = disconnected.session ? CardResponseStatus::Outdated : CardResponseStatus::Failure;
     if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
     if (const auto* broken =
-            call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.endSeq)) : nullptr) {
+            call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run->index.records().at(call.endSeq)) : nullptr) {
         out.result = broken->source == trace::CommandSource::User ? CallStrings::tr("dropped by you")
                                                                   : CallStrings::tr("dropped by the scenario");
     } else if (!disconnected.session) {
@@ -242,7 +242,7 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     const bool isFinished = cut.empty() && fault.delay.us == 0;
     out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
     out.status = isFinished ? CardResponseStatus::Success : CardResponseStatus::Failure;
-    const bool isIsolated = m_run.index.membership().allMembers().without(cut).empty();
+    const bool isIsolated = m_run->index.membership().allMembers().without(cut).empty();
     out.result = isFinished    ? CallStrings::tr("can reach all servers")
                  : isIsolated  ? CallStrings::tr("isolated from all servers")
                  : cut.empty() ? CallStrings::tr("delayed by %1").arg(elapsedText(fault.delay))
@@ -250,11 +250,11 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
 }
 
 CallText CallFormatter::format(const ClientCallEntry& call) {
-    const trace::Record& record = m_run.index.records().at(call.beginSeq);
-    const trace::Tables& tables = m_run.index.tables();
+    const trace::Record& record = m_run->index.records().at(call.beginSeq);
+    const trace::Tables& tables = m_run->index.tables();
     CallText out;
     out.time = record.at;
-    out.clientName = clientListName(sessionOf(call), m_run.clients.requests);
+    out.clientName = clientListName(sessionOf(call), m_run->clients.requests);
     out.status = CardResponseStatus::Success;
     const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {

@@ -32,7 +32,7 @@ struct CallText {
 /// because adjacent calls often refer to the same tree.
 class CallFormatter {
 public:
-    explicit CallFormatter(const Run& run) : m_run(run) {}
+    explicit CallFormatter(const Run& run) : m_run(&run) {}
     CallText format(const ClientCallEntry& call);
     /// Returns the name that identifies the call's client in commands, or an empty string if the client is unnamed.
     std::string clientNameOf(const ClientCallEntry& call) const;
@@ -50,7 +50,7 @@ private:
     QString writeResultText(const tree::Txn& txn, const std::string& path) const;
     const tree::Tree& treeAfter(trace::TxnRef txn);
 
-    const Run& m_run;
+    const Run* m_run;
     trace::TxnRef m_txn;
     std::optional<tree::Tree> m_tree;  ///< The tree after m_txn was applied.
 };

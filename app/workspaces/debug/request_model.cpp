@@ -12,7 +12,7 @@ RequestModel::RequestModel(const Run& run, QObject* parent)
     m_filterTimer.setSingleShot(true);
     connect(&m_filterTimer, &QTimer::timeout, this, &RequestModel::refresh);
     connect(&run.index, &TraceIndex::restarted, this, [this] {
-        reconstruct(m_formatter, m_run);
+        m_formatter = CallFormatter(m_run);
         rebuild();
     });
     refresh();

@@ -28,7 +28,7 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::restarted, this, [this] {
-        reconstruct(m_band, m_index.records(), m_index.intervals(), m_index.settings().membership);
+        m_band = TimeBandIndex(m_index.records(), m_index.intervals(), m_index.settings().membership);
         m_scrollOffset = 0;
     });
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);

@@ -47,7 +47,7 @@ bool changesZnodes(const tree::TxnBody& body) {
 }  // namespace
 
 TimeBandIndex::TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
-    : m_records(records), m_intervals(intervals), m_membership(membership), m_events(1) {
+    : m_records(&records), m_intervals(&intervals), m_membership(membership), m_events(1) {
     const trace::Checkpoint& checkpoint = records.checkpoint();
     m_read = m_events.front().firstSeq = m_events.front().lastSeq = checkpoint.lastSeq;
     m_events.front().startTime = m_events.front().endTime = checkpoint.time;
@@ -60,8 +60,8 @@ TimeBandIndex::TimeBandIndex(const RecordStore& records, const IntervalIndex& in
 
 bool TimeBandIndex::readNewRecords() {
     m_changed = false;
-    while (m_read < m_records.lastSeq())
-        apply(m_records.at(++m_read));
+    while (m_read < m_records->lastSeq())
+        apply(m_records->at(++m_read));
     return m_changed;
 }
 
@@ -79,7 +79,7 @@ void TimeBandIndex::apply(const trace::Record& r) {
     trackFaults(r);
     trackClientFault(r);
     if (r.node && m_membership.servers().allMembers().contains(r.node) &&
-        m_intervals.spanAt(r.node, r.seq).seq == r.seq)
+        m_intervals->spanAt(r.node, r.seq).seq == r.seq)
         trackLeader(r);
     if (trace::as<trace::Committed>(r)) trackCommit(r);
     if (trace::as<trace::ValueChosen>(r)) add(TimeBandEvent::Kind::Committed, r);
@@ -91,7 +91,7 @@ void TimeBandIndex::apply(const trace::Record& r) {
     const auto* proposed = trace::as<trace::Proposed>(r);
     const auto* slot = trace::as<trace::SlotProposed>(r);
     const bool isWrite =
-        proposed ? !opensSession(proposed->txn, m_records.tables()) : slot && slot->kind == trace::EntryKind::Request;
+        proposed ? !opensSession(proposed->txn, m_records->tables()) : slot && slot->kind == trace::EntryKind::Request;
     if (isWrite && !reachesQuorum(r.node)) add(TimeBandEvent::Kind::NoQuorum, r);
     const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
     if (!gaveUp) return;
@@ -183,7 +183,7 @@ void TimeBandIndex::unpinPositions() {
 LeaderSpan TimeBandIndex::leaderAt(std::uint64_t seq) const {
     LeaderSpan now{0, {}, {}};
     for (const NodeId id : m_membership.servers().allMembers().nodes()) {
-        const NodeSpan& node = m_intervals.spanAt(id, seq);
+        const NodeSpan& node = m_intervals->spanAt(id, seq);
         const bool leads = node.isServing && !node.isFrozen && node.role == trace::Role::Leading;
         if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
     }
@@ -207,7 +207,7 @@ void TimeBandIndex::trackBallot(const trace::Record& r) {
     constexpr std::size_t Lanes = 2;
     if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
         // Multi-Paxos nodes have roles, and their leaders are drawn instead of their ballots.
-        if (m_intervals.spanAt(r.node, r.seq).role != trace::Role::Down) return;
+        if (m_intervals->spanAt(r.node, r.seq).role != trace::Role::Down) return;
         endBallot(r.node, r);
         if (m_ballots.size() == Lanes)
             endBallot(std::ranges::min_element(m_ballots, {}, [](const auto& each) { return each.second; })->first, r);
@@ -249,7 +249,7 @@ void TimeBandIndex::trackLockHolder(const trace::Record& r) {
 
 void TimeBandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r) {
     for (LockHolderSpan& each : m_holderSpans) {
-        if (each.endSeq != 0 || m_records.tables().text(each.client) != m_records.tables().text(client)) continue;
+        if (each.endSeq != 0 || m_records->tables().text(each.client) != m_records->tables().text(client)) continue;
         each.endSeq = r.seq;
         each.endTime = r.at;
         m_changed = true;
@@ -261,9 +261,9 @@ void TimeBandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r)
 void TimeBandIndex::trackCommit(const trace::Record& r) {
     const trace::TxnRef txn = std::get<trace::Committed>(r.event).txn;
     // A new Multi-Paxos leader commits again the slots that it has recovered. Only ZAB has Proposed records.
-    const bool isRepeated = txn <= m_lastCommitted && m_records.proposalSeqOf(txn) == 0;
+    const bool isRepeated = txn <= m_lastCommitted && m_records->proposalSeqOf(txn) == 0;
     m_lastCommitted = std::max(m_lastCommitted, txn);
-    if (isRepeated || !changesZnodes(m_records.tables().txn(txn)->body)) return;
+    if (isRepeated || !changesZnodes(m_records->tables().txn(txn)->body)) return;
     TimeBandEvent& last = m_events.back();
     const VirtualTime since = r.at - last.endTime;
     const bool follows = last.kind == TimeBandEvent::Kind::Committed && since < BurstWindow;
@@ -291,7 +291,7 @@ void TimeBandIndex::trackSessionExpiry(const trace::Record& r) {
 bool TimeBandIndex::reachesQuorum(NodeId leader) const {
     NodeSet reached;
     for (const NodeId voter : m_membership.servers().voters.nodes())
-        if (m_intervals.spanAt(voter, m_read).isAlive && canReach(leader, voter) && canReach(voter, leader))
+        if (m_intervals->spanAt(voter, m_read).isAlive && canReach(leader, voter) && canReach(voter, leader))
             reached.insert(voter);
     return m_membership.servers().isQuorum(reached);
 }
@@ -299,7 +299,7 @@ bool TimeBandIndex::reachesQuorum(NodeId leader) const {
 // --- Faults --------------------------------------------------------------------------------------------------------
 
 void TimeBandIndex::trackFaults(const trace::Record& r) {
-    for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
+    for (const FaultSpan& fault : m_intervals->faultsChangedBy(r.seq)) {
         if (fault.injectedSeq == 0 || fault.injectedSeq > r.seq) continue;
         const auto* killed = trace::as<trace::NodeKilled>(r);
         const bool isShutdown = killed && killed->how == trace::ExitKind::Shutdown;
@@ -317,7 +317,7 @@ void TimeBandIndex::trackFaults(const trace::Record& r) {
 /// caused it.
 void TimeBandIndex::trackClientFault(const trace::Record& r) {
     using enum TimeBandEvent::ClientFault;
-    const trace::Tables& tables = m_records.tables();
+    const trace::Tables& tables = m_records->tables();
     const auto mark = [&](TimeBandEvent::ClientFault fault, const std::string& client) {
         TimeBandEvent& event = add(TimeBandEvent::Kind::Client, r);
         event.clientFault = fault;
@@ -326,8 +326,8 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
     if (const auto* link = trace::asFault(r, FaultKind::ClientLink)) {
         const std::string& client = tables.text(link->text);
         const auto fault = !link->on ? Recovered : link->clientFault().unreachableNodes.empty() ? Delayed : Cut;
-        const bool wasFaulty = m_intervals.clientFault(client, r.seq - 1).isActive();
-        if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, m_records)) mark(fault, client);
+        const bool wasFaulty = m_intervals->clientFault(client, r.seq - 1).isActive();
+        if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, *m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
         const bool runs = changed->state == trace::ClientProcessState::Running;
         mark(runs                                                  ? Recovered

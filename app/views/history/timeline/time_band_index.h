@@ -135,11 +135,11 @@ private:
     double distance(std::size_t last, const TimeBandEvent& next) const;
     double tail() const;
     bool reachesQuorum(NodeId leader) const;
-    bool canReach(NodeId a, NodeId b) const { return !m_intervals.isCut(a, b, m_read); }
+    bool canReach(NodeId a, NodeId b) const { return !m_intervals->isCut(a, b, m_read); }
     std::vector<int> sides() const;
 
-    const RecordStore& m_records;
-    const IntervalIndex& m_intervals;
+    const RecordStore* m_records;
+    const IntervalIndex* m_intervals;
     trace::MembershipTracker m_membership;
     std::uint64_t m_read = 0;  ///< Sequence number of the record that is being applied or was applied last.
     std::vector<TimeBandEvent> m_events;

@@ -32,7 +32,7 @@ public:
         emit commandFinished({}, true, {});
     }
     void resumeServer(NodeId) override {}
-    void setReadTracing(bool on) override { emit readTracingChanged(on); }
+    void setReadTracing(bool on) override { emit serverSignals.readTracingChanged(on); }
     void start() override {}
     void stop() override {}
     void execute(const command::Command& command, trace::CommandSource) override {
@@ -315,12 +315,12 @@ private slots:
     }
     void sharesReadTracingBetweenGuis() {
         DaemonClient first(m_options);
-        QSignalSpy changes(&first.backend, &Backend::readTracingChanged);
+        QSignalSpy changes(&first.backend.serverSignals, &ServerSignals::readTracingChanged);
         QTRY_COMPARE(changes.size(), 1);
         first.backend.setReadTracing(true);
         QTRY_COMPARE(changes.last(), QVariantList{true});
         DaemonClient second(m_options);
-        QSignalSpy initial(&second.backend, &Backend::readTracingChanged);
+        QSignalSpy initial(&second.backend.serverSignals, &ServerSignals::readTracingChanged);
         QTRY_COMPARE(initial.size(), 1);
         QCOMPARE(initial.last(), QVariantList{true});
     }

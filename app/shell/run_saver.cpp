@@ -1,0 +1,92 @@
+#include "app/shell/run_saver.h"
+
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QProgressDialog>
+#include <future>
+
+#include "app/backend/recording/recording_files.h"
+#include "app/common/plain_text.h"
+#include "app/model/run/branch_comparison.h"
+#include "app/model/store/text.h"
+#include "app/shell/main_window.h"
+#include "app/shell/run_files.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/ui/widgets/background_task.h"
+
+namespace qs::app {
+
+RunSaver::RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, Run& run, LiveStatus& live, BilingualText title)
+    : m_handle(handle), m_feed(feed), m_branches(branches), m_run(run), m_live(live), m_title(std::move(title)) {
+    connect(&handle.backend().runSignals, &RunSignals::runScenarioReady, this, [this](const QString& text) {
+        if (m_pendingSaves == 0) return;  // A challenge has asked for the text.
+        --m_pendingSaves;
+        m_window->runFiles().save(text);
+    });
+}
+
+void RunSaver::setWindow(MainWindow& window) {
+    m_window = &window;
+    connect(&window.runFiles(), &RunFiles::recordingSaveRequested, this, &RunSaver::saveRecordingAs);
+    connect(&window.runFiles(), &RunFiles::scenarioTextRequested, this, &RunSaver::requestSavedRun);
+}
+
+void RunSaver::requestSavedRun() {
+    const BranchState& branches = m_live.branches();
+    if (branches.mode() == BranchState::Mode::Replaying) {
+        connect(&branches, &BranchState::replayFinished, this, &RunSaver::requestSavedRun, Qt::SingleShotConnection);
+        return;
+    }
+    ++m_pendingSaves;
+    m_handle.call(&RunRecorder::requestRunScenario, {m_title, m_branches.tree(), currentView()});
+}
+
+void RunSaver::saveRecordingAs(const QString& file) {
+    // The pager lists the contents on its thread, and the task copies them on another.
+    const auto listed = std::make_shared<std::promise<Result<std::vector<trace::FileRange>>>>();
+    m_feed.callPager([listed](HistoryPager& pager) { listed->set_value(pager.contents()); });
+    const auto save = [this, file, future = listed->get_future().share()](const BackgroundTask::Progress& progress) {
+        constexpr std::chrono::milliseconds PollInterval{20};
+        while (future.wait_for(PollInterval) != std::future_status::ready)
+            if (!progress(0)) return std::function<void()>();
+        const auto& contents = future.get();
+        const auto error = contents ? saveRecording(*contents, file, progress) : contents.error();
+        return std::function<void()>([this, file, error] {
+            if (error) return void(QMessageBox::warning(m_window, RunFiles::tr("Not saved"), translated(*error)));
+            m_window->runFiles().addRecentFile(file, false);
+            emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
+        });
+    };
+    const QString label = RunFiles::tr("Saving %1").arg(abbreviated(QFileInfo(file).fileName()));
+    auto* task = new BackgroundTask(RunFiles::tr("Save recording"), label, *m_window, save);
+    task->setParent(this);
+    task->dialog().setWindowModality(Qt::WindowModal);  // Ending the run would cancel the task.
+}
+
+scenario::SavedView RunSaver::currentView() const {
+    scenario::SavedView out{m_branches.tree().current()};
+    if (const BranchComparison* comparison = m_live.branches().comparison()) out.besideBranch = comparison->branch();
+    if (const std::optional<Cursor>& cursor = m_run.viewState.cursor(); cursor && !m_run.index.isLive()) {
+        out.time = cursor->time;
+        out.recordSeq = cursor->recordSeq;
+    }
+    const Workspace& workspace = m_window->frame().currentWorkspace();
+    if (workspace.showsEnsemble && workspace.name != u"learn") out.tab = workspace.name.toStdString();
+    out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
+    out.znode = m_run.viewState.displayedZnode().toStdString();
+    return out;
+}
+
+void RunSaver::restoreView(const scenario::SavedView& view) {
+    if (view.time) m_run.viewState.setCursor(Cursor{*view.time, view.recordSeq});
+    m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
+    m_run.viewState.displayZnode(toQString(view.znode));
+    emit m_live.branches().comparisonRequested(view.besideBranch);
+    for (const Workspace& workspace : m_window->frame().workspaces())
+        if (workspace.showsEnsemble && workspace.name == toQString(view.tab))
+            return m_window->frame().open(workspace.name);
+}
+
+}  // namespace qs::app
+
+#include "moc_run_saver.cpp"
