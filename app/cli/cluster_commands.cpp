@@ -72,7 +72,7 @@ public:
         if (!lock) return report(lock.error(), ExitRefused);
         if (!*lock) return refuse(tr("cluster '%1' is busy with another command; try again").arg(m_cluster.name()));
         m_cluster.finishInterruptedChange();
-        if (const auto error = m_options.selectsLeader ? selectLeader() : std::nullopt)
+        if (const auto error = m_options.selectsLeader ? selectLeader().failure() : std::nullopt)
             return report(*error, ExitRefused);
         ClusterLifecycle lifecycle(m_cluster, **lock);
         if (action == Config) return configure();
@@ -92,23 +92,24 @@ private:
         return failWith(tr("cluster '%1' has no server %2").arg(m_cluster.name()).arg(m_options.server).toStdString());
     }
 
-    std::optional<Error> selectLeader() {
+    Result<void> selectLeader() {
         const auto daemon = DaemonConnection::open(m_cluster);
         const auto now = daemon ? (*daemon)->report() : daemon.error();
         if (!now) return now.error();
         m_server = now->leader;
-        if (m_server) return std::nullopt;
+        if (m_server) return {};
         return plainError(tr("cluster '%1' has no leader").arg(m_cluster.name()));
     }
 
     /// Handles `create --start`, `start` and `restart`, and prints the connect string.
     int start(ClusterLifecycle& lifecycle) const {
         const bool restarts = m_options.clusterAction == ClusterAction::Restart;
-        const auto error = m_options.isRolling ? lifecycle.restartRolling()
-                           : m_server ? (restarts ? lifecycle.restartServer(m_server) : lifecycle.startServer(m_server))
-                           : restarts ? lifecycle.restart()
-                                      : lifecycle.start(m_options.ownerPid);
-        if (error) {
+        const auto started = m_options.isRolling ? lifecycle.restartRolling()
+                             : m_server
+                                 ? (restarts ? lifecycle.restartServer(m_server) : lifecycle.startServer(m_server))
+                             : restarts ? lifecycle.restart()
+                                        : lifecycle.start(m_options.ownerPid);
+        if (const auto error = started.failure()) {
             logToCluster(m_cluster, LogEntry::Level::Warn, translated(*error));
             return report(*error, ExitRefused);
         }
@@ -122,7 +123,7 @@ private:
     }
 
     int stop(ClusterLifecycle& lifecycle) const {
-        if (const auto error = m_server ? lifecycle.stopServer(m_server) : lifecycle.stop())
+        if (const auto error = (m_server ? lifecycle.stopServer(m_server) : lifecycle.stop()).failure())
             return report(*error, ExitRefused);
         return succeed(m_server ? tr("Stopped server %1.").arg(m_server.value)
                                 : tr("Stopped cluster '%1'.").arg(m_cluster.name()));
@@ -134,7 +135,7 @@ private:
             if (!added) return report(added.error(), ExitRefused);
             printLine(tr("Added server %1.").arg(added->value));
         } else {
-            if (const auto error = lifecycle.removeServer(m_server)) return report(*error, ExitRefused);
+            if (const auto error = lifecycle.removeServer(m_server).failure()) return report(*error, ExitRefused);
             printLine(tr("Removed server %1.").arg(m_server.value));
         }
         return printClusterAddress(m_cluster, false);
@@ -142,8 +143,8 @@ private:
 
     int remove(ClusterLifecycle& lifecycle) const {
         const auto set = m_cluster.servers();
-        auto error = m_cluster.state() == Cluster::State::Running ? lifecycle.stop() : std::nullopt;
-        if (!error) error = m_cluster.remove();
+        auto error = m_cluster.state() == Cluster::State::Running ? lifecycle.stop().failure() : std::nullopt;
+        if (!error) error = m_cluster.remove().failure();
         if (error) return report(*error, ExitRefused);
         QStringList kept;
         if (QFileInfo::exists(m_cluster.directory())) kept << m_cluster.directory();
@@ -194,8 +195,9 @@ private:
         const auto recording = m_cluster.state() == Cluster::State::Running ? receiveHistory() : readHistory();
         if (!recording) return report(recording.error(), ExitRefused);
         const auto contents = (*recording)->contents();
-        const auto error =
-            contents ? saveRecording(*contents, m_options.recordingPath, [](int) { return true; }) : contents.error();
+        const auto error = contents
+                               ? saveRecording(*contents, m_options.recordingPath, [](int) { return true; }).failure()
+                               : contents.error();
         if (error) return report(*error, ExitBadInput);
         trace::Recording& saved = **recording;
         const auto wallTime = [&saved](VirtualTime time) {

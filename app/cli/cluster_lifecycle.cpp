@@ -55,19 +55,19 @@ Result<ServersReport> ClusterLifecycle::report() {
     return m_daemon->report();
 }
 
-std::optional<Error> ClusterLifecycle::execute(const command::Command& command) {
+Result<void> ClusterLifecycle::execute(const command::Command& command) {
     if (const auto now = report(); !now) return now.error();
     const auto result = m_daemon->execute(daemon_protocol::Request{QString::fromStdString(command::format(command))});
-    return result ? std::nullopt : std::optional(result.error());
+    return result ? Result<void>() : result.error();
 }
 
 // --- The whole cluster
 
-std::optional<Error> ClusterLifecycle::start(qint64 ownerPid) {
+Result<void> ClusterLifecycle::start(qint64 ownerPid) {
     const auto running = report();
     if (running) {
         const NodeSet down = serversWhere(*running, [](const ServerStatus& s) { return s.isMember && !isUp(s); });
-        if (auto error = down.empty() ? std::nullopt : checkConfig()) return error;
+        if (!down.empty()) QS_TRY(checkConfig());
         if (!down.empty()) return launchServers(down);
         return waitUntilServing(serversWhere(*running, isUp));
     }
@@ -75,35 +75,35 @@ std::optional<Error> ClusterLifecycle::start(qint64 ownerPid) {
     for (const QDeadlineTimer deadline(DaemonExitTimeoutMs / 4); m_cluster.state() == Cluster::State::Running;
          QThread::msleep(PollIntervalMs))
         if (deadline.hasExpired()) return running.error();
-    if (auto error = m_cluster.setOwner(ownerPid)) return error;
+    QS_TRY(m_cluster.setOwner(ownerPid));
     return launchDaemon();
 }
 
-std::optional<Error> ClusterLifecycle::launchDaemon() {
+Result<void> ClusterLifecycle::launchDaemon() {
     m_daemon.reset();
-    if (auto error = m_cluster.checkEntries()) return error;
+    QS_TRY(m_cluster.checkEntries());
     const auto set = m_cluster.servers();
     if (!set) return set.error();
     if (const Text busy = findBusyPort(*set); !busy.empty()) return Error{{}, busy};
     m_membership = set->membership;
     const NodeSet startable = set->startableServers().intersect(m_membership.allMembers());
-    std::optional<Error> problem = set->firstProblemOf(m_membership.allMembers());
+    const auto problem = set->checkServers(m_membership.allMembers()).failure();
     if (problem && !m_membership.isQuorum(startable)) return problem;
     QProcess launcher;
     requestStructuredError(launcher);
     launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
     if (!launcher.waitForFinished(ServingTimeoutMs)) return plainError(launcher.errorString());
     if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0) {
-        if (auto error = waitUntilServing(startable); error || !problem) return error;
+        QS_TRY(waitUntilServing(startable));
+        if (!problem) return {};
         return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
     }
-    const QString reason =
-        readStructuredError(launcher);
+    const QString reason = readStructuredError(launcher);
     return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
 }
 
 /// Uses a signal instead of a message, so that it also stops the daemon of another version.
-std::optional<Error> ClusterLifecycle::stop() {
+Result<void> ClusterLifecycle::stop() {
     const auto daemon = FileLock::holderOf(m_cluster.daemonLockPath());
     if (!daemon) return DaemonConnection::checkRunning(m_cluster);
     const auto pid = static_cast<pid_t>(daemon->pid);
@@ -113,34 +113,33 @@ std::optional<Error> ClusterLifecycle::stop() {
     for (const QDeadlineTimer deadline(DaemonExitTimeoutMs); m_cluster.state() == Cluster::State::Running;
          QThread::msleep(PollIntervalMs))
         if (deadline.hasExpired()) return plainError(tr("the daemon (PID %1) did not exit").arg(pid));
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Error> ClusterLifecycle::restart() {
+Result<void> ClusterLifecycle::restart() {
     const auto set = m_cluster.servers();
     if (!set) return set.error();
     const auto now = report();
-    if (auto error = set->firstProblemOf(now ? serversWhere(*now, isRunningMember) : set->membership.allMembers()))
-        return error;
-    if (auto error = stop()) return error;
+    QS_TRY(set->checkServers(now ? serversWhere(*now, isRunningMember) : set->membership.allMembers()));
+    QS_TRY(stop());
     return launchDaemon();
 }
 
-std::optional<Error> ClusterLifecycle::restartRolling() {
+Result<void> ClusterLifecycle::restartRolling() {
     const QuitSignals interruption;
     auto now = report();
     if (!now) return now.error();
     const NodeSet all = serversWhere(*now, isRunningMember);
-    if (auto error = checkConfig(all)) return error;
-    const auto checkQuorum = [&](NodeId without) -> std::optional<Error> {
+    QS_TRY(checkConfig(all));
+    const auto checkQuorum = [&](NodeId without) -> Result<void> {
         NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
         serving.erase(without);
-        if (m_membership.isQuorum(serving)) return std::nullopt;
+        if (m_membership.isQuorum(serving)) return {};
         return plainError(
             tr("too few other servers are serving to keep a quorum while server %1 restarts").arg(without.value));
     };
     for (const NodeId server : m_membership.allMembers().nodes())
-        if (auto error = checkQuorum(server)) return error;
+        QS_TRY(checkQuorum(server));
     logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart started"_s);
     for (NodeSet remaining = all; !remaining.empty();) {
         // The leader can change at any time, so the order is not fixed in advance.
@@ -152,57 +151,57 @@ std::optional<Error> ClusterLifecycle::restartRolling() {
             logToCluster(m_cluster, LogEntry::Level::Warn, u"rolling restart canceled"_s);
             return plainError(tr("canceled after %1 of %2 servers").arg(progress.done).arg(progress.total));
         }
-        if (auto error = checkQuorum(server)) return error;
+        QS_TRY(checkQuorum(server));
         m_lock.setNote(progress.toNote());
         printDiagnostic(
             tr("Restarting server %1 (%2 of %3)").arg(server.value).arg(progress.done + 1).arg(progress.total));
         const NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
-        if (auto error = restartServer(server)) return error;
-        if (auto error = waitUntilServing(serving)) return error;
+        QS_TRY(restartServer(server));
+        QS_TRY(waitUntilServing(serving));
         remaining.erase(server);
         now = report();
         if (!now) return now.error();
     }
     logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart finished"_s);
-    return std::nullopt;
+    return {};
 }
 
 // --- Servers
 
-std::optional<Error> ClusterLifecycle::checkConfig(NodeSet starting) {
+Result<void> ClusterLifecycle::checkConfig(NodeSet starting) {
     const auto now = report();
     if (!now) return now.error();
     const auto set = m_cluster.servers();
     if (!set) return set.error();
     m_membership = set->membership;
-    if (!now->needsClusterRestart) return set->firstProblemOf(starting);
+    if (!now->needsClusterRestart) return set->checkServers(starting);
     return plainError(tr("the ports, members or timeouts have changed, and all servers must adopt them at once; run "
                          "'quorumscope cluster restart %1'")
                           .arg(m_cluster.name()));
 }
 
-std::optional<Error> ClusterLifecycle::startServer(NodeId server) {
-    if (auto error = checkConfig()) return error;
+Result<void> ClusterLifecycle::startServer(NodeId server) {
+    QS_TRY(checkConfig());
     return launchServers(NodeSet::of(server));
 }
 
-std::optional<Error> ClusterLifecycle::stopServer(NodeId server) {
+Result<void> ClusterLifecycle::stopServer(NodeId server) {
     return execute(command::Stop{command::selectNode(server)});
 }
 
-std::optional<Error> ClusterLifecycle::restartServer(NodeId server) {
-    if (auto error = checkConfig(NodeSet::of(server))) return error;
+Result<void> ClusterLifecycle::restartServer(NodeId server) {
+    QS_TRY(checkConfig(NodeSet::of(server)));
     const auto now = report();
     if (!now) return now.error();
-    if (auto error = serversWhere(*now, isUp).contains(server) ? stopServer(server) : std::nullopt) return error;
+    if (serversWhere(*now, isUp).contains(server)) QS_TRY(stopServer(server));
     return launchServers(NodeSet::of(server));
 }
 
 Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
-    if (auto error = checkConfig()) return *error;
+    QS_TRY(checkConfig());
     const auto before = report();
     if (!before) return before.error();
-    if (auto error = execute(command::AddServer{isObserver})) return *error;
+    QS_TRY(execute(command::AddServer{isObserver}));
     const auto now = report();
     if (!now) return now.error();
     const NodeId server = now->servers.last().id;
@@ -210,48 +209,48 @@ Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
     const auto hasJoined = [isObserver](const ServerStatus& status) {
         return status.isMember && (!isObserver || status.role == trace::Role::Observing);
     };
-    const auto error = waitUntilServing(NodeSet::of(server), hasJoined);
+    const auto error = waitUntilServing(NodeSet::of(server), hasJoined).failure();
     if (!error) return server;
     (void)removeServer(server);
     return *error;
 }
 
 /// Also waits for the election that follows the removal of a leader.
-std::optional<Error> ClusterLifecycle::removeServer(NodeId server) {
-    if (auto error = execute(command::RemoveServer{command::selectNode(server)})) return error;
+Result<void> ClusterLifecycle::removeServer(NodeId server) {
+    QS_TRY(execute(command::RemoveServer{command::selectNode(server)}));
     for (const QDeadlineTimer deadline(ServingTimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
         const auto isLeader = [](const ServerStatus& s) { return s.isHealthy() && s.role == trace::Role::Leading; };
         if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0 &&
             std::ranges::any_of(now->servers, isLeader))
-            return std::nullopt;
+            return {};
     }
     return plainError(
         tr("the removal of server %1 is incomplete after 60 s; it will continue when the cluster has a quorum")
             .arg(server.value));
 }
 
-std::optional<Error> ClusterLifecycle::launchServers(NodeSet servers) {
+Result<void> ClusterLifecycle::launchServers(NodeSet servers) {
     auto now = report();
     if (!now) return now.error();
     std::optional<Error> failure;
     for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes()) {
-        const auto error = execute(command::Restart{command::selectNode(server)});
+        const auto error = execute(command::Restart{command::selectNode(server)}).failure();
         if (error) servers.erase(server);
         if (!failure) failure = error;
     }
     if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) {
-        const auto error = waitUntilServing(servers);
-        return failure ? failure : error;
+        const Result<void> serving = waitUntilServing(servers);
+        return failure ? failure : serving;
     }
     if (failure) return failure;
     printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Error> ClusterLifecycle::waitUntilServing(NodeSet servers,
-                                                        const std::function<bool(const ServerStatus&)>& isReady) {
+Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
+                                                const std::function<bool(const ServerStatus&)>& isReady) {
     // Frequent reports would slow down servers that take long to load their data.
     const auto intervalMs = [](qint64 remainingMs) { return PollIntervalMs + (ServingTimeoutMs - remainingMs) / 100; };
     for (const QDeadlineTimer deadline(ServingTimeoutMs);;
@@ -271,7 +270,7 @@ std::optional<Error> ClusterLifecycle::waitUntilServing(NodeSet servers,
                                                             : QString();
             if (!problem.isEmpty()) return withLoggedErrors(plainError(problem.arg(server.id.value)));
         }
-        if (isDone) return std::nullopt;
+        if (isDone) return {};
     }
 }
 

@@ -15,30 +15,29 @@ public:
 
     /// Starts the daemon, or the servers of a running cluster that are down. If `ownerPid` is not 0, a cluster that
     /// this call starts stops with that process. A member that cannot start is an error, but the others still start.
-    std::optional<Error> start(qint64 ownerPid);
-    std::optional<Error> stop();
-    std::optional<Error> restart();
+    Result<void> start(qint64 ownerPid);
+    Result<void> stop();
+    Result<void> restart();
     /// Restarts the running servers one at a time, the leader last. SIGINT or SIGTERM ends it after the current server.
-    std::optional<Error> restartRolling();
+    Result<void> restartRolling();
     /// Waits until the server is serving, unless too few servers are running for a quorum.
-    std::optional<Error> startServer(NodeId server);
-    std::optional<Error> stopServer(NodeId server);
-    std::optional<Error> restartServer(NodeId server);
+    Result<void> startServer(NodeId server);
+    Result<void> stopServer(NodeId server);
+    Result<void> restartServer(NodeId server);
     /// Returns the new server once it is a member and is serving. Removes the server again if it fails to join.
     Result<NodeId> addServer(bool isObserver);
-    std::optional<Error> removeServer(NodeId server);
+    Result<void> removeServer(NodeId server);
 
 private:
     Result<ServersReport> report();
-    std::optional<Error> execute(const command::Command& command);
-    std::optional<Error> launchDaemon();
+    Result<void> execute(const command::Command& command);
+    Result<void> launchDaemon();
     /// Returns an error if the configuration files do not allow a server to rejoin the others, or do not allow one of
     /// these servers to start.
-    std::optional<Error> checkConfig(NodeSet starting = {});
-    std::optional<Error> launchServers(NodeSet servers);
+    Result<void> checkConfig(NodeSet starting = {});
+    Result<void> launchServers(NodeSet servers);
     /// `isReady`, if set, is a further condition for each server.
-    std::optional<Error> waitUntilServing(NodeSet servers,
-                                          const std::function<bool(const ServerStatus&)>& isReady = {});
+    Result<void> waitUntilServing(NodeSet servers, const std::function<bool(const ServerStatus&)>& isReady = {});
     /// Adds the errors that the servers have logged since this object was created.
     Error withLoggedErrors(const Error& error);
 

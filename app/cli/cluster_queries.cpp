@@ -199,7 +199,7 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
         printStatusText(cluster, status);
     }
     if (status.state != Cluster::State::Running)
-        return failWith(DaemonConnection::checkRunning(cluster).value_or(Error{}).message(), ExitRefused);
+        return failWith(DaemonConnection::checkRunning(cluster).failure().value_or(Error{}).message(), ExitRefused);
     if (status.report.violationCount != 0)
         return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
                         ExitViolation);

@@ -103,7 +103,7 @@ private:
     }
     void listen() {
         if (m_readyPipe < 0 || m_isStopping || !m_failure.empty()) return;
-        if (const Text error = m_server.listen(); !error.empty()) return fail(error);
+        if (const auto error = m_server.listen().failure()) return fail(error->text);
         redirect(STDERR_FILENO, m_cluster.logPath(), O_WRONLY | O_CREAT | O_APPEND);
         [[maybe_unused]] const auto written = ::write(m_readyPipe, "\0", 1);
         ::close(std::exchange(m_readyPipe, -1));
@@ -118,7 +118,7 @@ private:
         m_backend.backend().acknowledge();
         for (const trace::Violation& each : batch->violations)
             log(LogEntry::Level::Error, "invariant " + each.checkerId + " violated: " + each.text.english);
-        if (const auto error = m_history.append(*batch))
+        if (const auto error = m_history.append(*batch).failure())
             log(LogEntry::Level::Warn, "the history is not being stored: " + error->message());
         m_server.publishTrace();
     }

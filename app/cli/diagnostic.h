@@ -4,6 +4,8 @@
 #include <QString>
 #include <string_view>
 
+#include "engine/base/result.h"
+
 namespace qs::app {
 
 // The exit codes other than 0.
@@ -17,6 +19,10 @@ void printDiagnostic(const QString& line);
 void printError(std::string_view message);
 /// Prints the error and returns `exitCode`.
 int failWith(std::string_view message, int exitCode = ExitBadInput);
+/// Returns 0 on success. Otherwise, prints the error and returns `exitCode`.
+inline int exitCodeOf(const Result<void>& result, int exitCode = ExitBadInput) {
+    return result.ok() ? 0 : failWith(result.error().message(), exitCode);
+}
 /// Installs a handler that escapes control characters in Qt's warnings, which can quote file names and text from
 /// servers.
 void escapeQtMessages();

@@ -128,7 +128,7 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
         if (const auto servers = cluster ? cluster->servers() : cluster.error()) coverage = servers->coverage();
     }
     for (const scenario::Scenario& branch : branches)
-        if (const auto problem = LocalScenarioRunner::validate(branch, coverage)) return problem->message();
+        if (const auto problem = LocalScenarioRunner::validate(branch, coverage).failure()) return problem->message();
     return {};
 }
 
@@ -165,8 +165,8 @@ int runHeadless(const CommandLineOptions& options, JunitFile& junit) {
         worst = std::max(worst, status);
         played.push_back(*result);
     }
-    const QString error = junit.save(scenario::toJunitXml(played));
-    return error.isEmpty() ? worst : failWith(error.toStdString());
+    const Result<void> saved = junit.save(scenario::toJunitXml(played));
+    return saved.ok() ? worst : exitCodeOf(saved);
 }
 
 }  // namespace qs::app

@@ -143,9 +143,10 @@ void HeadlessRun::connectBackend() {
     });
     connect(backend, &Backend::blockReceived, this, &HeadlessRun::onBlock);
     connect(&backend->scenarioSignals, &ScenarioSignals::scenarioEnded, this, &HeadlessRun::onStepsEnded);
-    connect(&backend->serverSignals, &ServerSignals::clientResponseReceived, this, [this](const client::ResponseWithClientName& response) {
-        if (m_localRunner) m_localRunner->observe(response);
-    });
+    connect(&backend->serverSignals, &ServerSignals::clientResponseReceived, this,
+            [this](const client::ResponseWithClientName& response) {
+                if (m_localRunner) m_localRunner->observe(response);
+            });
     connect(&backend->serverSignals, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
         if (m_localRunner) m_localRunner->onServerPaused(server, time);
     });
@@ -224,7 +225,7 @@ void HeadlessRun::announce() {
 
 void HeadlessRun::playSteps(const scenario::Scenario& steps) {
     if (m_capabilities.canPlayScenarios) return m_backend.call(&ScenarioControl::playSteps, steps);
-    if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()))
+    if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()).failure())
         return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
     m_localRunner->play(steps, [] {});
 }

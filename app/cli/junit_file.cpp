@@ -23,21 +23,20 @@ bool isJunitReport(const QString& path) {
 
 }  // namespace
 
-QString JunitFile::renameEarlierReport() {
+Result<void> JunitFile::renameEarlierReport() {
     if (!isJunitReport(m_path)) return {};
     Result<io::DirectoryEntry> file = io::DirectoryEntry::resolve(nativePath(m_path));
-    if (!file) return QString::fromStdString(file.error().message());
+    QS_TRY(file);
     // Do not rename a file that is given as a descriptor link (/dev/fd/N). The parent process may have opened it for
     // appending.
     if (file->isFdLink()) return {};
     if (!file->renameFile(file->name(), file->name() + EarlierReportSuffix))
-        return m_path + QStringLiteral(": cannot replace the earlier report: ") +
-               QString::fromLocal8Bit(std::strerror(errno));
+        return Error{m_path.toStdString(), std::string("cannot replace the earlier report: ") + std::strerror(errno)};
     m_renamed = std::move(file).value();
     return {};
 }
 
-QString JunitFile::save(const std::string& xml) {
+Result<void> JunitFile::save(const std::string& xml) {
     if (m_path.isEmpty()) return {};
     if (m_renamed) m_renamed->renameFile(m_renamed->name() + EarlierReportSuffix, m_renamed->name());
     return saveFile(m_path, xml);

@@ -17,11 +17,10 @@ public:
     /// An empty `path` means that no report was requested. All methods then do nothing.
     explicit JunitFile(QString path) : m_path(std::move(path)) {}
 
-    /// Renames an earlier report. Returns an error message, or an empty string on success.
-    [[nodiscard]] QString renameEarlierReport();
-    /// Saves the report and deletes the earlier one. If the save fails, the earlier report is restored. Returns an
-    /// error message, or an empty string on success.
-    [[nodiscard]] QString save(const std::string& xml);
+    /// Renames an earlier report.
+    Result<void> renameEarlierReport();
+    /// Saves the report and deletes the earlier one. If the save fails, the earlier report is restored.
+    Result<void> save(const std::string& xml);
 
 private:
     QString m_path;

@@ -168,8 +168,7 @@ LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings
                                          CommandDispatcher& dispatcher, FinishedCallback onFinished)
     : m_settings(settings), m_backend(backend), m_dispatcher(dispatcher), m_onFinished(std::move(onFinished)) {}
 
-std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& scenario,
-                                                   const trace::Coverage& coverage) {
+Result<void> LocalScenarioRunner::validate(const scenario::Scenario& scenario, const trace::Coverage& coverage) {
     using namespace scenario;
     if (!traitsOf(scenario.config.protocol).hasLeader)
         return Error{scenario.file, "a local cluster supports only ZAB and Multi-Paxos"};
@@ -197,7 +196,7 @@ std::optional<Error> LocalScenarioRunner::validate(const scenario::Scenario& sce
         if (isOneOf<AskQuestion, AssignTask, ShowExplanation>(action))
             return Error{location, "lessons require the simulator, because a local cluster runs in real time"};
     }
-    return std::nullopt;
+    return {};
 }
 
 VirtualTime LocalScenarioRunner::present() const {

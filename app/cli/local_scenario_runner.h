@@ -27,8 +27,8 @@ public:
     LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend, CommandDispatcher& dispatcher,
                         FinishedCallback onFinished);
 
-    /// Returns why a local cluster cannot play the scenario, or nullopt if it can.
-    static std::optional<Error> validate(const scenario::Scenario& scenario, const trace::Coverage& coverage);
+    /// Fails if a local cluster cannot play the scenario.
+    static Result<void> validate(const scenario::Scenario& scenario, const trace::Coverage& coverage);
     const trace::Coverage& coverage() const { return m_settings.coverage; }
     /// Makes the present the start of the run, for a cluster that was already running.
     void ignoreEarlierHistory() { m_runStart = present(), m_forgetsHistory = true; }

@@ -120,9 +120,9 @@ void StatementReader::proceed() {
         }
         const qsizetype length = statementLength(0);
         if (length == 0) break;
-        if (const QList<qsizetype> group = statementsWithTriggers(); group.size() > 1 && !play(group)) continue;
+        if (const QList<qsizetype> group = statementsWithTriggers(); group.size() > 1 && play(group).ok()) continue;
         if (handleDirectly(m_lines.head().trimmed())) continue;
-        if (const auto error = play({length})) {
+        if (const auto error = play({length}).failure()) {
             m_lines.remove(0, length);
             respond(ExitBadInput, QString::fromStdString(error->text.english));
         }
@@ -169,7 +169,7 @@ bool StatementReader::handleDirectly(const QByteArray& line) {
 }
 
 /// Starts to play the first statements of the queue. Returns an error if they are not valid steps.
-std::optional<Error> StatementReader::play(const QList<qsizetype>& lineCounts) {
+Result<void> StatementReader::play(const QList<qsizetype>& lineCounts) {
     QByteArrayList lines{QByteArray::fromStdString(scenario::formatEnsembleLine(m_ensemble)), "by user"};
     lines += m_definitions;
     const qsizetype skipped = lines.size();
@@ -197,7 +197,7 @@ std::optional<Error> StatementReader::play(const QList<qsizetype>& lineCounts) {
     } else {
         emit stepsRequested(m_steps);
     }
-    return std::nullopt;
+    return {};
 }
 
 void StatementReader::refuseSteps(const QString& reason) {

@@ -56,7 +56,7 @@ private:
     QList<qsizetype> statementsWithTriggers() const;
     /// Handles a line that is not a scenario step. Returns false for any other line.
     bool handleDirectly(const QByteArray& line);
-    std::optional<Error> play(const QList<qsizetype>& lineCounts);
+    Result<void> play(const QList<qsizetype>& lineCounts);
     void respond(int exitCode, const QString& text);
 
     const simulator::SimulatorConfig m_ensemble;

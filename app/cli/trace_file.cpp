@@ -8,11 +8,11 @@ TraceFile::TraceFile(const QString& name, std::uint64_t maxBytes) : m_name(name)
     check(open());
 }
 
-std::optional<Error> TraceFile::open() {
+Result<void> TraceFile::open() {
     auto created = io::OutputFile::create(nativePath(m_name), io::FileAccess::OwnerOnly);
     if (!created) return created.error();
     m_canReplace = m_file.emplace(std::move(created).value()).replacesFile();
-    return std::nullopt;
+    return {};
 }
 
 bool TraceFile::write(trace::Recording& recording) {
@@ -21,31 +21,31 @@ bool TraceFile::write(trace::Recording& recording) {
     return check(m_reader ? appendNewBlocks(recording) : startFile(recording));
 }
 
-std::optional<Error> TraceFile::startFile(trace::Recording& recording) {
+Result<void> TraceFile::startFile(trace::Recording& recording) {
     const auto contents = recording.contents();
     if (!contents) return contents.error();
     m_size = 0;
     for (const trace::FileRange& range : std::span(*contents).first(contents->size() - 1)) {  // without the end marker
         const auto bytes = range.file->read(range.offset, range.size);
-        if (auto error = bytes ? m_file->write(*bytes) : bytes.error()) return error;
+        QS_TRY(bytes ? m_file->write(*bytes) : bytes.error());
         m_size += range.size;
     }
     m_reader.emplace(recording, recording.lastSegment(), trace::Compression::Fast).skipToEnd();
     return m_file->commit();
 }
 
-std::optional<Error> TraceFile::appendNewBlocks(trace::Recording& recording) {
+Result<void> TraceFile::appendNewBlocks(trace::Recording& recording) {
     for (;;) {
         const bool hasGap = m_reader->isOvertaken();
         const auto block = m_reader->next();
         if (!block) return block.error();
-        if (block->empty()) return std::nullopt;
+        if (block->empty()) return {};
         m_size += block->size();
         if (m_canReplace && (hasGap || m_size + trace::RecordingEndMarker.size() > m_maxBytes)) {
-            const auto error = open();
-            return error ? error : startFile(recording);
+            QS_TRY(open());
+            return startFile(recording);
         }
-        if (auto error = m_file->write(*block)) return error;
+        QS_TRY(m_file->write(*block));
     }
 }
 
@@ -53,11 +53,11 @@ bool TraceFile::close(trace::Recording& recording) {
     return check(appendNewBlocks(recording)) && check(m_file->write(trace::RecordingEndMarker));
 }
 
-bool TraceFile::check(const std::optional<Error>& error) {
-    if (error)
+bool TraceFile::check(const Result<void>& written) {
+    if (const auto error = written.failure())
         m_error = "cannot write the trace to " + (error->location.empty() ? m_name.toStdString() + ": " : "") +
                   error->message();
-    return !error;
+    return written.ok();
 }
 
 }  // namespace qs::app

@@ -29,10 +29,10 @@ public:
     const std::string& error() const { return m_error; }
 
 private:
-    std::optional<Error> open();
-    std::optional<Error> startFile(trace::Recording& recording);
-    std::optional<Error> appendNewBlocks(trace::Recording& recording);
-    bool check(const std::optional<Error>& error);
+    Result<void> open();
+    Result<void> startFile(trace::Recording& recording);
+    Result<void> appendNewBlocks(trace::Recording& recording);
+    bool check(const Result<void>& written);
 
     const QString m_name;
     const std::uint64_t m_maxBytes;

@@ -103,14 +103,14 @@ public:
             if (const auto response = send(request); !response) return refuse(response.error());
         }
         if (m_options.action == ZnodeAction::Export) return exportSubtree();
-        const std::optional<Error> error = act();
-        return error ? refuse(*error) : 0;
+        const Result<void> done = act();
+        return done.ok() ? 0 : refuse(done.error());
     }
 
 private:
     static int refuse(const Error& error) { return failWith(error.message(), ExitRefused); }
 
-    std::optional<Error> act() {
+    Result<void> act() {
         switch (m_options.action) {
             case ZnodeAction::List:
                 return list();
@@ -178,7 +178,7 @@ private:
         return out;
     }
 
-    std::optional<Error> execute(const WritePlan& plan) {
+    Result<void> execute(const WritePlan& plan) {
         for (const command::ClientRequest& request : plan.requests) {
             const auto response = send(request);
             if (response) continue;
@@ -186,28 +186,28 @@ private:
             return plainError(QString::fromStdString(response.error().message()) +
                               (isPartial ? u"; the earlier changes have been applied"_s : QString()));
         }
-        return std::nullopt;
+        return {};
     }
 
     void printJson(const QJsonDocument& document) const {
         if (m_printsJson) printBytes(document.toJson());
     }
 
-    std::optional<Error> access(command::ClientVerb verb) {
+    Result<void> access(command::ClientVerb verb) {
         const auto response = send(requestFor(verb));
         if (!response) return response.error();
         QJsonObject json{{u"path"_s, QString::fromStdString(m_path)}, {u"stat"_s, statJson(response->stat)}};
         if (verb == command::ClientVerb::Get) json.insert(u"data"_s, dataJson(tree::Data(response->data)));
         printJson(QJsonDocument(json));
-        if (m_printsJson) return std::nullopt;
+        if (m_printsJson) return {};
         if (verb == command::ClientVerb::Get) printBytes(response->data);
-        if (verb != command::ClientVerb::Exists) return std::nullopt;
+        if (verb != command::ClientVerb::Exists) return {};
         for (const auto& [name, value] : statFields(response->stat))
             printLine(name + u" = "_s + value.toVariant().toString());
-        return std::nullopt;
+        return {};
     }
 
-    std::optional<Error> list() {
+    Result<void> list() {
         QStringList names;
         if (m_options.isRecursive) {
             const auto tree = readExistingTree(false);
@@ -228,11 +228,11 @@ private:
         }
         printJson(QJsonDocument(QJsonArray::fromStringList(names)));
         if (!m_printsJson) std::ranges::for_each(names, printLine);
-        return std::nullopt;
+        return {};
     }
 
     /// Creates the missing ancestors of the command's path. Existing ones may not allow this client to create children.
-    std::optional<Error> createParents() {
+    Result<void> createParents() {
         for (auto end = m_path.find('/', 1); end != std::string::npos; end = m_path.find('/', end + 1)) {
             command::ClientRequest request;
             request.path = m_path.substr(0, end);
@@ -243,11 +243,11 @@ private:
                 response = send(request, tree::ErrorCode::NodeExists);
             if (!response) return response.error();
         }
-        return std::nullopt;
+        return {};
     }
 
-    std::optional<Error> create() {
-        if (auto error = m_options.createsParents ? createParents() : std::nullopt) return error;
+    Result<void> create() {
+        if (m_options.createsParents) QS_TRY(createParents());
         command::ClientRequest request = requestFor(command::ClientVerb::Create);
         request.sequential = m_options.isSequential;
         request.container = m_options.isContainer;
@@ -257,10 +257,10 @@ private:
         if (!response) return response.error();
         const QString path = QString::fromStdString(response->path);
         m_printsJson ? printJson(QJsonDocument(QJsonObject{{u"path"_s, path}})) : printLine(path);
-        return std::nullopt;
+        return {};
     }
 
-    std::optional<Error> remove() {
+    Result<void> remove() {
         WritePlan plan{{requestFor(command::ClientVerb::Delete)}, 0, 0, 1};
         if (m_options.isRecursive) {
             if (m_path == "/" || isReservedPath(m_path)) return Error{m_path, "this znode cannot be deleted"};
@@ -268,9 +268,9 @@ private:
             if (!tree) return tree.error();
             plan = planDeletion(*tree, {m_path});
         }
-        if (auto error = execute(plan)) return error;
+        QS_TRY(execute(plan));
         printJson(QJsonDocument(QJsonObject{{u"deleted"_s, plan.deleteCount}}));
-        return std::nullopt;
+        return {};
     }
 
     int exportSubtree() {
@@ -279,12 +279,11 @@ private:
         if (!tree) return refuse(tree.error());
         const QByteArray bytes = serializeSubtree({m_path, tree->lastZxid(), subtreeOf(*tree, m_path)});
         if (m_options.file.isEmpty() || m_options.file == u"-") return printBytes(bytes), 0;
-        const QString problem = saveFile(m_options.file, bytes);
-        return problem.isEmpty() ? 0 : failWith(problem.toStdString());
+        return exitCodeOf(saveFile(m_options.file, bytes));
     }
 
-    std::optional<Error> importSubtree() {
-        if (auto error = createParents()) return error;
+    Result<void> importSubtree() {
+        QS_TRY(createParents());
         std::set<std::string> paths;
         for (const SubtreeZnode& znode : m_input.subtree.znodes)
             paths.insert((m_path == "/" ? "" : m_path) + znode.path);
@@ -292,14 +291,14 @@ private:
         const auto tree = readTree({m_path, isImported, m_options.overwrites, false});
         if (!tree) return tree.error();
         const WritePlan plan = planCreation(m_input.subtree.znodes, m_path, *tree, {m_options.overwrites});
-        if (auto error = execute(plan)) return error;
+        QS_TRY(execute(plan));
         printJson(QJsonDocument(QJsonObject{
             {u"created"_s, plan.createCount}, {u"updated"_s, plan.updateCount}, {u"skipped"_s, plan.skippedCount}}));
         if (!m_printsJson)
             printLine(u"%1 created, %2 updated, %3 skipped"_s.arg(plan.createCount)
                           .arg(plan.updateCount)
                           .arg(plan.skippedCount));
-        return std::nullopt;
+        return {};
     }
 
     RemoteClient m_client;

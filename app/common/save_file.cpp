@@ -13,17 +13,16 @@ std::filesystem::path nativePath(const QString& file) {
     return QFile::encodeName(file).toStdString();
 }
 
-QString saveFile(const QString& file, QByteArrayView bytes) {
-    const auto error = io::saveFile(nativePath(file), {bytes.data(), static_cast<std::size_t>(bytes.size())});
-    return error ? QString::fromStdString(error->message()) : QString();
+Result<void> saveFile(const QString& file, QByteArrayView bytes) {
+    return io::saveFile(nativePath(file), {bytes.data(), static_cast<std::size_t>(bytes.size())});
 }
 
-QString saveFile(const QString& file, const std::function<void(QIODevice&)>& write) {
+Result<void> saveFile(const QString& file, const std::function<void(QIODevice&)>& write) {
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     write(buffer);
     // Empty output is reported as ENOMEM, because Qt's encoders write nothing if they cannot allocate the image.
-    if (buffer.data().isEmpty()) return file + QStringLiteral(": ") + QString::fromLocal8Bit(std::strerror(ENOMEM));
+    if (buffer.data().isEmpty()) return Error{file.toStdString(), std::strerror(ENOMEM)};
     return saveFile(file, buffer.data());
 }
 

@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <functional>
 
+#include "engine/base/result.h"
+
 class QIODevice;
 
 namespace qs::app {
@@ -13,9 +15,9 @@ namespace qs::app {
 /// Converts a file name to the encoding of the file system.
 std::filesystem::path nativePath(const QString& file);
 
-/// Saves `bytes` as `file`. Returns an error message that names the file, or an empty string on success.
-[[nodiscard]] QString saveFile(const QString& file, QByteArrayView bytes);
+/// Saves `bytes` as `file`. An error names the file.
+Result<void> saveFile(const QString& file, QByteArrayView bytes);
 /// Saves the output of `write`, such as an image or a PDF document.
-[[nodiscard]] QString saveFile(const QString& file, const std::function<void(QIODevice&)>& write);
+Result<void> saveFile(const QString& file, const std::function<void(QIODevice&)>& write);
 
 }  // namespace qs::app

@@ -81,7 +81,8 @@ int runGuiApplication(const CommandLineOptions& options) {
         const auto cluster = Cluster::open(options.clusterName);
         const auto servers = cluster ? cluster->servers() : cluster.error();
         if (!servers) return failWith(servers.error().message());
-        if (const auto error = DaemonConnection::checkRunning(*cluster)) return failWith(error->message(), ExitRefused);
+        if (const auto error = DaemonConnection::checkRunning(*cluster).failure())
+            return failWith(error->message(), ExitRefused);
         backendOptions = DaemonBackendOptions{*cluster, *servers};
     }
     // The port from the command line applies until the user selects another one.

@@ -81,8 +81,7 @@ int runInTerminal(int argc, char** argv, const CommandLineOptions& options, Juni
 int report(const CommandLineOptions& options) {
     const LanguageManager language(options.language);
     applyTheme(lightTheme());
-    const QString problem = runAndWriteReport(options.comparisonPath, options.reportPath);
-    return problem.isEmpty() ? 0 : failWith(problem.toStdString());
+    return exitCodeOf(runAndWriteReport(options.comparisonPath, options.reportPath));
 }
 
 /// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
@@ -92,8 +91,7 @@ int renderScreenshot(const CommandLineOptions& options) {
         {options.scenarioPath, options.screenshotTime, options.theme, options.language, options.screenshotSize});
     if (!scene) return failWith(scene.error().message());
     const QPixmap image = (*scene)->window().grab();
-    const QString problem = saveFile(options.screenshotPath, [&image](QIODevice& out) { image.save(&out, "PNG"); });
-    return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
+    return exitCodeOf(saveFile(options.screenshotPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }), 1);
 }
 
 /// Writes the worksheet of a lesson to a PDF file. Returns 0 on success, 1 if the file cannot be written, or 2 if the
@@ -106,8 +104,7 @@ int printWorksheet(const CommandLineOptions& options) {
     if (!isLesson(*scenario))
         return failWith(options.scenarioPath.toStdString() +
                         ": cannot create a worksheet because the scenario has no questions");
-    const QString problem = saveWorksheet(*scenario, options.worksheetPath);
-    return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
+    return exitCodeOf(saveWorksheet(*scenario, options.worksheetPath), 1);
 }
 
 /// Returns whether the installed fonts can render the UI in `language`. Checking the list of font families is not
@@ -177,7 +174,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
         return 0;
     }
     JunitFile junit(options ? options->junitReportPath : bad->junitReportPath);
-    if (const QString problem = junit.renameEarlierReport(); !problem.isEmpty()) return failWith(problem.toStdString());
+    if (const int exitCode = exitCodeOf(junit.renameEarlierReport())) return exitCode;
     return options ? run(argc, argv, *options, junit) : failWith(bad->message.toStdString());
 }
 

@@ -150,7 +150,7 @@ void RunFiles::exportConfigs() {
     const QString folder = QFileDialog::getExistingDirectory(
         &m_window, tr("Select an empty folder for the zoo.cfg files"), lastUsedFolder());
     if (folder.isEmpty() || !m_initialOptions) return;
-    if (const auto error = exportServerConfigs(folder, *m_initialOptions))
+    if (const auto error = exportServerConfigs(folder, *m_initialOptions).failure())
         return void(QMessageBox::warning(&m_window, tr("Export failed"), translated(*error)));
     rememberFolderOf(folder);
     emit noticePosted(
@@ -313,7 +313,7 @@ void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
 void RunFiles::keepRun(const QString& text) {
     const std::function<void()> onKept = m_afterKeeping ? std::exchange(m_afterKeeping, {}) : [] {};
     const QString file = newKeptRunPath(defaultFileName());
-    if (const auto problem = writeScenario(file, text)) {
+    if (const auto problem = writeScenario(file, text).failure()) {
         const QString reason = QString::fromStdString(problem->message());
         return m_confirmLoseRun.ask(tr("Not saved"),
                                     tr("The current run could not be added to the recent files: %1").arg(reason),
@@ -390,7 +390,7 @@ void RunFiles::save(const QString& text) {
     if (lastUsedFolder() == keptRunsFolder()) dialog.setDirectory(QDir::home());  // Old files there are deleted.
     const QString file = dialog.getFileName();
     if (file.isEmpty()) return;
-    if (const auto problem = writeScenario(file, text)) {
+    if (const auto problem = writeScenario(file, text).failure()) {
         QMessageBox::warning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
         return;
     }

@@ -16,7 +16,8 @@
 
 namespace qs::app {
 
-RunSaver::RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, Run& run, LiveStatus& live, BilingualText title)
+RunSaver::RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, Run& run,
+                   LiveStatus& live, BilingualText title)
     : m_handle(handle), m_feed(feed), m_branches(branches), m_run(run), m_live(live), m_title(std::move(title)) {
     connect(&handle.backend().runSignals, &RunSignals::runScenarioReady, this, [this](const QString& text) {
         if (m_pendingSaves == 0) return;  // A challenge has asked for the text.
@@ -50,7 +51,7 @@ void RunSaver::saveRecordingAs(const QString& file) {
         while (future.wait_for(PollInterval) != std::future_status::ready)
             if (!progress(0)) return std::function<void()>();
         const auto& contents = future.get();
-        const auto error = contents ? saveRecording(*contents, file, progress) : contents.error();
+        const auto error = contents ? saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
             if (error) return void(QMessageBox::warning(m_window, RunFiles::tr("Not saved"), translated(*error)));
             m_window->runFiles().addRecentFile(file, false);

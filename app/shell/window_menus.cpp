@@ -8,6 +8,7 @@
 #include <QTextEdit>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/model/store/text.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/guide_window.h"
 #include "app/shell/language_manager.h"
@@ -105,10 +106,9 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
     const QString file = FileDialog(&m_window, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName).getFileName();
     if (file.isEmpty()) return;
     const auto scenario = readScenario(lesson.file);
-    const QString problem =
-        scenario ? saveWorksheet(*scenario, file) : QString::fromStdString(scenario.error().message());
-    emit m_targets.live.noticePosted(problem.isEmpty() ? tr("Saved: %1").arg(file)
-                                                       : tr("Could not save %1").arg(problem));
+    const Result<void> saved = scenario ? saveWorksheet(*scenario, file) : scenario.error();
+    emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
+                                                : tr("Could not save %1").arg(translated(saved.error())));
 }
 
 void WindowMenus::addEditMenu(const Challenge& challenge) {

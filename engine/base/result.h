@@ -15,6 +15,8 @@ struct Error {
     Text location;  ///< A file, file:line:column, byte offset or argument name. May be empty.
     Text text;      ///< What went wrong and, if useful, what was expected. No trailing period.
     std::string message() const { return location.empty() ? text.english : location.english + ": " + text.english; }
+    /// Like message(), but keeps the text translatable if there is no location.
+    Text toText() const { return location.empty() ? text : Text(message()); }
 };
 
 template <class T>
@@ -51,21 +53,25 @@ class [[nodiscard]] Result<void> {
 public:
     Result() = default;
     Result(Error error) : m_error(std::move(error)) {}
+    /// Succeeds if `failure` is nullopt.
+    Result(std::optional<Error> failure) : m_error(std::move(failure)) {}
     bool ok() const { return !m_error; }
-    explicit operator bool() const = delete;
+    explicit operator bool() const { return ok(); }
     /// Requires: !ok().
     const Error& error() const {
         QS_CHECK(!ok());
         return *m_error;
     }
+    /// Returns the error, or nullopt on success.
+    std::optional<Error> failure() const { return m_error; }
 
 private:
     std::optional<Error> m_error;
 };
 
 /// Evaluates an expression of a Result type. If it has failed, returns its error from the enclosing function.
-#define QS_TRY(...)                                                         \
-    do {                                                                    \
+#define QS_TRY(...)                                                               \
+    do {                                                                          \
         if (const auto& tried = (__VA_ARGS__); !tried.ok()) return tried.error(); \
     } while (false)
 

@@ -11,7 +11,7 @@ using namespace qs;
 
 namespace {
 
-std::optional<Error> copy(std::string_view stream, std::string& out) {
+Result<void> copy(std::string_view stream, std::string& out) {
     auto opened = trace::StreamReader::open(stream);
     if (!opened) return opened.error();
     trace::StreamReader reader = std::move(opened).value();
@@ -19,7 +19,7 @@ std::optional<Error> copy(std::string_view stream, std::string& out) {
     for (;;) {
         const auto batch = reader.next(100);
         if (!batch) return batch.error();
-        if (batch->records.empty()) return std::nullopt;
+        if (batch->records.empty()) return {};
         writer.write(*batch);
     }
 }
@@ -28,16 +28,16 @@ std::optional<Error> copy(std::string_view stream, std::string& out) {
 
 void fuzz::run(std::string_view stream) {
     std::string once;
-    const auto error = copy(stream, once);
+    const auto error = copy(stream, once).failure();
     std::ostringstream words;
-    const auto sameError = cli::printTrace(stream, false, words);
+    const auto sameError = cli::printTrace(stream, false, words).failure();
     QS_CHECK(error.has_value() == sameError.has_value());
     if (error) {
         QS_CHECK(error->location.english.starts_with("byte ") && error->message() == sameError->message());
         return;
     }
     std::string twice;
-    QS_CHECK(!copy(once, twice) && once == twice);
-    QS_CHECK(!cli::printTrace(stream, true, words));
+    QS_CHECK(copy(once, twice).ok() && once == twice);
+    QS_CHECK(cli::printTrace(stream, true, words).ok());
     QS_CHECK(cli::checkTrace(stream).ok());
 }

@@ -13,6 +13,7 @@
 #include "engine/server/net/replica_timers.h"
 #include "engine/server/storage/memory_files.h"
 #include "engine/server/wire/peer_packets.h"
+#include "tests/support/results.h"
 
 namespace qs::fuzz {
 
@@ -59,7 +60,7 @@ struct FileServer::Process {
     /// Executes the first `count` file operations.
     void write(const storage::FileSteps& steps, std::size_t count = SIZE_MAX) {
         for (std::size_t i = 0; i < std::min(count, steps.size()); ++i) {
-            const std::string problem = files.execute(steps[i].op);
+            const std::string problem = test::messageOf(files.execute(steps[i].op));
             QS_CHECK(problem.empty());
         }
     }
@@ -149,7 +150,7 @@ void FileServer::setConfigVersion(Zxid version) {
     const config::ZooConfig config = readConfig(Mode::Member).value();
     const auto active =
         std::make_shared<const zab::Ensemble>(zab::Ensemble(config.ensemble).withVersion(version.value));
-    QS_CHECK(server::saveEnsemble(config, m_id, {active, nullptr}).empty());
+    QS_CHECK(test::messageOf(server::saveEnsemble(config, m_id, {active, nullptr})).empty());
 }
 
 /// Creating a directory in place of the temporary file makes server::replaceFile() fail, even for root.
@@ -171,10 +172,11 @@ void FileServer::saveConfiguration(const zab::EnsembleChanged& ensemble) {
     p.election->links->updateEnsemble(ensemble.activeEnsemble);
     m_observer.onConfiguration(*this, *ensemble.activeEnsemble);
     if (ensemble.proposedEnsemble) m_observer.onConfiguration(*this, *ensemble.proposedEnsemble);
-    const std::string problem = server::saveEnsemble(p.config, m_id, ensemble);
-    QS_CHECK(server::saveConfigVersions(p.config, ensemble).empty());
+    const std::string problem = test::messageOf(server::saveEnsemble(p.config, m_id, ensemble));
+    QS_CHECK(test::messageOf(server::saveConfigVersions(p.config, ensemble)).empty());
     if (problem.empty()) return;
-    if (!server::saveEnsembleFallback(p.config, *ensemble.activeEnsemble).empty()) return exitAfterStep(false);
+    if (!test::messageOf(server::saveEnsembleFallback(p.config, *ensemble.activeEnsemble)).empty())
+        return exitAfterStep(false);
     m_observer.onConfigSavedInDataDir(*this);
 }
 
@@ -209,7 +211,8 @@ std::string FileServer::tryStart(Mode mode) {
     auto recovered = server::recoverStateFromDisk(*config, files, keep);
     if (!recovered) return recovered.error().message();
     storage::RecoveryResult found = std::move(recovered).value();
-    if (std::string problem = server::prepareDiskForWriting(*config, files, found); !problem.empty()) return problem;
+    if (std::string problem = test::messageOf(server::prepareDiskForWriting(*config, files, found)); !problem.empty())
+        return problem;
 
     const auto wakeAt = [this](TimerKind kind, VirtualTime time) {
         scheduleAfter(time - m_scheduler.now(), [this, kind] {
@@ -247,7 +250,7 @@ void FileServer::openElectionPort(const zab::EnsemblePtr& ensemble) {
     reports.onVoteDropped = [](std::uint64_t, trace::DropReason) {};
     e.links = std::make_unique<server::ElectionConnectionManager>(*e.port, m_process->config, e.speaker, e.members,
                                                                   e.faults, reports);
-    QS_CHECK(e.links->listen().empty());
+    QS_CHECK(test::messageOf(e.links->listen()).empty());
 }
 
 void FileServer::scheduleAfter(VirtualTime delay, std::function<void()> task) {

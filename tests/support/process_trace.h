@@ -30,7 +30,7 @@ std::vector<const trace::Record*> all(const trace::Batch& batch) {
 
 /// Feeds one server's encoded trace sections to the collector. Returns an error message, or an empty string on success.
 inline QString feed(control::TraceCollector& collector, NodeId server, const std::string& sections) {
-    const auto error = collector.feed(server, sections);
+    const auto error = collector.feed(server, sections).failure();
     return error ? QString::fromStdString(error->message()) : QString();
 }
 

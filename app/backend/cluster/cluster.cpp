@@ -1,7 +1,7 @@
 #include "app/backend/cluster/cluster.h"
 
-#include <csignal>
 #include <sys/stat.h>
+#include <csignal>
 
 #include <QDir>
 #include <QJsonArray>
@@ -46,7 +46,7 @@ Result<QJsonObject> readMarker(const QString& directory) {
     return fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
 }
 
-std::optional<Error> saveJson(const QString& path, const QJsonObject& object) {
+Result<void> saveJson(const QString& path, const QJsonObject& object) {
     return io::saveFile(nativePath(path), QJsonDocument(object).toJson().toStdString(), io::FileAccess::OwnerOnly);
 }
 
@@ -182,7 +182,7 @@ quint16 Cluster::suggestPort(int count, quint16 from, const std::set<quint16>& c
 Result<Cluster> Cluster::open(const QString& name) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     const Cluster out(rootDirectory() + u'/' + name);
-    if (const auto unsafe = io::checkTrustedPath(nativePath(out.directory()))) return *unsafe;
+    QS_TRY(io::checkTrustedPath(nativePath(out.directory())));
     const QStringList known = names();
     if (known.contains(name)) return out;
     if (known.isEmpty())
@@ -192,10 +192,10 @@ Result<Cluster> Cluster::open(const QString& name) {
 
 Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, const QString& root) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
-    if (const auto unsafe = io::checkTrustedPath(nativePath(root))) return *unsafe;
-    if (auto error = makePrivateDirectory(root)) return *error;
+    QS_TRY(io::checkTrustedPath(nativePath(root)));
+    QS_TRY(makePrivateDirectory(root));
     // Check again, because another user may have created part of the path since the first check.
-    if (const auto unsafe = io::checkTrustedPath(nativePath(root))) return *unsafe;
+    QS_TRY(io::checkTrustedPath(nativePath(root)));
     const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
     if (!lock) return lock.error();
     const Cluster out(root + u'/' + name);
@@ -216,7 +216,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
             return plainError(tr("a cluster named '%1' already exists").arg(name));
         return fileError(out.directory(), tr("this path exists but is not a cluster; move it or use another name"));
     }
-    auto error = plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan);
+    auto error = (plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan)).failure();
     if (QFile marker(out.directory() + NewMarkerName); !error && !marker.rename(out.directory() + MarkerName))
         error = fileError(out.directory() + MarkerName, marker.errorString());
     if (!error) return out;
@@ -224,7 +224,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     return *error;
 }
 
-std::optional<Error> Cluster::adoptFiles(const ClusterPlan& plan) const {
+Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
     const QString& path = plan.existingConfigs;
     const QFileInfo given(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
     if (!given.exists()) return fileError(path, qt_error_string(ENOENT));
@@ -235,14 +235,13 @@ std::optional<Error> Cluster::adoptFiles(const ClusterPlan& plan) const {
     for (const auto& [id, server] : set->servers)
         if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
             return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
-    auto error =
-        saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths(), plan));
+    QS_TRY(saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths(), plan)));
     for (const auto& [id, server] : set->servers)
-        if (!error) error = makePrivateDirectory(QFileInfo(serverLogPath(id)).path());
-    return error;
+        QS_TRY(makePrivateDirectory(QFileInfo(serverLogPath(id)).path()));
+    return {};
 }
 
-std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
+Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     Membership members = Membership::ofSize(plan.voters, plan.observers);
     members.weights = plan.weights;
     members.groups = plan.groups;
@@ -269,18 +268,16 @@ std::optional<Error> Cluster::writeFiles(const ClusterPlan& plan) const {
         paths << serverConfigPath(m_directory, server);
     QJsonObject marker = markerFor(m_directory, m_directory, paths, plan);
     if (isApache) marker.insert(u"apache"_s, apacheHome);
-    if (auto error = saveJson(m_directory + NewMarkerName, marker)) return error;
+    QS_TRY(saveJson(m_directory + NewMarkerName, marker));
     QStringList settings = plan.settings;
     if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
-    if (auto error = writeServerFiles(
-            m_directory, {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}))
-        return error;
+    QS_TRY(writeServerFiles(m_directory,
+                            {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}));
     const auto written = readServerSet(m_directory, paths);
     if (!written) return written.error();
     for (const auto& [id, server] : written->servers)
-        if (auto error = plan.restoredTree ? writeInitialSnapshot(server.dataDir, *plan.restoredTree) : std::nullopt)
-            return error;
-    return std::nullopt;
+        if (plan.restoredTree) QS_TRY(writeInitialSnapshot(server.dataDir, *plan.restoredTree));
+    return {};
 }
 
 /// The new server gets the settings of the first one, and the ports that follow those of the others. Its server list
@@ -320,29 +317,29 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
     if (!text) return text.error();
     QJsonObject marker = *before;
     marker.insert(IncompleteKey, server.value);
-    auto error = saveJson(m_directory + MarkerName, marker);
-    if (!error) error = writeServer(directory, server, *text);
+    Result<void> done = saveJson(m_directory + MarkerName, marker);
+    if (done.ok()) done = writeServer(directory, server, *text);
     marker = *before;
     marker.insert(u"configs"_s, QJsonArray::fromStringList(configPathsOf(marker) << configPath));
-    if (!error) error = saveJson(m_directory + MarkerName, marker);
-    const auto grown = error ? *error : servers();
-    error = grown ? grown->firstProblemOf(NodeSet::of(server)) : grown.error();
-    if (!error) return grown->servers.at(server);
+    if (done.ok()) done = saveJson(m_directory + MarkerName, marker);
+    const auto grown = done.ok() ? servers() : done.error();
+    done = grown ? grown->checkServers(NodeSet::of(server)) : grown.error();
+    if (done.ok()) return grown->servers.at(server);
     (void)removeServer(server);
-    return *error;
+    return done.error();
 }
 
-std::optional<Error> Cluster::removeServer(NodeId server) const {
+Result<void> Cluster::removeServer(NodeId server) const {
     const auto before = discardIncompleteServer();
     if (!before) return before.error();
     QJsonObject marker = *before;
     QStringList paths = configPathsOf(marker);
-    if (paths.removeAll(serverConfigPath(marker.value(u"directory").toString(), server)) == 0) return std::nullopt;
+    if (paths.removeAll(serverConfigPath(marker.value(u"directory").toString(), server)) == 0) return {};
     marker.insert(u"configs"_s, QJsonArray::fromStringList(paths));
     marker.insert(IncompleteKey, server.value);
-    if (auto error = saveJson(m_directory + MarkerName, marker)) return error;
-    const auto after = discardIncompleteServer();
-    return after ? std::nullopt : std::optional(after.error());
+    QS_TRY(saveJson(m_directory + MarkerName, marker));
+    QS_TRY(discardIncompleteServer());
+    return {};
 }
 
 Result<QJsonObject> Cluster::discardIncompleteServer() const {
@@ -351,8 +348,8 @@ Result<QJsonObject> Cluster::discardIncompleteServer() const {
     QJsonObject marker = *before;
     std::optional<Error> failure;
     removeServerFiles(m_directory + u'/' + QString::number(marker.take(IncompleteKey).toInt()), failure);
-    if (!failure) failure = saveJson(m_directory + MarkerName, marker);
     if (failure) return *failure;
+    QS_TRY(saveJson(m_directory + MarkerName, marker));
     return marker;
 }
 
@@ -361,7 +358,7 @@ Result<bool> Cluster::configure(const ConfigChange& change) const {
     if (!set) return set.error();
     const QJsonObject pending{{u"set"_s, QJsonArray::fromStringList(change.settings)},
                               {u"unset"_s, QJsonArray::fromStringList(change.removedKeys)}};
-    if (auto error = saveJson(m_directory + PendingChangeName, pending)) return *error;
+    QS_TRY(saveJson(m_directory + PendingChangeName, pending));
     auto changed = changeConfig(*set, change);
     QFile::remove(m_directory + PendingChangeName);
     return changed;
@@ -398,7 +395,7 @@ Result<ServerSet> Cluster::servers() const {
         server.logPath = serverLogPath(id);
         out.ownsData = out.ownsData && server.dataDir.startsWith(m_directory + u'/');
     }
-    const auto prepare = [cluster = *this](NodeId server) -> std::optional<Error> {
+    const auto prepare = [cluster = *this](NodeId server) -> Result<void> {
         const auto set = cluster.servers();
         return set ? updateServerList(*set, server) : set.error();
     };
@@ -435,11 +432,11 @@ qint64 Cluster::owner() const {
     return text ? QByteArray::fromStdString(*text).toLongLong() : 0;
 }
 
-std::optional<Error> Cluster::setOwner(qint64 pid) const {
+Result<void> Cluster::setOwner(qint64 pid) const {
     const QString path = m_directory + OwnerName;
     if (pid != 0) return io::saveFile(nativePath(path), std::to_string(pid));
     if (QFile file(path); file.exists() && !file.remove()) return fileError(path, file.errorString());
-    return std::nullopt;
+    return {};
 }
 
 std::uint64_t Cluster::maxHistoryBytes() const {
@@ -448,14 +445,14 @@ std::uint64_t Cluster::maxHistoryBytes() const {
     return static_cast<std::uint64_t>(mebibytes < 0 ? DefaultHistoryMiB : mebibytes) << 20U;
 }
 
-std::optional<Error> Cluster::checkEntries() const {
+Result<void> Cluster::checkEntries() const {
     std::error_code error;
     const std::filesystem::path canonical = std::filesystem::canonical(nativePath(m_directory), error);
     return error ? fileError(m_directory, QString::fromStdString(error.message()))
                  : io::checkDirectoryTreeOwnership(canonical);
 }
 
-std::optional<Error> Cluster::remove() const {
+Result<void> Cluster::remove() const {
     std::optional<Error> failure;
     const auto marker = readMarker(m_directory);
     const auto isOwnServer = [&marker](const QString& name) {

@@ -98,19 +98,19 @@ public:
     void interruptCommand() const;
     /// Returns the ID of the process whose exit stops the cluster, or 0 if the cluster runs in the background.
     qint64 owner() const;
-    std::optional<Error> setOwner(qint64 pid) const;
+    Result<void> setOwner(qint64 pid) const;
     std::uint64_t maxHistoryBytes() const;
     /// Checks that no entry is a symbolic link or belongs to another user.
-    std::optional<Error> checkEntries() const;
+    Result<void> checkEntries() const;
     /// Deletes the entries that Quorumscope created, and the directory if it is then empty. Requires: the cluster is
     /// not running.
-    std::optional<Error> remove() const;
+    Result<void> remove() const;
 
 private:
-    std::optional<Error> writeFiles(const ClusterPlan& plan) const;
-    std::optional<Error> adoptFiles(const ClusterPlan& plan) const;
+    Result<void> writeFiles(const ClusterPlan& plan) const;
+    Result<void> adoptFiles(const ClusterPlan& plan) const;
     Result<ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
-    std::optional<Error> removeServer(NodeId server) const;
+    Result<void> removeServer(NodeId server) const;
     /// Deletes the files that an interrupted createServer() or removeServer() has left. Returns the updated marker.
     Result<QJsonObject> discardIncompleteServer() const;
 

@@ -64,19 +64,19 @@ QString withLine(const QString& text, const QString& key, QString line) {
 }
 
 /// Returns an error if the server would reject the text or warn about something that `before` did not contain.
-std::optional<Error> checkEdit(const QString& before, const QString& after, bool isApache,
-                               const config::ConfigFileReader& read) {
+Result<void> checkEdit(const QString& before, const QString& after, bool isApache,
+                       const config::ConfigFileReader& read) {
     const auto old = config::parseZooConfig(before.toStdString(), {}, read);
     const auto edited = config::parseZooConfig(after.toStdString(), {}, read);
     if (!edited) return Error{{}, edited.error().text};
-    if (isApache) return std::nullopt;  // The warnings describe quorumscope-replica.
+    if (isApache) return {};  // The warnings describe quorumscope-replica.
     for (const config::ConfigWarning& warning : edited->warnings)
         if (!old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0)
             return Error{{},
                          ClusterConfig::tr("the setting was not saved: %1")
                              .arg(QString::fromStdString(warning.text))
                              .toStdString()};
-    return std::nullopt;
+    return {};
 }
 
 Result<QString> applyChange(const QString& text, const ConfigChange& change, int serverIndex, bool isApache,
@@ -117,13 +117,13 @@ Result<QString> applyChange(const QString& text, const ConfigChange& change, int
         const QString line = isApache ? key + u'=' + match.captured(2) : setting;
         out = withLine(out, key, port == 0 ? line : key + u'=' + QString::number(port + serverIndex));
     }
-    if (auto error = checkEdit(text, out, isApache, read)) return *error;
+    QS_TRY(checkEdit(text, out, isApache, read));
     return out;
 }
 
 /// Returns an error if the server could not restart with the edited configuration.
-std::optional<Error> checkRestart(const ServerSet& set, const ServerEntry& server, const QString& text,
-                                  const config::ConfigFileReader& read) {
+Result<void> checkRestart(const ServerSet& set, const ServerEntry& server, const QString& text,
+                          const config::ConfigFileReader& read) {
     const auto edited = config::parseZooConfig(text.toStdString(), {}, read);
     if (!edited) return edited.error();
     if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
@@ -134,7 +134,7 @@ std::optional<Error> checkRestart(const ServerSet& set, const ServerEntry& serve
         if (const PortBlockResult block = probePortBlock(address->port, 1); block.busyPort != 0)
             return Error{{}, portInUseText(block, 1)};
     }
-    return std::nullopt;
+    return {};
 }
 
 Result<std::string> readServerConfig(const QString& path) {
@@ -164,19 +164,19 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
         const auto after = applyChange(text, bytes, index++, set.isApache(), read);
         if (!after) return server.problem ? Error{server.configPath.toStdString(), after.error().text} : after.error();
         if (*after == text) continue;
-        if (auto error = checkRestart(set, server, *after, read)) return *error;
+        QS_TRY(checkRestart(set, server, *after, read));
         texts[server.configPath] = after->toLatin1().toStdString();
     }
     const auto edited = inspectServerSet(set.directory, set.configPaths(), texts);
-    if (auto error = edited ? edited->firstProblemOf(set.startableServers()) : edited.error()) return *error;
+    QS_TRY(edited ? edited->checkServers(set.startableServers()) : edited.error());
     std::list<io::OutputFile> files;
     for (const auto& [path, text] : texts) {
         auto file = io::OutputFile::create(nativePath(path));
         if (!file) return file.error();
-        if (auto error = files.emplace_back(std::move(file).value()).write(text)) return *error;
+        QS_TRY(files.emplace_back(std::move(file).value()).write(text));
     }
     for (io::OutputFile& file : files)
-        if (auto error = file.commit()) return *error;
+        QS_TRY(file.commit());
     return !files.empty();
 }
 
@@ -196,18 +196,16 @@ Result<std::string> configForNewServer(const QString& templatePath, const NewSer
     return out.toLatin1().toStdString() + server.members.lines();
 }
 
-std::optional<Error> updateServerList(const ServerSet& set, NodeId server) {
+Result<void> updateServerList(const ServerSet& set, NodeId server) {
     const config::ServerList& list = set.newestList;
-    if (!list.servers.contains(server) || set.servers.at(server).listVersion >= list.version) return std::nullopt;
+    if (!list.servers.contains(server) || set.servers.at(server).listVersion >= list.version) return {};
     const QString path = set.servers.at(server).configPath;
     const auto bytes = readServerConfig(path);
     if (!bytes) return bytes.error();
     const QString listPath = path + u".dynamic."_s + QString::number(list.version, 16);
-    QString problem = saveFile(listPath, list.lines());
-    if (problem.isEmpty())
-        problem = saveFile(path, config::withoutServerList(*bytes) +
-                                     "dynamicConfigFile=" + config::escapedProperty(listPath.toStdString()) + '\n');
-    return problem.isEmpty() ? std::nullopt : std::optional(plainError(problem));
+    QS_TRY(saveFile(listPath, list.lines()));
+    return saveFile(path, config::withoutServerList(*bytes) +
+                              "dynamicConfigFile=" + config::escapedProperty(listPath.toStdString()) + '\n');
 }
 
 Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set) {

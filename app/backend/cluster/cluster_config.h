@@ -34,7 +34,7 @@ struct NewServerConfig {
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server);
 /// If the server has missed a membership change, gives it the newest server list of the set. With its old list,
 /// the server might know none of the current members, and could not find the leader.
-std::optional<Error> updateServerList(const ServerSet& set, NodeId server);
+Result<void> updateServerList(const ServerSet& set, NodeId server);
 
 struct ConfigEntry {
     QString key;

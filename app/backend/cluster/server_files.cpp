@@ -68,11 +68,11 @@ QString serverLines(const ServerFilesConfig& plan) {
 
 }  // namespace
 
-std::optional<Error> makePrivateDirectory(const QString& directory) {
-    if (QFileInfo(directory).isDir()) return std::nullopt;
-    if (auto error = makePrivateDirectory(QFileInfo(directory).absolutePath())) return error;
+Result<void> makePrivateDirectory(const QString& directory) {
+    if (QFileInfo(directory).isDir()) return {};
+    QS_TRY(makePrivateDirectory(QFileInfo(directory).absolutePath()));
     const int reason = ::mkdir(nativePath(directory).c_str(), S_IRWXU) == 0 ? 0 : errno;
-    if (QFileInfo(directory).isDir()) return std::nullopt;
+    if (QFileInfo(directory).isDir()) return {};
     return fileError(directory, qt_error_string(reason));
 }
 
@@ -95,32 +95,32 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
     return editedConfig(out, {plan.settings}, server.value - 1, plan.isApache);
 }
 
-std::optional<Error> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig) {
+Result<void> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig) {
     const QString data = serverDirectory + u"/data"_s;
-    if (auto error = makePrivateDirectory(data)) return error;
-    if (auto error = io::saveFile(nativePath(data + u"/myid"_s), toString(server) + '\n')) return error;
+    QS_TRY(makePrivateDirectory(data));
+    QS_TRY(io::saveFile(nativePath(data + u"/myid"_s), toString(server) + '\n'));
     return io::saveFile(nativePath(serverDirectory + u"/zoo.cfg"_s), zooConfig, io::FileAccess::OwnerOnly);
 }
 
-std::optional<Error> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree) {
+Result<void> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree) {
     const QString directory = dataDir + u"/version-2"_s;
-    if (auto error = makePrivateDirectory(directory)) return error;
+    QS_TRY(makePrivateDirectory(directory));
     const std::string name = storage::makeFileName(storage::SnapshotPrefix, tree.lastZxid());
     auto created = io::OutputFile::create(nativePath(directory) / name, io::FileAccess::OwnerOnly);
     if (!created) return created.error();
     io::OutputFile file = std::move(created).value();
-    std::optional<Error> error;
-    codec::writeSnapshot(tree, [&](std::string_view chunk) { return !(error = file.write(chunk)); });
-    return error ? error : file.commit();
+    Result<void> written;
+    codec::writeSnapshot(tree, [&](std::string_view chunk) { return (written = file.write(chunk)).ok(); });
+    return written.ok() ? file.commit() : written;
 }
 
-std::optional<Error> writeServerFiles(const QString& directory, const ServerFilesConfig& plan) {
+Result<void> writeServerFiles(const QString& directory, const ServerFilesConfig& plan) {
     for (const NodeId server : plan.membership.allMembers().nodes()) {
         const QString own = QDir(directory).absoluteFilePath(QString::number(server.value));
         const auto text = zooConfigText(server, own + u"/data"_s, plan);
-        if (auto error = text ? writeServer(own, server, text->toStdString()) : text.error()) return error;
+        QS_TRY(text ? writeServer(own, server, text->toStdString()) : text.error());
     }
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace qs::app

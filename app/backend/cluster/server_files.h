@@ -25,15 +25,15 @@ struct ServerFilesConfig {
 };
 
 /// Creates the directory and its missing parents with mode 0700.
-std::optional<Error> makePrivateDirectory(const QString& directory);
+Result<void> makePrivateDirectory(const QString& directory);
 QString serverConfigPath(const QString& directory, NodeId server);
 /// Returns the contents of zoo.cfg for `server`, or the error of an invalid setting.
 Result<QString> zooConfigText(NodeId server, const QString& dataDir, const ServerFilesConfig& plan);
 /// Writes zoo.cfg and data/myid into the server's own directory, which it creates if necessary.
-std::optional<Error> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig);
+Result<void> writeServer(const QString& serverDirectory, NodeId server, const std::string& zooConfig);
 /// Writes `tree` as the only snapshot of an empty data directory, as an operator does to restore a backup.
-std::optional<Error> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree);
+Result<void> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree);
 /// Writes the files of all servers, and creates `directory` if necessary. Errors include the path.
-std::optional<Error> writeServerFiles(const QString& directory, const ServerFilesConfig& plan);
+Result<void> writeServerFiles(const QString& directory, const ServerFilesConfig& plan);
 
 }  // namespace qs::app

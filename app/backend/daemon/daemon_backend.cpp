@@ -88,7 +88,7 @@ void DaemonBackend::onRefused() {
     if (m_state == State::Stopped) return;
     m_state = State::Connecting;
     const bool isLaunching = m_launcher && m_launcher->state() != QProcess::NotRunning;
-    const auto notRunning = DaemonConnection::checkRunning(m_options.cluster);
+    const auto notRunning = DaemonConnection::checkRunning(m_options.cluster).failure();
     if ((isLaunching || !notRunning) && ++m_attempts < MaxAttempts) return m_timer->start(RetryIntervalMs);
     m_daemonPid = daemonPidOf(m_options.cluster);
     const QString error = m_launcher ? readStructuredError(*m_launcher) : QString();
@@ -208,9 +208,13 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
             [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond, 1.0), true; },
             [this](const daemon_protocol::UsageReport& m) { return emit serverSignals.usageMeasured(m.usage), true; },
-            [this](const daemon_protocol::ReadTracing& m) { return emit serverSignals.readTracingChanged(m.isOn), true; },
+            [this](const daemon_protocol::ReadTracing& m) {
+                return emit serverSignals.readTracingChanged(m.isOn), true;
+            },
             [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
-            [this](const daemon_protocol::ServerPaused& m) { return emit serverSignals.serverPaused(m.server, m.time), true; },
+            [this](const daemon_protocol::ServerPaused& m) {
+                return emit serverSignals.serverPaused(m.server, m.time), true;
+            },
             [this](const daemon_protocol::ClientResponse& m) {
                 return emit serverSignals.clientResponseReceived(toResponse(m)), true;
             },

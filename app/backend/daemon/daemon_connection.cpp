@@ -9,9 +9,9 @@
 
 namespace qs::app {
 
-std::optional<Error> DaemonConnection::checkRunning(const Cluster& cluster) {
+Result<void> DaemonConnection::checkRunning(const Cluster& cluster) {
     const Cluster::State state = cluster.state();
-    if (state == Cluster::State::Running) return std::nullopt;
+    if (state == Cluster::State::Running) return {};
     const QString message =
         state == Cluster::State::Stopped
             ? tr("cluster '%1' is stopped; start it with 'quorumscope cluster start %1'")
@@ -26,7 +26,7 @@ Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& 
     const QDeadlineTimer deadline(timeoutMs);
     // A daemon holds its lock but refuses connections while it starts or stops.
     for (const SocketAddress address(cluster);; QThread::msleep(ConnectIntervalMs)) {
-        if (auto error = checkRunning(cluster)) return *error;
+        QS_TRY(checkRunning(cluster));
         out->m_socket.connectToServer(address.path());
         if (out->m_socket.state() == QLocalSocket::ConnectedState) break;
         out->m_socket.abort();

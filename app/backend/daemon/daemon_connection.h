@@ -17,8 +17,8 @@ public:
     /// Fails if the cluster is not running, or its daemon does not respond within `timeoutMs`. The same timeout applies
     /// to each later request.
     static Result<std::unique_ptr<DaemonConnection>> open(const Cluster& cluster, int timeoutMs = DefaultTimeoutMs);
-    /// Returns why a command that needs a running cluster cannot proceed, or nullopt if the cluster is running.
-    static std::optional<Error> checkRunning(const Cluster& cluster);
+    /// Fails, with the reason, unless the cluster is running.
+    static Result<void> checkRunning(const Cluster& cluster);
 
     /// Sends a message that the daemon answers with a Response. A refusal is an error.
     Result<Text> execute(const daemon_protocol::Message& request);

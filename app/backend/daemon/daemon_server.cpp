@@ -51,13 +51,15 @@ void DaemonServer::forwardSignals(const Backend* from) {
             [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
     connect(from, &Backend::messageLogged, this,
             [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
-    connect(&from->serverSignals, &ServerSignals::clientResponseReceived, this, [this](const client::ResponseWithClientName& r) {
-        const daemon_protocol::ClientResponse message{r.client,    r.requestNumber, r.error, r.connectionLoss,
-                                                      r.withdrawn, r.path,          r.data,  client::formatResponse(r)};
-        broadcast(message);
-        const auto waiting = m_requesters.extract({r.client, r.requestNumber});
-        if (waiting && waiting.mapped()) waiting.mapped()->write(daemon_protocol::encode(message));
-    });
+    connect(&from->serverSignals, &ServerSignals::clientResponseReceived, this,
+            [this](const client::ResponseWithClientName& r) {
+                const daemon_protocol::ClientResponse message{
+                    r.client,    r.requestNumber, r.error, r.connectionLoss,
+                    r.withdrawn, r.path,          r.data,  client::formatResponse(r)};
+                broadcast(message);
+                const auto waiting = m_requesters.extract({r.client, r.requestNumber});
+                if (waiting && waiting.mapped()) waiting.mapped()->write(daemon_protocol::encode(message));
+            });
     connect(&from->serverSignals, &ServerSignals::serversReported, this, [this](const ServersReport& report) {
         if (const auto socket = m_reportRequesters.dequeue()) socket->write(daemon_protocol::encode(report));
     });
@@ -75,12 +77,13 @@ DaemonServer::~DaemonServer() {
     }
 }
 
-Text DaemonServer::listen() {
+Result<void> DaemonServer::listen() {
     if (m_server.isListening()) return {};
-    if (!m_address.isValid()) return makeText<Phrase::DaemonHasNoDirectory>();
+    if (!m_address.isValid()) return Error{{}, makeText<Phrase::DaemonHasNoDirectory>()};
     QLocalServer::removeServer(m_address.path());  // Removes a stale socket file left by a killed process.
     if (m_server.listen(m_address.path())) return {};
-    return makeText<Phrase::DaemonSocketError>(m_directory.toStdString(), m_server.errorString().toStdString());
+    return Error{{},
+                 makeText<Phrase::DaemonSocketError>(m_directory.toStdString(), m_server.errorString().toStdString())};
 }
 
 void DaemonServer::accept() {

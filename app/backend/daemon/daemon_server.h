@@ -21,9 +21,9 @@ public:
                  CommandDispatcher& dispatcher);
     ~DaemonServer() override;
 
-    /// Starts accepting connections, unless already listening. Returns an error message, or an empty text on success.
+    /// Starts accepting connections, unless already listening.
     /// Requires: this process holds the cluster's daemon lock.
-    Text listen();
+    Result<void> listen();
     /// Stops accepting connections. Existing connections stay open.
     void close() { m_server.close(); }
     /// Tells all clients why the cluster has stopped.

@@ -36,7 +36,7 @@ public:
     }
 
     /// Makes a snapshot with any name readable under one of ZooKeeper's names.
-    std::optional<Error> addSnapshot(const QString& path, const storage::HistoryReadOptions& options) {
+    Result<void> addSnapshot(const QString& path, const storage::HistoryReadOptions& options) {
         std::string name = QFileInfo(path).fileName().toStdString();
         if (!storage::isSnapshotName(name)) {
             const auto nameFor = [suffix = startsWith(path, GzipMagic) ? ".gz" : ""](Zxid zxid) {
@@ -49,7 +49,7 @@ public:
             name = nameFor(history->keyframes.begin()->second.exactFrom);
         }
         m_paths[name] = path;
-        return std::nullopt;
+        return {};
     }
 
     Result<std::vector<std::string>> fileNames() const override {
@@ -83,7 +83,7 @@ bool isDataDirectoryPath(const QString& path) {
 }
 
 /// Searches level by level, and stops at the first level that has data files.
-std::optional<Error> DirectoryContents::search(const QString& path) {
+Result<void> DirectoryContents::search(const QString& path) {
     const QFileInfo start(path);
     QStringList level{start.isDir() ? start.absoluteFilePath() : start.absolutePath()};
     if (!QDir(level.first()).isReadable()) return plainError(tr("Cannot read %1.").arg(level.first()));
@@ -109,7 +109,7 @@ std::optional<Error> DirectoryContents::search(const QString& path) {
         }
         level = next;
     }
-    if (isFound) return std::nullopt;
+    if (isFound) return {};
     return plainError(tr("No ZooKeeper snapshots or transaction logs were found in %1.").arg(path));
 }
 
@@ -126,11 +126,10 @@ Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
             return plainError(tr("%1 and %2 hold the files of different servers. Open one of them.")
                                   .arg(out->snapshotDirectory, path));
         if (isAlone) out->snapshotDirectory = file.absoluteFilePath();
-        if (const auto error = isAlone ? std::nullopt : out->search(path)) return *error;
+        if (!isAlone) QS_TRY(out->search(path));
     }
     DataFileReader files(*out);
-    if (QFileInfo(out->snapshotDirectory).isFile())
-        if (const auto error = files.addSnapshot(out->snapshotDirectory, options)) return *error;
+    if (QFileInfo(out->snapshotDirectory).isFile()) QS_TRY(files.addSnapshot(out->snapshotDirectory, options));
     auto history = storage::readHistory(files, options);
     if (!history) return history.error();
     out->history = std::move(history).value();

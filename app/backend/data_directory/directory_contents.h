@@ -30,7 +30,7 @@ public:
     trace::Tables tables;  ///< Entry i + 1 is history.txns[i].
 
 private:
-    std::optional<Error> search(const QString& path);
+    Result<void> search(const QString& path);
 };
 
 using DirectoryContentsPtr = std::shared_ptr<const DirectoryContents>;

@@ -83,9 +83,9 @@ void LocalBackend::start() {
     for (const NodeId server : m_servers.membership().allMembers().nodes()) {
         if (const auto& problem = m_options.servers.servers.at(server).problem) {
             emit messageLogged(makeText<Phrase::ServerFailedToStart>(server, problem->message()));
-        } else if (const Text error = m_servers.start(server); !error.empty()) {
+        } else if (const auto error = m_servers.start(server).failure()) {
             stop();
-            emit failed(error);
+            emit failed(error->text);
             return;
         }
     }

@@ -75,12 +75,12 @@ void LocalFaultTarget::setFault(const Fault& fault) {
 
 // --- Servers and disks ---------------------------------------------------------------------------------------------
 
-Text LocalFaultTarget::addServer(NodeId id, bool isObserver) {
-    if (Text error = m_servers.add(id, isObserver); !error.empty()) return error;
+Result<void> LocalFaultTarget::addServer(NodeId id, bool isObserver) {
+    QS_TRY(m_servers.add(id, isObserver));
     m_clients.setServers(m_servers.membership().allMembers().nodes());
-    Text error = start(id);
-    if (!error.empty()) membership().remove(id);
-    return error;
+    const Result<void> started = start(id);
+    if (!started.ok()) membership().remove(id);
+    return started;
 }
 
 void LocalFaultTarget::advanceMembership() {
@@ -102,7 +102,7 @@ executor::NodeInfo LocalFaultTarget::node(NodeId id) const {
     return {process.isAlive(), process.isFrozen(), m_faults.has(FaultKind::Disk, id)};
 }
 
-Text LocalFaultTarget::start(NodeId id) {
+Result<void> LocalFaultTarget::start(NodeId id) {
     std::vector<control::ControlCommand> faults;
     for (const Fault& fault : m_faults.all())
         for (const auto& [server, command] : controlCommandsFor(fault))
@@ -114,10 +114,10 @@ Text LocalFaultTarget::start(NodeId id) {
 }
 
 /// Wipes the disk. localUnsupportedReason() rejects all other kinds of disk damage.
-Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
-    Text error = m_servers.wipe(id);
-    if (error.empty()) m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, makeText<Phrase::DiskWiped>()});
-    return error;
+Result<void> LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
+    QS_TRY(m_servers.wipe(id));
+    m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, makeText<Phrase::DiskWiped>()});
+    return {};
 }
 
 // --- Links ---------------------------------------------------------------------------------------------------------

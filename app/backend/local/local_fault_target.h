@@ -38,15 +38,15 @@ private:
     void setCause(std::uint64_t cause) override { m_trace.setCause(cause); }
     command::NodeRoles nodeRoles() const override;
     executor::NodeInfo node(NodeId id) const override;
-    Text start(NodeId id) override;
+    Result<void> start(NodeId id) override;
     void kill(NodeId id) override { m_servers.kill(id); }
     void stop(NodeId id) override { m_servers.stop(id); }
     const trace::ActiveFaults& faults(FaultScope) override;
     void setFault(const Fault& fault) override;
     executor::MembershipManager& membership() override { return m_servers.membershipManager(); }
     Text fixedMembershipReason() const override { return m_servers.serverSet().fixedMembershipReason(); }
-    Text addServer(NodeId id, bool isObserver) override;
-    Text damageDisk(NodeId id, const command::DiskFault&) override;
+    Result<void> addServer(NodeId id, bool isObserver) override;
+    Result<void> damageDisk(NodeId id, const command::DiskFault&) override;
     void resetLink(Link link, std::uint32_t) override { m_servers.send(link.first, control::ResetLink{link.second}); }
     bool healOtherFaults() override;
     executor::ClientInfo client(const std::string& name) const override;

@@ -21,7 +21,7 @@ void LocalTraceSource::onServerStarting(NodeId server) {
 void LocalTraceSource::feed(NodeId server, std::string_view sections) {
     if (m_servers[server].unreadable) return;
     m_servers[server].unpublishedBytes += sections.size();
-    const auto error = m_collector.feed(server, sections);
+    const auto error = m_collector.feed(server, sections).failure();
     if (!error) return;
     m_servers[server].unreadable = true;
     emit messageLogged(makeText<Phrase::ServerTraceUnreadable>(server, error->message()));

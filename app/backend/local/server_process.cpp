@@ -70,10 +70,9 @@ ServerProcess::~ServerProcess() {
     kill();
 }
 
-QString ServerProcess::start(const std::vector<control::ControlCommand>& commands) {
+Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& commands) {
     m_channel = std::make_unique<Channel>();
-    if (!m_channel->ok())
-        return u"cannot create the control channel: %1"_s.arg(QString::fromLocal8Bit(std::strerror(errno)));
+    if (!m_channel->ok()) return Error{"cannot create the control channel", std::strerror(errno)};
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QString::fromLatin1(control::DescriptorEnvVar), QString::number(m_channel->childFd()));
     environment.insert(QString::fromLatin1(control::TraceLevelEnvVar), u"protocol"_s);
@@ -89,7 +88,7 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
         ::umask(::umask(0) | S_IWGRP | S_IWOTH);  // Data that others can modify would be refused at the next start.
     });
     m_process.start();
-    if (!m_process.waitForStarted(StartTimeoutMs)) return m_process.errorString();
+    if (!m_process.waitForStarted(StartTimeoutMs)) return Error{{}, m_process.errorString().toStdString()};
     m_channel->closeChildFd();
     m_channel->notifier = std::make_unique<QSocketNotifier>(m_channel->parentFd(), QSocketNotifier::Read);
     connect(m_channel->notifier.get(), &QSocketNotifier::activated, this, &ServerProcess::readReports);

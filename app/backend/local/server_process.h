@@ -8,6 +8,7 @@
 #include <QTimer>
 #include <memory>
 
+#include "engine/base/result.h"
 #include "engine/base/text.h"
 #include "engine/server/control/channel.h"
 #include "engine/server/control/control_command.h"
@@ -28,9 +29,8 @@ public:
     const control::Status& status() const { return m_status; }
     qint64 pid() const { return m_process.processId(); }
 
-    /// Starts the child with the faults in `commands` already active. Returns an error message, or an empty string on
-    /// success. The child must not be running.
-    QString start(const std::vector<control::ControlCommand>& commands);
+    /// Starts the child with the faults in `commands` already active. The child must not be running.
+    Result<void> start(const std::vector<control::ControlCommand>& commands);
     /// Rotates the log if it is too large. Call this periodically.
     void rotateLog();
     /// Enables or disables reading from the control channel. The child blocks once too many reports are unread.

@@ -99,7 +99,7 @@ Result<ParsedServer> parseServer(const QDir& directory, const QString& path, con
         out.config.dataLogDir.empty() ? out.entry.dataDir : resolvedPath(directory, out.config.dataLogDir);
     for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.dataDir, logDir,
                                 out.entry.dataDir + u"/version-2"_s, logDir + u"/version-2"_s})
-        if (const auto unsafe = io::checkTrustedPath(nativePath(used))) return *unsafe;
+        QS_TRY(io::checkTrustedPath(nativePath(used)));
     if (!out.config.isEnsemble()) return out;
     const QString idFile = out.entry.dataDir + u"/myid"_s;
     const auto idText = readConfigFile(idFile);
@@ -118,7 +118,7 @@ std::array<quint16, 5> portsOf(const ServerEntry& server) {
 }
 
 /// Returns an error about `other` if its settings do not allow it to run together with `one`.
-std::optional<Error> findDifference(const ParsedServer& one, const ParsedServer& other) {
+Result<void> checkAgreement(const ParsedServer& one, const ParsedServer& other) {
     const config::ZooConfig& a = one.config;
     const config::ZooConfig& b = other.config;
     const auto differs = [&](const QString& what) {
@@ -130,14 +130,14 @@ std::optional<Error> findDifference(const ParsedServer& one, const ParsedServer&
     if (a.protocol != b.protocol) return differs(u"consensus"_s);
     // A server that has missed a reconfiguration gets the newer list when it starts.
     if (a.reconfigEnabled && traitsOf(a.protocol).hasReconfiguration && a.ensemble.version != b.ensemble.version)
-        return std::nullopt;
+        return {};
     config::ServerList list = b.ensemble;
     list.version = a.ensemble.version;
-    if (list == a.ensemble) return std::nullopt;
+    if (list == a.ensemble) return {};
     return fileError(other.entry.configPath, u"the server list differs from the one in %1"_s.arg(one.entry.configPath));
 }
 
-std::optional<Error> findDuplicate(const std::vector<ParsedServer>& all) {
+Result<void> checkDistinct(const std::vector<ParsedServer>& all) {
     for (auto other = all.begin(); other != all.end(); ++other) {
         for (auto one = all.begin(); one != other; ++one) {
             const QString& path = one->entry.configPath;
@@ -148,7 +148,7 @@ std::optional<Error> findDuplicate(const std::vector<ParsedServer>& all) {
                 return fileError(other->entry.configPath, u"dataDir is also used by %1"_s.arg(path));
         }
     }
-    return std::nullopt;
+    return {};
 }
 
 /// Marks the servers whose settings differ from those of the majority. Returns the configuration with the newest server
@@ -156,13 +156,13 @@ std::optional<Error> findDuplicate(const std::vector<ParsedServer>& all) {
 const config::ZooConfig& findCommonConfig(std::vector<ParsedServer>& all) {
     const auto agreeingCount = [&all](const ParsedServer& one) {
         return std::ranges::count_if(all, [&one](const ParsedServer& other) {
-            return !one.entry.problem && !other.entry.problem && !findDifference(one, other);
+            return !one.entry.problem && !other.entry.problem && checkAgreement(one, other).ok();
         });
     };
     const ParsedServer& typical = *std::ranges::max_element(all, {}, agreeingCount);
     const config::ZooConfig* newest = &typical.config;
     for (ParsedServer& each : all) {
-        if (!each.entry.problem) each.entry.problem = findDifference(typical, each);
+        if (!each.entry.problem) each.entry.problem = checkAgreement(typical, each).failure();
         if (!each.entry.problem && each.entry.listVersion > newest->ensemble.version) newest = &each.config;
     }
     return *newest;
@@ -198,7 +198,7 @@ Result<QHostAddress> locate(ParsedServer& server, const config::ZooConfig& commo
 }
 
 /// Returns an error if `server` uses a port twice, or a port of a server in `set`.
-std::optional<Error> findPortConflict(const ServerSet& set, NodeId id, const ServerEntry& server) {
+Result<void> checkPorts(const ServerSet& set, NodeId id, const ServerEntry& server) {
     std::set<quint16> own;
     for (const quint16 port : portsOf(server)) {
         if (port == 0) continue;
@@ -213,7 +213,7 @@ std::optional<Error> findPortConflict(const ServerSet& set, NodeId id, const Ser
                     .arg(id.value));
         }
     }
-    return std::nullopt;
+    return {};
 }
 
 /// Adds the server to the set, with the first problem that it has.
@@ -225,17 +225,18 @@ void addServer(ServerSet& set, ParsedServer server, const config::ZooConfig& com
     if (!entry.problem && !earlier.empty() && localConnectAddress(*address) != localConnectAddress(set.listenAddress))
         entry.problem = fileError(entry.configPath, u"clientPortAddress differs from the value in %1"_s.arg(
                                                         set.servers.at(earlier.nodes().front()).configPath));
-    if (!entry.problem) entry.problem = findPortConflict(set, server.id, entry);
+    if (!entry.problem) entry.problem = checkPorts(set, server.id, entry).failure();
     if (!entry.problem && *address != QHostAddress::LocalHost) set.listenAddress = *address;
     set.servers.emplace(server.id, entry);
 }
 
 Result<ServerSet> buildServerSet(const QString& directory, std::vector<ParsedServer> all) {
-    if (auto error = findDuplicate(all)) return *std::move(error);
+    QS_TRY(checkDistinct(all));
     const config::ZooConfig& common = findCommonConfig(all);
     ServerSet out;
     out.directory = directory;
-    out.isReconfigEnabled = common.reconfigEnabled && common.isEnsemble() && traitsOf(common.protocol).hasReconfiguration;
+    out.isReconfigEnabled =
+        common.reconfigEnabled && common.isEnsemble() && traitsOf(common.protocol).hasReconfiguration;
     if (out.isReconfigEnabled) out.newestList = common.ensemble;
     out.membership = common.isEnsemble() ? common.ensemble.membership() : Membership::ofSize(1, 0);
     out.protocol = common.protocol;
@@ -263,7 +264,7 @@ Result<ServerSet> buildServerSet(const QString& directory, std::vector<ParsedSer
 
 /// ZooKeeper resolves a relative path against the directory in which it was started, which no file records. Returns an
 /// error if `directory` may be the wrong choice, because the server would then start with an empty tree.
-std::optional<Error> checkRelativeDataDirectories(const QString& directory, const QString& configPath) {
+Result<void> checkRelativeDataDirectories(const QString& directory, const QString& configPath) {
     const auto text = readConfigFile(configPath);
     if (!text) return text.error();
     for (const config::Property& each : config::readProperties(*text)) {
@@ -285,7 +286,7 @@ std::optional<Error> checkRelativeDataDirectories(const QString& directory, cons
                          u"%1 is relative, and %2 %3 use an absolute path"_s.arg(QString::fromStdString(each.key),
                                                                                  resolved, reason));
     }
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace
@@ -339,10 +340,10 @@ NodeSet ServerSet::startableServers() const {
     return out;
 }
 
-std::optional<Error> ServerSet::firstProblemOf(NodeSet ids) const {
+Result<void> ServerSet::checkServers(NodeSet ids) const {
     for (const auto& [id, server] : servers)
         if (server.problem && ids.contains(id)) return server.problem;
-    return std::nullopt;
+    return {};
 }
 
 QStringList findConfigFiles(const QString& directory) {
@@ -395,8 +396,7 @@ Result<ServerSet> readServerSet(const QString& directory, const QStringList& con
     auto out = inspectServerSet(directory, configPaths);
     if (!out) return out;
     for (const auto& [id, server] : out->servers)
-        if (auto error = server.problem ? server.problem : checkRelativeDataDirectories(directory, server.configPath))
-            return *error;
+        QS_TRY(server.problem ? server.problem : checkRelativeDataDirectories(directory, server.configPath));
     return out;
 }
 

@@ -50,9 +50,9 @@ using ServerEntries = std::map<NodeId, ServerEntry>;
 struct ServerProvisioner {
     /// `members` is the committed configuration. Leaves nothing behind on failure.
     std::function<Result<ServerEntry>(NodeId server, const config::ServerList& members)> create;
-    std::function<std::optional<Error>(NodeId server)> remove;
+    std::function<Result<void>(NodeId server)> remove;
     /// Updates the files of a server that is about to start.
-    std::function<std::optional<Error>(NodeId server)> prepare;
+    std::function<Result<void>(NodeId server)> prepare;
 };
 
 struct ServerSet {
@@ -80,8 +80,8 @@ struct ServerSet {
     QStringList configPaths() const;
     /// Returns the servers that have no ServerEntry::problem.
     NodeSet startableServers() const;
-    /// Returns the problem of the first of these servers that has one, or nullopt.
-    std::optional<Error> firstProblemOf(NodeSet ids) const;
+    /// Fails with the problem of the first of these servers that has one.
+    Result<void> checkServers(NodeSet ids) const;
     /// Returns the non-empty values of adminUrl or metricsUrl.
     QStringList urls(QUrl ServerEntry::*which) const;
 };

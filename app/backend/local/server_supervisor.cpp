@@ -77,17 +77,17 @@ void ServerSupervisor::recordAdded(NodeId server, bool isObserver) {
 }
 
 Result<config::ServerList> ServerSupervisor::serverListOf(const Membership& members) {
-    if (m_set.firstProblemOf(members.allMembers())) (void)rereadFiles();
+    if (!m_set.checkServers(members.allMembers()).ok()) (void)rereadFiles();
     for (const NodeId server : members.allMembers().nodes())
         if (const ServerEntry& entry = m_set.servers.at(server); entry.problem && entry.line.id != server)
             return *entry.problem;
     return m_set.serverListOf(members);
 }
 
-Text ServerSupervisor::add(NodeId server, bool isObserver) {
+Result<void> ServerSupervisor::add(NodeId server, bool isObserver) {
     const auto members = serverListOf(m_membership.tracker().committed());
     const auto entry = members ? m_set.provisioner.create(server, *members) : members.error();
-    if (!entry) return entry.error().message();
+    QS_TRY(entry);
     m_set.servers[server] = *entry;
     createServer(server);
     m_membership.add(server, isObserver);
@@ -103,7 +103,7 @@ std::vector<NodeId> ServerSupervisor::advanceMembership() {
         m_servers.erase(server);
         m_set.servers.erase(server);
         m_trace.write(server, {trace::ServerRemoved{}});
-        if (const auto error = m_set.provisioner.remove(server))
+        if (const auto error = m_set.provisioner.remove(server).failure())
             emit messageLogged(makeText<Phrase::ServerFilesNotDeleted>(server, error->message()));
         announceEndpoints();
     }
@@ -181,7 +181,7 @@ ServersReport ServerSupervisor::report() const {
     for (const auto& [server, s] : m_servers) {
         ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
         status.isMember = m_membership.tracker().committed().allMembers().contains(server);
-        if (const auto problem = edited ? edited->firstProblemOf(NodeSet::of(server)) : std::nullopt)
+        if (const auto problem = edited ? edited->checkServers(NodeSet::of(server)).failure() : std::nullopt)
             status.problem = QString::fromStdString(problem->message());
         if (!s.process->isAlive()) continue;
         status.pid = s.process->pid();
@@ -224,15 +224,19 @@ Result<ServerSet> ServerSupervisor::rereadFiles() {
     return edited;
 }
 
-Text ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand> faults) {
+Result<void> ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand> faults) {
+    const Result<void> launched = launch(server, std::move(faults));
+    return launched.ok() ? launched
+                         : Error{{}, makeText<Phrase::ServerFailedToStart>(server, launched.error().message())};
+}
+
+Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::ControlCommand> faults) {
     Server& s = m_servers.at(server);
     if (s.uptime.isValid() || m_set.servers.at(server).problem) {
         const auto edited = rereadFiles();
-        if (const auto problem = edited ? edited->firstProblemOf(NodeSet::of(server)) : edited.error())
-            return makeText<Phrase::ServerFailedToStart>(server, problem->message());
+        QS_TRY(edited ? edited->checkServers(NodeSet::of(server)) : edited.error());
     }
-    if (const auto error = m_set.ownsData ? m_set.provisioner.prepare(server) : std::nullopt)
-        return makeText<Phrase::ServerFailedToStart>(server, error->message());
+    if (m_set.ownsData) QS_TRY(m_set.provisioner.prepare(server));
     s.config = readConfig(server);
     s.uptime.start();
     s.pausedFor.invalidate();
@@ -241,10 +245,9 @@ Text ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand>
     if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
     s.ports.release();
     m_trace.onServerStarting(server);
-    const QString error = s.process->start(faults);
-    if (error.isEmpty()) return {};
-    onExited(server);
-    return makeText<Phrase::ServerFailedToStart>(server, error.toStdString());
+    const Result<void> started = s.process->start(faults);
+    if (!started.ok()) onExited(server);
+    return started;
 }
 
 /// Kills the server. The trace records the crash at the time SIGKILL was sent, because other servers notice the crash
@@ -267,13 +270,14 @@ void ServerSupervisor::stop(NodeId server) {
     m_exitKind = trace::ExitKind::Crash;
 }
 
-Text ServerSupervisor::wipe(NodeId server) const {
+Result<void> ServerSupervisor::wipe(NodeId server) const {
     const std::filesystem::path data = nativePath(m_set.servers.at(server).dataDir);
     std::error_code error;
     // A symbolic link may have been added since the cluster started.
-    if (const auto unsafe = io::checkDirectoryTreeOwnership(data)) return unsafe->message();
+    QS_TRY(io::checkDirectoryTreeOwnership(data));
     std::filesystem::remove_all(data / "version-2", error);
-    return error ? (data / "version-2").string() + ": " + error.message() : std::string();
+    if (error) return Error{(data / "version-2").string(), error.message()};
+    return {};
 }
 
 void ServerSupervisor::freeze(NodeId server) {

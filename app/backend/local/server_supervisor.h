@@ -46,18 +46,17 @@ public:
     std::string statusText() const;
     ServersReport report() const;
 
-    /// Starts a server with these faults. Returns an error message, or an empty text on success.
-    Text start(NodeId server, std::vector<control::ControlCommand> faults = {});
-    /// Creates the files of a new server, which is not started yet. Returns an error message, or an empty text on
-    /// success.
-    Text add(NodeId server, bool isObserver);
+    /// Starts a server with these faults.
+    Result<void> start(NodeId server, std::vector<control::ControlCommand> faults = {});
+    /// Creates the files of a new server, which is not started yet.
+    Result<void> add(NodeId server, bool isObserver);
     /// Takes the next step of the pending membership changes. Returns the servers that it has deleted.
     std::vector<NodeId> advanceMembership();
     void kill(NodeId server);
     /// Sends SIGTERM and waits for the server to exit. Kills a server that is frozen or takes too long.
     void stop(NodeId server);
-    /// Deletes all of a stopped server's data except myid. Returns an error message, or an empty text on success.
-    Text wipe(NodeId server) const;
+    /// Deletes all of a stopped server's data except myid.
+    Result<void> wipe(NodeId server) const;
     void freeze(NodeId server);
     void thaw(NodeId server);
     /// Treats a server as frozen while another program has stopped it with a signal. Also runs once per second.
@@ -85,6 +84,7 @@ signals:
     void serverExited(const qs::Text& message);
 
 private:
+    Result<void> launch(NodeId server, std::vector<control::ControlCommand> faults);
     struct Server {
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;

@@ -80,10 +80,10 @@ std::uint64_t HistoryWriter::allowedBytes() const {
     return std::min(m_maxBytes, (room - std::min(room, ReservedDiskBytes)) / 4);
 }
 
-std::optional<Error> HistoryWriter::append(const trace::Batch& batch) {
+Result<void> HistoryWriter::append(const trace::Batch& batch) {
     m_recorder.append(batch);
     if (!std::ranges::all_of(batch.records, isRoutine)) m_nextFlush = std::min(m_nextFlush, QDeadlineTimer(100ms));
-    if (!m_nextFlush.hasExpired()) return std::nullopt;
+    if (!m_nextFlush.hasExpired()) return {};
     m_nextFlush.setRemainingTime(10s);
     if (m_recording.problem() && m_nextRetry.hasExpired()) {
         m_nextRetry.setRemainingTime(1min);
@@ -92,7 +92,7 @@ std::optional<Error> HistoryWriter::append(const trace::Batch& batch) {
     m_recording.setMaxDiskBytes(allowedBytes());
     m_recording.flush();
     const bool wasStored = std::exchange(m_isStored, m_recording.isStored());
-    if (m_isStored || !wasStored || m_maxBytes == 0) return std::nullopt;
+    if (m_isStored || !wasStored || m_maxBytes == 0) return {};
     return m_recording.problem().value_or(
         Error{m_directory.toStdString(), "the state of the cluster exceeds the limit or the free disk space"});
 }

@@ -25,7 +25,7 @@ public:
 
     /// Records the next batch. It is on disk after about 0.1 s, or 10 s if it has only pings. Returns the reason if the
     /// history can no longer be stored. It is stored again as soon as that is possible.
-    std::optional<Error> append(const trace::Batch& batch);
+    Result<void> append(const trace::Batch& batch);
     trace::Recording& recording() { return m_recording; }
 
 private:

@@ -37,7 +37,7 @@ public:
         out.resize(static_cast<std::size_t>(length));
         return out;
     }
-    std::optional<Error> append(std::string_view bytes) override {
+    Result<void> append(std::string_view bytes) override {
         const std::lock_guard lock(m_mutex);
         if (m_ownership == FileOwnership::Borrowed && freeBytesIn(m_name) < bytes.size() + ReservedDiskBytes)
             return Error{m_name.toStdString(), "the disk is almost full"};
@@ -45,7 +45,7 @@ public:
         if (!m_file->seek(m_size) || m_file->write(bytes.data(), length) != length || !m_file->flush())
             return lastError();
         m_size += length;
-        return std::nullopt;
+        return {};
     }
     void discard() override {
         if (m_ownership == FileOwnership::Owned) QFile::remove(m_name);
@@ -133,17 +133,17 @@ Result<trace::Recording> openTrace(const QString& path) {
     return withPath(path, trace_reader::convertTraceStream({stream->data.get(), stream->size}, isCanceled));
 }
 
-std::optional<Error> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,
-                                   const std::function<bool(int)>& shouldContinue) {
+Result<void> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,
+                           const std::function<bool(int)>& shouldContinue) {
     auto created = io::OutputFile::create(nativePath(path), io::FileAccess::OwnerOnly);
     if (!created) return created.error();
     io::OutputFile out = std::move(created).value();
     for (std::size_t i = 0; i < contents.size(); ++i) {
-        if (!shouldContinue(static_cast<int>(100 * i / contents.size()))) return std::nullopt;
+        if (!shouldContinue(static_cast<int>(100 * i / contents.size()))) return {};
         const auto bytes = contents[i].file->read(contents[i].offset, contents[i].size);
         if (!bytes) return bytes.error();
         if (bytes->size() != contents[i].size) return Error{path.toStdString(), "the source file has been truncated"};
-        if (auto error = out.write(*bytes)) return error;
+        QS_TRY(out.write(*bytes));
     }
     return out.commit();
 }

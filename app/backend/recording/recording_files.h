@@ -33,7 +33,7 @@ Result<trace::Recording> openTrace(const QString& path);
 
 /// Saves the ranges as the file `path`, which only its owner can read, because znode data may be secret. Calls
 /// `shouldContinue` with the percentage done. An existing file stays intact if the save fails or is canceled.
-std::optional<Error> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,
-                                   const std::function<bool(int)>& shouldContinue);
+Result<void> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,
+                           const std::function<bool(int)>& shouldContinue);
 
 }  // namespace qs::app

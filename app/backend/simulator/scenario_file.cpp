@@ -65,7 +65,7 @@ Result<std::vector<scenario::Scenario>> readBranches(const QString& file) {
     return scenario::expandBranches(*scenario);
 }
 
-std::optional<Error> writeScenario(const QString& file, const QString& text) {
+Result<void> writeScenario(const QString& file, const QString& text) {
     const QByteArray bytes = text.toUtf8();
     if (static_cast<std::size_t>(bytes.size()) > scenario::MaxScenarioBytes)
         return Error{file.toStdString(), makeText<Phrase::ScenarioTooLong>(scenario::MaxScenarioBytes >> 20U)};
@@ -140,8 +140,8 @@ Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page,
     return out;
 }
 
-std::optional<Error> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
-                                         const std::function<void(const trace::Batch&)>& onQuestion) {
+Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
+                                 const std::function<void(const trace::Batch&)>& onQuestion) {
     constexpr std::uint64_t MaxRecords = 200'000;  // The GUI thread waits for the result.
     scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
     runner.setTraceLimit(MaxRecords, "for a worksheet");

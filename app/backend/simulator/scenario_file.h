@@ -37,9 +37,8 @@ Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipe
 /// Reads a scenario given on the command line, which may be a pipe. Returns one scenario per branch, or just the
 /// scenario if it has no branches.
 Result<std::vector<scenario::Scenario>> readBranches(const QString& file);
-/// Writes the file. An existing file is replaced only if all of `text` was written. Returns an error, or nullopt on
-/// success.
-std::optional<Error> writeScenario(const QString& file, const QString& text);
+/// Writes the file. An existing file is replaced only if all of `text` was written.
+Result<void> writeScenario(const QString& file, const QString& text);
 
 /// Undoes the last move of a saved run. A move is either a user command or an advance of virtual time. Returns nullopt
 /// if there is nothing to undo.
@@ -68,7 +67,7 @@ Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page,
 
 /// Plays a lesson up to question `lastPage`, and calls `onQuestion` at each question with the trace since the previous
 /// question. Returns an error if a step fails or the trace becomes too long.
-std::optional<Error> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
-                                         const std::function<void(const trace::Batch&)>& onQuestion);
+Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
+                                 const std::function<void(const trace::Batch&)>& onQuestion);
 
 }  // namespace qs::app

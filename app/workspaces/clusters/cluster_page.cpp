@@ -99,7 +99,7 @@ QWidget* ClusterPage::createBanner() {
     connect(m_bannerButton, &QPushButton::clicked, this, [this] {
         if (m_details.progress.total == 0)
             return request(u"restart"_s, canRestartRolling() ? QStringList{u"--rolling"_s} : QStringList());
-        if (const auto cluster = Cluster::open(m_details.status.name)) cluster->interruptCommand();
+        Cluster(m_details.directory).interruptCommand();
     });
     return m_banner = frame;
 }
@@ -157,7 +157,7 @@ bool ClusterPage::canRestartRolling() const {
 void ClusterPage::setRunsInBackground(bool on) {
     setKeepsClustersRunning(on);
     if (m_details.status.state != Cluster::State::Running) return;
-    if (const auto error = Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()))
+    if (const auto error = Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()).failure())
         QMessageBox::warning(this, tr("Not saved"), translated(*error));
 }
 

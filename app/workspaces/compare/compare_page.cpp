@@ -8,6 +8,7 @@
 #include <span>
 
 #include "app/model/store/command_sink.h"
+#include "app/model/store/text.h"
 #include "app/ui/frame/control_bar.h"
 #include "app/ui/frame/playback_controls.h"
 #include "app/ui/style/fonts.h"
@@ -306,10 +307,10 @@ void ComparePage::saveReport() {
     const QString file =
         FileDialog(this, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s).getFileName();
     if (file.isEmpty()) return;
-    const QString problem = writeReport(file, *m_run.thread.liveState());
-    if (problem.isEmpty()) m_row->setSavedReportPath(file);
-    emit m_live.noticePosted(problem.isEmpty() ? tr("Saved: %1").arg(file)
-                                               : tr("Could not save the report: %1").arg(problem));
+    const Result<void> saved = writeReport(file, *m_run.thread.liveState());
+    if (saved.ok()) m_row->setSavedReportPath(file);
+    emit m_live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
+                                        : tr("Could not save the report: %1").arg(translated(saved.error())));
 }
 
 void ComparePage::updateRunning() {

@@ -349,7 +349,7 @@ QString reportHtml(const ComparisonState& state) {
     return QString::fromStdString(toPrintableLines(html.toStdString()));
 }
 
-QString writeReport(const QString& file, const ComparisonState& state) {
+Result<void> writeReport(const QString& file, const ComparisonState& state) {
     if (!file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) return saveFile(file, reportHtml(state).toUtf8());
     return saveFile(file, [&state](QIODevice& out) {
         QPdfWriter pdf(&out);
@@ -366,18 +366,18 @@ QString writeReport(const QString& file, const ComparisonState& state) {
     });
 }
 
-QString runAndWriteReport(const QString& comparison, const QString& report) {
+Result<void> runAndWriteReport(const QString& comparison, const QString& report) {
     const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
-    if (!plan) return QString::fromStdString(plan.error().message());
+    QS_TRY(plan);
     // Limits memory use, because the traces of all systems are kept in RAM.
     constexpr std::uint64_t MaxRecords = 10'000'000;
     IndexedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
     run.runFor(plan->endTime);
-    if (const auto exceeded = run.exceededLimit()) return comparison + u": "_s + QString::fromStdString(*exceeded);
+    if (const auto exceeded = run.exceededLimit()) return Error{comparison.toStdString(), *exceeded};
     if (run.isStopped())
-        return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
-                                                                                       QString::number(MaxRecords));
+        return Error{comparison.toStdString(),
+                     "the run exceeds the limit of " + std::to_string(MaxRecords) + " trace records for a report"};
     return writeReport(report, *run.buildState());
 }
 

@@ -8,9 +8,9 @@ namespace qs::app {
 
 /// Returns the report as HTML with embedded images.
 QString reportHtml(const ComparisonState& state);
-/// Writes the report, as PDF if the file name ends in ".pdf". Returns an error message, or an empty string on success.
-QString writeReport(const QString& file, const ComparisonState& state);
-/// Runs a comparison file to the end and writes its report. Returns an error message, or an empty string on success.
-QString runAndWriteReport(const QString& comparison, const QString& report);
+/// Writes the report, as PDF if the file name ends in ".pdf".
+Result<void> writeReport(const QString& file, const ComparisonState& state);
+/// Runs a comparison file to the end and writes its report.
+Result<void> runAndWriteReport(const QString& comparison, const QString& report);
 
 }  // namespace qs::app

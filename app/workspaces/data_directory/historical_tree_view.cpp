@@ -12,6 +12,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/common/save_file.h"
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/subtree_file.h"
 #include "app/ui/style/icons.h"
@@ -154,9 +155,9 @@ void HistoricalTreeView::promptForExport() {
 
 void HistoricalTreeView::exportTo(const QString& file) {
     const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const BackgroundTask::Progress&) {
-        const QString problem = saveFile(file, serializeSubtree({path, tree.lastZxid(), subtreeOf(tree, path)}));
-        return [this, problem] {
-            if (!problem.isEmpty()) QMessageBox::warning(this, tr("Export failed"), problem);
+        const Result<void> saved = saveFile(file, serializeSubtree({path, tree.lastZxid(), subtreeOf(tree, path)}));
+        return [this, saved] {
+            if (!saved.ok()) QMessageBox::warning(this, tr("Export failed"), translated(saved.error()));
         };
     };
     (new BackgroundTask(tr("Export"), tr("Writing %1").arg(abbreviated(file)), *this, save))->setParent(this);

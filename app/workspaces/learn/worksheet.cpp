@@ -44,7 +44,7 @@ Result<QList<QImage>> drawQuestions(const scenario::Scenario& lesson) {
     canvas.resize(WorksheetCanvasSize * fontScale());
     QList<QImage> out;
     const std::size_t lastPage = std::min(MaxWorksheetDiagrams, scenario::lessonPages(lesson).size());
-    const std::optional<Error> failure = playLessonQuestions(lesson, lastPage, [&](const trace::Batch& batch) {
+    const Result<void> played = playLessonQuestions(lesson, lastPage, [&](const trace::Batch& batch) {
         run.append(batch);
         constexpr int Resolution = 2;
         QImage image(canvas.size() * Resolution, QImage::Format_RGB32);
@@ -52,7 +52,7 @@ Result<QList<QImage>> drawQuestions(const scenario::Scenario& lesson) {
         canvas.render(&image);
         out << image;
     });
-    if (failure) return *failure;
+    QS_TRY(played);
     return out;
 }
 
@@ -98,10 +98,10 @@ QString answerHtml(const LessonPage& page, int number) {
 
 }  // namespace
 
-QString buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
+Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
     const QString name = toHtml(lesson.name);
     const auto drawn = drawQuestions(lesson);
-    if (!drawn) return QString::fromStdString(drawn.error().message());
+    QS_TRY(drawn);
     const QList<QImage>& diagrams = *drawn;
     QString questions = u"<h2>%1</h2>"_s.arg(name);
     QString answers =
@@ -121,9 +121,9 @@ QString buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document
     return {};
 }
 
-QString saveWorksheet(const scenario::Scenario& lesson, const QString& file) {
+Result<void> saveWorksheet(const scenario::Scenario& lesson, const QString& file) {
     QTextDocument document;
-    if (QString problem = buildWorksheet(lesson, document); !problem.isEmpty()) return problem;
+    QS_TRY(buildWorksheet(lesson, document));
     return saveFile(file, [&](QIODevice& out) {
         QPdfWriter paper(&out);
         paper.setPageSize(QPageSize(QPageSize::A4));

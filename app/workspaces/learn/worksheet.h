@@ -9,10 +9,10 @@
 namespace qs::app {
 
 /// Fills `document` with the worksheet in the UI language. Plays the lesson to draw the diagrams. Requires a
-/// QApplication. Returns an error message if the lesson fails, or an empty string on success.
-QString buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document);
+/// QApplication. Fails if the lesson does.
+Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document);
 
-/// Writes the worksheet as an A4 PDF. Returns an error message, or an empty string on success.
-QString saveWorksheet(const scenario::Scenario& lesson, const QString& file);
+/// Writes the worksheet as an A4 PDF.
+Result<void> saveWorksheet(const scenario::Scenario& lesson, const QString& file);
 
 }  // namespace qs::app

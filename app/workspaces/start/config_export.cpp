@@ -12,10 +12,10 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-std::optional<Error> exportServerConfigs(const QString& folder, const EnsembleOptions& options) {
+Result<void> exportServerConfigs(const QString& folder, const EnsembleOptions& options) {
     if (QDir(folder).exists() && !QDir(folder).isEmpty(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot))
         return Error{folder.toStdString(), "the folder is not empty"};
-    if (auto error = io::checkTrustedPath(nativePath(QDir(folder).absolutePath()))) return error;
+    QS_TRY(io::checkTrustedPath(nativePath(QDir(folder).absolutePath())));
     const simulator::SimulatorConfig& config = options.simulatorConfig;
     ServerFilesConfig plan{config.membership()};
     plan.protocol = config.protocol;

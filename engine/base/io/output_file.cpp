@@ -42,21 +42,21 @@ OutputFile::~OutputFile() {
     if (!m_temporary.empty()) m_target->removeFile(m_temporary);
 }
 
-std::optional<Error> OutputFile::write(std::string_view bytes) {
+Result<void> OutputFile::write(std::string_view bytes) {
     constexpr std::size_t MaxWriteBytes = std::size_t{1} << 30U;
     while (!bytes.empty()) {
         const ssize_t count = ::write(m_fd, bytes.data(), static_cast<unsigned>(std::min(bytes.size(), MaxWriteBytes)));
         if (count < 0 && errno != EINTR) return systemError(m_path);
         if (count > 0) bytes.remove_prefix(static_cast<std::size_t>(count));
     }
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Error> saveFile(const fs::path& path, std::string_view bytes, FileAccess access) {
+Result<void> saveFile(const fs::path& path, std::string_view bytes, FileAccess access) {
     Result<OutputFile> created = OutputFile::create(path, access);
     if (!created) return created.error();
     OutputFile file = std::move(created).value();
-    if (auto error = file.write(bytes)) return error;
+    QS_TRY(file.write(bytes));
     return file.commit();
 }
 

@@ -40,9 +40,9 @@ public:
     ~OutputFile();
 
     /// Appends `bytes` without buffering. Do not call commit() after an error.
-    [[nodiscard]] std::optional<Error> write(std::string_view bytes);
+    Result<void> write(std::string_view bytes);
     /// Makes the data durable and replaces the target. Later writes append to the target, and later commits do nothing.
-    [[nodiscard]] std::optional<Error> commit();
+    Result<void> commit();
     /// Returns true if commit() will replace a file, rather than the data being written directly.
     bool replacesFile() const { return !m_temporary.empty(); }
 
@@ -62,9 +62,9 @@ private:
     std::string m_temporary;                 ///< A name in the target's directory. Empty if m_fd refers to the target.
 };
 
-/// Saves `bytes` as the file `path`, following the rules of OutputFile::create(). Returns nullopt on success.
-[[nodiscard]] std::optional<Error> saveFile(const std::filesystem::path& path, std::string_view bytes,
-                                            FileAccess access = FileAccess::Default);
+/// Saves `bytes` as the file `path`, following the rules of OutputFile::create().
+Result<void> saveFile(const std::filesystem::path& path, std::string_view bytes,
+                      FileAccess access = FileAccess::Default);
 
 /// Makes a file or directory durable. Returns false and sets errno on failure. Linux only.
 bool syncPath(const std::filesystem::path& path);

@@ -109,14 +109,14 @@ Result<OutputFile> OutputFile::replace(const fs::path& path, DirectoryEntry targ
     return OutputFile(fd, path, std::move(target), temporary);
 }
 
-std::optional<Error> OutputFile::commit() {
-    if (m_temporary.empty()) return std::nullopt;
+Result<void> OutputFile::commit() {
+    if (m_temporary.empty()) return {};
     const int directory = m_target->directoryFd();
     if (::fsync(m_fd) != 0 || !m_target->renameFile(m_temporary, m_target->name())) return systemError(m_path);
     m_temporary.clear();
     // Some file systems cannot sync a directory (EINVAL), and a write-only directory cannot be opened for reading
     // (EACCES).
-    if (syncAt(directory, ".") || errno == EINVAL || errno == EACCES) return std::nullopt;
+    if (syncAt(directory, ".") || errno == EINVAL || errno == EACCES) return {};
     return systemError(m_path);
 }
 

@@ -51,8 +51,8 @@ Result<OutputFile> OutputFile::replace(const fs::path& path, DirectoryEntry targ
     return OutputFile(fd, path, std::move(target), temporary);
 }
 
-std::optional<Error> OutputFile::commit() {
-    if (m_temporary.empty()) return std::nullopt;
+Result<void> OutputFile::commit() {
+    if (m_temporary.empty()) return {};
     // Windows cannot rename an open file, so the file is closed and then reopened for later writes.
     if (syncDescriptor(m_fd) != 0 || ::close(std::exchange(m_fd, -1)) != 0 ||
         !m_target->renameFile(m_temporary, m_target->name()))

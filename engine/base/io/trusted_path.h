@@ -17,15 +17,15 @@ bool isTrustedOwner(std::uint32_t uid);
 
 /// Checks `path`, its ancestors and every symbolic link that it traverses. Each must belong to this user or to root,
 /// and must not be writable by other users. An ancestor may be shared if it has the sticky bit, like /tmp. Components
-/// that do not exist yet pass. Returns an error that names the first unsafe component, or nullopt.
-std::optional<Error> checkTrustedPath(const std::filesystem::path& path);
+/// that do not exist yet pass. An error names the first unsafe component.
+Result<void> checkTrustedPath(const std::filesystem::path& path);
 
-/// Checks only that every symbolic link in `path` belongs to this user or to root. Returns an error that names the
-/// first untrusted link, or nullopt. Linux only.
-std::optional<Error> checkLinkOwners(const std::filesystem::path& path);
+/// Checks only that every symbolic link in `path` belongs to this user or to root. An error names the
+/// first untrusted link. Linux only.
+Result<void> checkLinkOwners(const std::filesystem::path& path);
 
 /// Checks that `path` and everything below it belongs to this user, and that none of it is a symbolic link. A path that
-/// does not exist passes. Returns an error that names the first unsafe entry, or nullopt.
-std::optional<Error> checkDirectoryTreeOwnership(const std::filesystem::path& path);
+/// does not exist passes. An error names the first unsafe entry.
+Result<void> checkDirectoryTreeOwnership(const std::filesystem::path& path);
 
 }  // namespace qs::io

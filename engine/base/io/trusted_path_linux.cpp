@@ -47,16 +47,16 @@ bool isWritableByOthers(const fs::path& path, const struct stat& entry) {
 /// What a component of a path must satisfy. A symbolic link must always have a trusted owner.
 enum class Rule { Any, PrivateOrSticky, Private };
 
-std::optional<Error> checkComponent(const fs::path& path, const struct stat& entry, Rule rule) {
-    if (rule == Rule::Any) return std::nullopt;
+Result<void> checkComponent(const fs::path& path, const struct stat& entry, Rule rule) {
+    if (rule == Rule::Any) return {};
     if (!isTrustedOwner(entry.st_uid)) return Error{path.string(), OwnedByAnotherUser};
     const bool isProtected = rule == Rule::PrivateOrSticky && (entry.st_mode & S_ISVTX) != 0;
-    if (isProtected || !isWritableByOthers(path, entry)) return std::nullopt;
+    if (isProtected || !isWritableByOthers(path, entry)) return {};
     return Error{path.string(), "other users can write to this path; choose a private directory, or run chmod go-w"};
 }
 
 /// Walks `path` as the kernel does. `rule` applies to the last component.
-std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
+Result<void> checkComponents(const fs::path& path, Rule rule) {
     if (path.native().size() >= PATH_MAX) return Error{path.string(), std::strerror(ENAMETOOLONG)};
     std::deque<fs::path> remaining(path.begin(), path.end());
     fs::path directory;  // Contains no symbolic link.
@@ -66,11 +66,11 @@ std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
         struct stat entry {};
         if (::lstat(next.c_str(), &entry) != 0) {
             if (errno == ENAMETOOLONG) return Error{path.string(), std::strerror(ENAMETOOLONG)};
-            return std::nullopt;  // The error is reported when the path is used.
+            return {};  // The error is reported when the path is used.
         }
         if (!S_ISLNK(entry.st_mode)) {
             const Rule applicable = remaining.empty() ? rule : std::min(rule, Rule::PrivateOrSticky);
-            if (auto error = checkComponent(next, entry, applicable)) return error;
+            QS_TRY(checkComponent(next, entry, applicable));
             directory = next;
             continue;
         }
@@ -82,7 +82,7 @@ std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
         if (error) return Error{next.string(), error.message()};
         remaining.insert(remaining.begin(), target.begin(), target.end());
     }
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace
@@ -93,29 +93,29 @@ bool isTrustedOwner(std::uint32_t uid) {
     return uid == ::geteuid() || uid == 0 || (::stat("/", &root) == 0 && uid == root.st_uid);
 }
 
-std::optional<Error> checkTrustedPath(const fs::path& path) {
+Result<void> checkTrustedPath(const fs::path& path) {
     std::error_code error;
     const fs::path absolute = fs::absolute(path, error);
     if (error) return Error{path.string(), error.message()};
     return checkComponents(absolute, Rule::Private);
 }
 
-std::optional<Error> checkLinkOwners(const fs::path& path) {
+Result<void> checkLinkOwners(const fs::path& path) {
     return checkComponents(path, Rule::Any);
 }
 
-std::optional<Error> checkDirectoryTreeOwnership(const fs::path& path) {
+Result<void> checkDirectoryTreeOwnership(const fs::path& path) {
     struct stat entry {};
-    if (::lstat(path.c_str(), &entry) != 0) return std::nullopt;
+    if (::lstat(path.c_str(), &entry) != 0) return {};
     if (S_ISLNK(entry.st_mode)) return Error{path.string(), "refusing to follow this symbolic link"};
     if (entry.st_uid != ::geteuid()) return Error{path.string(), OwnedByAnotherUser};
-    if (!S_ISDIR(entry.st_mode)) return std::nullopt;
+    if (!S_ISDIR(entry.st_mode)) return {};
     std::error_code error;
     for (fs::directory_iterator child(path, error), end; !error && child != end; child.increment(error)) {
-        if (auto unsafe = checkDirectoryTreeOwnership(child->path())) return unsafe;
+        QS_TRY(checkDirectoryTreeOwnership(child->path()));
     }
     if (error) return Error{path.string(), error.message()};
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace qs::io

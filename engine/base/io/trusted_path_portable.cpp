@@ -3,11 +3,11 @@
 
 namespace qs::io {
 
-std::optional<Error> checkTrustedPath(const std::filesystem::path& path) {
+Result<void> checkTrustedPath(const std::filesystem::path& path) {
     return Error{path.string(), "a build without local clusters cannot check who owns this path"};
 }
 
-std::optional<Error> checkDirectoryTreeOwnership(const std::filesystem::path& path) {
+Result<void> checkDirectoryTreeOwnership(const std::filesystem::path& path) {
     return checkTrustedPath(path);
 }
 

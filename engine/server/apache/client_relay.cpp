@@ -111,7 +111,7 @@ void ClientRelay::readRequests() {
 
 void ClientRelay::readResponses() {
     while (const auto payload = m_responses.next()) {
-        const std::optional<Error> error = onResponse(*payload);
+        const auto error = onResponse(*payload).failure();
         if (isClosed()) return;
         forwardFrame(Server, *payload);
         if (error) return becomeOpaque(error->message());
@@ -176,12 +176,12 @@ void ClientRelay::onConnectResponse(const codec::ConnectResponse& response) {
     record(trace::SessionOpened{m_id, m_session, response.timeoutMs, isResumed, m_lastZxidSeen});
 }
 
-std::optional<Error> ClientRelay::onResponse(const std::string& payload) {
+Result<void> ClientRelay::onResponse(const std::string& payload) {
     if (m_stage != Stage::Open) {
         const auto response = codec::decodeConnectResponse(payload);
         if (!response) return response.error();
         onConnectResponse(*response);
-        return std::nullopt;
+        return {};
     }
     const auto header = codec::decodeReplyHeader(payload);
     if (!header) return header.error();
@@ -190,17 +190,17 @@ std::optional<Error> ClientRelay::onResponse(const std::string& payload) {
         if (!event) return event.error();
         m_context.replica.onWatchEvent(*event);
         record(trace::WatchFired{m_id, m_session, event->type, {}}, event->path);
-        return std::nullopt;
+        return {};
     }
     const auto found = std::ranges::find(m_calls, header->xid, &Call::xid);
-    if (found == m_calls.end()) return std::nullopt;
+    if (found == m_calls.end()) return {};
     const Call call = std::move(*found);
     m_calls.erase(found);
-    if (header->error != ErrorCode::Ok) return onReturn(call, *header, 0), std::nullopt;
+    if (header->error != ErrorCode::Ok) return onReturn(call, *header, 0), Result<void>();
     const auto body = codec::decodeReplyBody(payload, call.opcode);
     if (!body) return body.error();
     onReturn(call, *header, codec::contentHash(call.opcode, *body));
-    return std::nullopt;
+    return {};
 }
 
 void ClientRelay::onReturn(const Call& call, const codec::ReplyHeader& header, std::uint64_t content) {

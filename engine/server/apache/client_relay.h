@@ -62,7 +62,7 @@ private:
     void onRequest(const codec::DecodedRequest& frame);
     void onConnectResponse(const codec::ConnectResponse& response);
     /// Returns an error if the payload cannot be decoded.
-    std::optional<Error> onResponse(const std::string& payload);
+    Result<void> onResponse(const std::string& payload);
     void onReturn(const Call& call, const codec::ReplyHeader& header, std::uint64_t content);
     void record(const trace::Event& event, std::optional<Text> text = {});
 

@@ -23,14 +23,14 @@ ProxyPort::ProxyPort(asio::io_context& loop, const std::string& address, std::ui
 void ProxyPort::setOpen(bool on) {
     constexpr std::chrono::seconds Timeout{3};
     if (!on) m_listener.reset();
-    const std::string problem =
-        on && !m_listener ? server::Listener::open(m_loop, m_endpoint, m_onAccept, m_listener) : "";
-    if (problem.empty()) return m_failingSince.reset();
+    const Result<void> opened =
+        on && !m_listener ? server::Listener::open(m_loop, m_endpoint, m_onAccept, m_listener) : Result<void>();
+    if (opened.ok()) return m_failingSince.reset();
     const auto now = std::chrono::steady_clock::now();
     if (!m_failingSince) m_failingSince = now;
     if (now - *m_failingSince > Timeout)
-        throw std::runtime_error(
-            fmt::format("cannot listen on {}:{}: {}", m_endpoint.address().to_string(), m_endpoint.port(), problem));
+        throw std::runtime_error(fmt::format("cannot listen on {}:{}: {}", m_endpoint.address().to_string(),
+                                             m_endpoint.port(), opened.error().message()));
 }
 
 }  // namespace qs::apache

@@ -93,9 +93,9 @@ Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInsta
     const fs::path directory = fs::absolute(config.dataDir) / control::ProxyDirectoryName;
     std::error_code ignored;  // Saving a file reports the error.
     fs::create_directory(directory, ignored);
-    if (const auto error = io::saveFile(directory / "hosts", hostsFileOf(self))) return *error;
+    QS_TRY(io::saveFile(directory / "hosts", hostsFileOf(self)));
     for (const auto& [name, content] : LoggingFiles)
-        if (const auto error = io::saveFile(directory / name, content)) return *error;
+        QS_TRY(io::saveFile(directory / name, content));
     std::vector<std::string> out{installation.javaPath,
                                  "-Xmx1000m",  // as in zkServer.sh
                                  "-XX:+ExitOnOutOfMemoryError",

@@ -41,7 +41,7 @@ bool isVoteOrPromise(const Record& record) {
 
 // --- Input ---------------------------------------------------------------------------------------------------------
 
-std::optional<Error> TraceCollector::feed(NodeId server, std::string_view sections) {
+Result<void> TraceCollector::feed(NodeId server, std::string_view sections) {
     if (sections.starts_with(trace::StreamMagic)) {
         if (const auto before = m_current.find(server); before != m_current.end())
             m_runs.at(before->second).ended = true;
@@ -65,7 +65,7 @@ std::optional<Error> TraceCollector::feed(NodeId server, std::string_view sectio
     return readInto(run);
 }
 
-std::optional<Error> TraceCollector::readInto(Run& run) {
+Result<void> TraceCollector::readInto(Run& run) {
     for (;;) {
         auto read = run.reader->next(BatchSize);
         if (!read) {
@@ -76,7 +76,7 @@ std::optional<Error> TraceCollector::readInto(Run& run) {
             run.texts.emplace_back(text, m_journal.internText(text));
         run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
         internComplete(run);
-        if (read->records.empty()) return std::nullopt;
+        if (read->records.empty()) return {};
         for (const Record& record : read->records) {
             run.waiting.push_back(record);
             if (trace::as<trace::DiskRead>(record)) m_expected.erase(run.node);

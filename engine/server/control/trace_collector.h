@@ -27,7 +27,7 @@ public:
 
     /// Adds sections of the trace of `server` (see channel.h). Returns an error with the position if they are
     /// malformed. After an error, the rest of this process's trace is unreadable.
-    std::optional<Error> feed(NodeId server, std::string_view sections);
+    Result<void> feed(NodeId server, std::string_view sections);
     /// Records a command or fault, which no server process reports. `at` is a monotonic clock time and must not
     /// decrease between calls. Returns an ID that other calls can pass as `cause`.
     std::uint64_t addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause = 0);
@@ -132,7 +132,7 @@ private:
     /// Adds a text for an addEvent() record and returns its index.
     trace::TextRef internExternalText(const Text& text);
     std::uint64_t enqueue(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause);
-    std::optional<Error> readInto(Run& run);
+    Result<void> readInto(Run& run);
     bool hasBegun();
     VirtualTime watermark();
     void internNext(Run& run);

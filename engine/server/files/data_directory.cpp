@@ -110,17 +110,16 @@ LogLocation readLogLocation(const fs::path& data) {
 }
 
 /// Increments the number of server starts recorded in the data and log directories. The log directory is updated first,
-/// so that a power failure between the two writes does not make the logs look stale. Returns an error message, or an
-/// empty string on success.
-std::string recordStart(const fs::path& data, const fs::path& logs) {
+/// so that a power failure between the two writes does not make the logs look stale.
+Result<void> recordStart(const fs::path& data, const fs::path& logs) {
     const std::string number = std::to_string(std::max(lastStartOf(logs), readLogLocation(data).starts) + 1);
-    const std::string problem = replaceFile(logs / StartsName, number);
-    return problem.empty() ? replaceFile(data / LogsName, fs::absolute(logs).string() + '\n' + number) : problem;
+    QS_TRY(replaceFile(logs / StartsName, number));
+    return replaceFile(data / LogsName, fs::absolute(logs).string() + '\n' + number);
 }
 
 /// Returns an error if the logs are missing, because starting without them would lose acknowledged writes. Apache
 /// ZooKeeper does not record where its logs are.
-std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs) {
+Result<void> checkLogsPresent(const fs::path& data, const fs::path& logs) {
     std::error_code error;
     const LogLocation location = readLogLocation(data);
     const fs::path recorded = location.directory;
@@ -145,7 +144,7 @@ std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs
                      fmt::format("these transaction logs are older than those used at the last start. Check that the "
                                  "log disk is mounted. To start with these logs anyway, remove {}",
                                  (data / LogsName).string())};
-    return std::nullopt;
+    return {};
 }
 
 /// Evicts a log from the page cache. After a failed sync, the cache may hold data that is not on disk, and the next
@@ -214,9 +213,8 @@ struct DataDirectory::Impl {
         AppendFile* file = use(op.name);
         return file && file->sync();
     }
-    /// Records which files exist. Call this before creating a marker for an operation that removes files. Returns an
-    /// error message, or an empty string on success.
-    std::string takeInventory() const { return replaceFile(data / InventoryName, formatFileInventory({data, logs})); }
+    /// Records which files exist. Call this before creating a marker for an operation that removes files.
+    Result<void> takeInventory() const { return replaceFile(data / InventoryName, formatFileInventory({data, logs})); }
     /// Returns true if the markers of an interrupted truncation or history replacement are stale. This happens when a
     /// server that ignores markers, such as Apache ZooKeeper, has since used the disk (inventory.h).
     bool markersAreStale() const {
@@ -241,14 +239,14 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
     out->forceSync = forceSync;
     out->preallocBytes = preallocBytes;
     std::error_code error;
-    if (auto problem = checkLogsPresent(out->data, out->logs)) return *problem;
+    QS_TRY(checkLogsPresent(out->data, out->logs));
     for (const fs::path& each : {out->data, out->logs}) {
         makeDirectory(fileSystem, fs::absolute(each), error);
         if (error) return Error{each.string(), "cannot create directory: " + error.message()};
     }
     if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two paths to the same directory
     const auto until = std::chrono::steady_clock::now() + timeout;
-    const auto take = [until](const fs::path& path, FileDescriptor& fd) -> std::optional<Error> {
+    const auto take = [until](const fs::path& path, FileDescriptor& fd) -> Result<void> {
         fd = FileDescriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (!fd.isValid()) return systemError(path.string(), "cannot open directory");
         while (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
@@ -257,12 +255,10 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
                 return Error{path.string(), "directory is in use by another server"};
             std::this_thread::sleep_for(LockRetryInterval);
         }
-        return std::nullopt;
+        return {};
     };
-    if (auto problem = take(out->data, out->dataFd)) return *problem;
-    if (out->logs != out->data) {
-        if (auto problem = take(out->logs, out->logsFd)) return *problem;
-    }
+    QS_TRY(take(out->data, out->dataFd));
+    if (out->logs != out->data) QS_TRY(take(out->logs, out->logsFd));
     DataDirectory opened(std::move(out));
     // Errors are ignored here, because recover() calls fileNames() again and reports them.
     const auto names = opened.fileNames();
@@ -280,20 +276,20 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
     return opened;
 }
 
-std::string DataDirectory::prepare() {
+Result<void> DataDirectory::prepare() {
     Impl& o = *m_open;
     for (const std::string& name : std::exchange(o.staleMarkers, {})) {
         logLine(
             LogLevel::Warn,
             o.pathOf(name).string() +
                 " is stale and will be removed, because another server has used this directory since it was written");
-        if (std::string problem = execute(storage::Remove{name}); !problem.empty()) return problem;
+        QS_TRY(execute(storage::Remove{name}));
     }
     const fs::path location = o.data / LogsName;
     if (o.logs != o.data) {
-        if (std::string problem = recordStart(o.data, o.logs); !problem.empty()) return problem;
+        QS_TRY(recordStart(o.data, o.logs));
     } else if (::unlink(location.c_str()) != 0 && errno != ENOENT) {
-        return location.string() + ": " + std::strerror(errno);
+        return Error{location.string(), std::strerror(errno)};
     }
     const auto found = fileNames();
     for (const std::string& name : found ? *found : std::vector<std::string>())
@@ -352,19 +348,18 @@ std::uint64_t DataDirectory::largestSnapshotBytes() const {
     return largest;
 }
 
-std::string DataDirectory::writeNewFile(const std::string& name, const ContentWriter& fill) const {
+Result<void> DataDirectory::writeNewFile(const std::string& name, const ContentWriter& fill) const {
     const std::string path = m_open->pathOf(name).string();
     AppendFile file;
     bool good = file.open(name, path, O_CREAT | O_TRUNC, AppendFile::IoMode::PageCache);
     if (good) fill([&](std::string_view bytes) { return good = good && file.append(bytes, 0); });
     if (good && file.sync()) return {};
-    return path + ": " + std::strerror(errno);
+    return Error{path, std::strerror(errno)};
 }
 
-std::string DataDirectory::execute(const storage::FileOp& op) {
+Result<void> DataDirectory::execute(const storage::FileOp& op) {
     Impl& o = *m_open;
-    if (createsMarker(op))
-        if (std::string problem = o.takeInventory(); !problem.empty()) return problem;
+    if (createsMarker(op)) QS_TRY(o.takeInventory());
     std::string name;
     const bool done = std::visit(overload{
                                      [&](const storage::Create& e) {
@@ -401,7 +396,7 @@ std::string DataDirectory::execute(const storage::FileOp& op) {
                                  op);
     if (done) return {};
     const fs::path path = name.empty() ? o.data : o.pathOf(name);
-    return path.string() + ": " + std::strerror(errno);
+    return Error{path.string(), std::strerror(errno)};
 }
 
 }  // namespace qs::server

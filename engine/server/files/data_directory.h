@@ -36,9 +36,8 @@ public:
     DataDirectory& operator=(DataDirectory&&) noexcept;
     ~DataDirectory() override;
 
-    /// Prepares the files for execute() and frees space preallocated by a killed process. Returns an error message, or
-    /// an empty string on success.
-    std::string prepare();
+    /// Prepares the files for execute() and frees space preallocated by a killed process.
+    Result<void> prepare();
 
     /// Returns the names of the store's files, excluding stale markers (inventory.h). Returns an error if a directory
     /// is unreadable, or if a file is in dataDir instead of dataLogDir or vice versa.
@@ -49,12 +48,11 @@ public:
     /// Returns the size of the largest snapshot in bytes, or 0 if there is none.
     std::uint64_t largestSnapshotBytes() const;
     /// Writes and syncs a complete new file. Safe to call while another thread is in execute(). `fill` passes the
-    /// content to its sink, which returns false after a write error. Returns an error message, or an empty string on
-    /// success.
-    std::string writeNewFile(const std::string& name, const ContentWriter& fill) const;
-    /// Executes one operation. Returns an error message, or an empty string on success. After an error, the disk
+    /// content to its sink, which returns false after a write error.
+    Result<void> writeNewFile(const std::string& name, const ContentWriter& fill) const;
+    /// Executes one operation. After an error, the disk
     /// contents are unknown until the next start.
-    std::string execute(const storage::FileOp& op);
+    Result<void> execute(const storage::FileOp& op);
 
 private:
     struct Impl;

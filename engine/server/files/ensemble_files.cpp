@@ -17,16 +17,14 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Writes the active configuration and points zoo.cfg at its file.
-std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
+Result<void> saveActive(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
     const fs::path active = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
-    if (std::string problem = replaceFile(active, ensemble.serverList.lines()); !problem.empty()) return problem;
+    QS_TRY(replaceFile(active, ensemble.serverList.lines()));
     const std::string before = readFileOrEmpty(file);
-    if (before.empty()) return file.string() + ": cannot read file";
+    if (before.empty()) return Error{file.string(), "cannot read file"};
     const fs::path backup = file.string() + ".bak";
     std::error_code error;
-    if (!fs::exists(backup, error)) {
-        if (std::string problem = replaceFile(backup, before, file); !problem.empty()) return problem;
-    }
+    if (!fs::exists(backup, error)) QS_TRY(replaceFile(backup, before, file));
     const auto& servers = ensemble.serverList.servers;
     const bool portInList = servers.contains(self) && servers.at(self).clientAddress;
     return replaceFile(file, config::withoutServerList(before, portInList) +
@@ -68,7 +66,7 @@ ConfigVersions loadVersions(const config::ZooConfig& config) {
 
 /// Writes `now`, but never lowers a version. A truncated configuration stays in the log until the truncation is
 /// durable.
-std::string saveVersions(const config::ZooConfig& config, const ConfigVersions& now) {
+Result<void> saveVersions(const config::ZooConfig& config, const ConfigVersions& now) {
     const ConfigVersions before = loadVersions(config);
     return replaceFile(versionsFile(config), fmt::format("{}\n{}\n{}", std::max(before.inherited, now.inherited),
                                                          std::max(before.newest, now.newest), now.serverList));
@@ -87,25 +85,25 @@ zab::EnsemblePtr newestEnsembleIn(const zab::History& history) {
 
 }  // namespace
 
-std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab::EnsembleChanged& ensemble) {
+Result<void> saveEnsemble(const config::ZooConfig& config, NodeId self, const zab::EnsembleChanged& ensemble) {
     std::error_code error;
     const fs::path file = fs::weakly_canonical(config.filePath, error);
-    if (error) return config.filePath + ": " + error.message();
+    if (error) return Error{config.filePath, error.message()};
     const fs::path next = file.string() + ".dynamic.next";
-    std::string problem;
-    if (ensemble.activeEnsemble->version() != 0) problem = saveActive(file, self, *ensemble.activeEnsemble);
+    Result<void> ofActive;
+    if (ensemble.activeEnsemble->version() != 0) ofActive = saveActive(file, self, *ensemble.activeEnsemble);
     if (!ensemble.proposedEnsemble) {
-        if (problem.empty()) fs::remove(next, error);
-        return problem;
+        if (ofActive.ok()) fs::remove(next, error);
+        return ofActive;
     }
-    const std::string ofNext = replaceFile(next, ensemble.proposedEnsemble->text);
-    return problem.empty() ? ofNext : problem;
+    const Result<void> ofNext = replaceFile(next, ensemble.proposedEnsemble->text);
+    return ofActive.ok() ? ofNext : ofActive;
 }
 
-std::string saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active) {
+Result<void> saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active) {
     if (QS_MUTANT(ConfigurationForgotten)) return {};
     const auto now = reread(config);
-    return now ? replaceFile(fallbackFile(config), fallbackHeader(*now) + active.text) : now.error().message();
+    return now ? replaceFile(fallbackFile(config), fallbackHeader(*now) + active.text) : now.error();
 }
 
 zab::EnsemblePtr loadEnsembleFallback(const config::ZooConfig& config) {
@@ -130,12 +128,12 @@ std::uint64_t findInheritedConfigVersion(const config::ZooConfig& config, const 
     return std::max(saved.inherited, isOwn || newest->version() < active.version ? 0 : newest->version());
 }
 
-std::string saveConfigVersions(const config::ZooConfig& config, const zab::DurableState& state) {
+Result<void> saveConfigVersions(const config::ZooConfig& config, const zab::DurableState& state) {
     const zab::EnsemblePtr newest = newestEnsembleIn(state.history);
     return saveVersions(config, {state.inheritedConfigVersion, newest ? newest->version() : 0, config.ensemble.text()});
 }
 
-std::string saveConfigVersions(const config::ZooConfig& config, const zab::EnsembleChanged& ensemble) {
+Result<void> saveConfigVersions(const config::ZooConfig& config, const zab::EnsembleChanged& ensemble) {
     const zab::EnsemblePtr& newest = ensemble.proposedEnsemble ? ensemble.proposedEnsemble : ensemble.activeEnsemble;
     const auto now = reread(config);
     return saveVersions(config, {0, newest->version(), (now ? *now : config).ensemble.text()});

@@ -24,24 +24,23 @@ namespace qs::server {
 ///                          if the server line of `self` includes it
 ///   FILE.bak               the original FILE
 /// If the active configuration has version 0, FILE still describes it, and only FILE.dynamic.next is written.
-/// Blocks until the files are on disk. Returns an error message, or an empty string on success.
-std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab::EnsembleChanged& ensemble);
+/// Blocks until the files are on disk.
+Result<void> saveEnsemble(const config::ZooConfig& config, NodeId self, const zab::EnsembleChanged& ensemble);
 
 /// Writes the active configuration to dataDir/version-2/FILE.kept. Call this if saveEnsemble() fails, which is common
 /// in containers and with Debian's package, where the directory of zoo.cfg is read-only. Blocks until the file is on
-/// disk. Returns an error message, or an empty string on success.
-std::string saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active);
+/// disk.
+Result<void> saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active);
 /// Returns the configuration written by saveEnsembleFallback(), or null if there is none or the server list in zoo.cfg
 /// has changed since.
 zab::EnsemblePtr loadEnsembleFallback(const config::ZooConfig& config);
 
 /// Returns DurableState::inheritedConfigVersion for a recovered history.
 std::uint64_t findInheritedConfigVersion(const config::ZooConfig& config, const zab::History& history);
-/// Updates configVersions at startup. Returns an error message, or an empty string on success.
-std::string saveConfigVersions(const config::ZooConfig& config, const zab::DurableState& state);
+/// Updates configVersions at startup.
+Result<void> saveConfigVersions(const config::ZooConfig& config, const zab::DurableState& state);
 /// Updates configVersions after saveEnsemble(), whether or not that succeeded. A new configuration must not be logged
-/// until this has succeeded, or the next start would ignore it. Returns an error message, or an empty string on
-/// success.
-std::string saveConfigVersions(const config::ZooConfig& config, const zab::EnsembleChanged& ensemble);
+/// until this has succeeded, or the next start would ignore it.
+Result<void> saveConfigVersions(const config::ZooConfig& config, const zab::EnsembleChanged& ensemble);
 
 }  // namespace qs::server

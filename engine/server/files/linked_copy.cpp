@@ -2,7 +2,6 @@
 
 #include "engine/base/io/output_file.h"
 #include "engine/server/files/data_directory.h"
-#include "engine/server/files/whole_file.h"
 
 namespace qs::server {
 
@@ -17,20 +16,21 @@ std::vector<fs::path> versionDirectories(const std::string& dataDir, const std::
     return out;
 }
 
-std::string hardLinkDirectory(const fs::path& directory, const fs::path& into) {
+Result<void> hardLinkDirectory(const fs::path& directory, const fs::path& into) {
     std::error_code error;
     fs::create_directory(into, error);
-    if (error) return formatFileError(into, error);
+    if (error) return Error{into.string(), error.message()};
     for (const auto& entry : fs::directory_iterator(directory, error)) {
         const fs::path name = entry.path().filename();
         if (!entry.is_regular_file()) continue;
         fs::create_hard_link(entry.path(), into / name, error);
         if (error) fs::copy_file(entry.path(), into / name, error);
-        if (error) return formatFileError(into / name, error);
-        if (!io::syncPath(into / name)) return into.string() + ": fsync failed";
+        if (error) return Error{(into / name).string(), error.message()};
+        if (!io::syncPath(into / name)) return Error{into.string(), "fsync failed"};
     }
-    if (error) return formatFileError(directory, error);
-    return io::syncPath(into) && io::syncPath(into.parent_path()) ? std::string() : into.string() + ": fsync failed";
+    if (error) return Error{directory.string(), error.message()};
+    return io::syncPath(into) && io::syncPath(into.parent_path()) ? Result<void>()
+                                                                  : Error{into.string(), "fsync failed"};
 }
 
 fs::path unusedSiblingPath(const fs::path& directory, const std::string& suffix) {

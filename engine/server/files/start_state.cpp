@@ -75,10 +75,10 @@ Result<DataDirectory> openDataDirectory(const config::ZooConfig& config, std::ch
                                         FileSystem& fileSystem) {
     for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
         if (directory.empty()) continue;
-        if (const auto unsafe = io::checkLinkOwners(versionDirectory(directory))) return *unsafe;
+        QS_TRY(io::checkLinkOwners(versionDirectory(directory)));
         std::error_code missing;
         for (const auto& entry : std::filesystem::directory_iterator(versionDirectory(directory), missing))
-            if (const auto unsafe = io::checkLinkOwners(entry.path())) return *unsafe;
+            QS_TRY(io::checkLinkOwners(entry.path()));
     }
     return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, timeout,
                                fileSystem);
@@ -113,12 +113,12 @@ Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& co
     return found;
 }
 
-std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
-                                  storage::RecoveryResult& found) {
-    if (std::string problem = files.prepare(); !problem.empty()) return problem;
+Result<void> prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
+                                   storage::RecoveryResult& found) {
+    QS_TRY(files.prepare());
     for (const storage::FileStep& step : std::exchange(found.repairSteps, {}))
-        if (std::string problem = files.execute(step.op); !problem.empty()) return problem;
-    return config.isEnsemble() ? saveConfigVersions(config, found.state) : std::string();
+        QS_TRY(files.execute(step.op));
+    return config.isEnsemble() ? saveConfigVersions(config, found.state) : Result<void>();
 }
 
 }  // namespace qs::server

@@ -30,8 +30,8 @@ Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& co
 
 /// Executes the repair steps in `found` and clears them. A member also calls saveConfigVersions(). Call this before the
 /// server writes, but after opening its ports, because a port conflict may reveal that another server is using the
-/// disk. Returns an error message, or an empty string on success.
-std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
-                                  storage::RecoveryResult& found);
+/// disk.
+Result<void> prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
+                                   storage::RecoveryResult& found);
 
 }  // namespace qs::server

@@ -16,7 +16,7 @@ std::string readFileOrEmpty(const fs::path& path) {
     return text ? std::move(text).value() : std::string();
 }
 
-std::string replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {
+Result<void> replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {
     std::error_code error;
     if (fs::exists(path, error) && readFileOrEmpty(path) == text) return {};
     const fs::path temporary = path.string() + ".tmp";
@@ -24,15 +24,10 @@ std::string replaceFile(const fs::path& path, const std::string& text, const fs:
     const fs::file_status model = fs::status(like.empty() ? path : like, error);
     const auto mode = error ? std::nullopt : std::optional(static_cast<mode_t>(model.permissions()));
     auto created = io::OutputFile::replace(path, temporary, mode);
-    if (!created) return created.error().message();
+    QS_TRY(created);
     io::OutputFile file = std::move(created).value();
-    std::optional<Error> problem = file.write(text);
-    if (!problem) problem = file.commit();
-    return problem ? problem->message() : std::string();
-}
-
-std::string formatFileError(const fs::path& path, const std::error_code& error) {
-    return error ? path.string() + ": " + error.message() : std::string();
+    QS_TRY(file.write(text));
+    return file.commit();
 }
 
 }  // namespace qs::server

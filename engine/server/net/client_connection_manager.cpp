@@ -60,9 +60,9 @@ ClientConnectionManager::ClientConnectionManager(asio::io_context& loop, const c
     closeIdleConnections();
 }
 
-std::string ClientConnectionManager::listen(const config::HostPort& at) {
+Result<void> ClientConnectionManager::listen(const config::HostPort& at) {
     const auto where = resolveListenAddress(m_loop, at, false);
-    if (!where) return where.error().message();
+    QS_TRY(where);
     return Listener::open(
         m_loop, *where, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
 }

@@ -24,9 +24,9 @@ public:
 
     ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config, OnInput onInput,
                             const replica::Replica& replica);
-    /// Moves the listener to `at`. Returns an error message, or an empty string on success. On failure, it reopens the
+    /// Moves the listener to `at`. On failure, it reopens the
     /// previous address if possible.
-    std::string listen(const config::HostPort& at);
+    Result<void> listen(const config::HostPort& at);
     /// Buffers the bytes until flush().
     void send(replica::ClientSend&& what);
     /// Closes the connection once the client has received all pending data, or after a timeout.

@@ -49,10 +49,10 @@ void ElectionConnectionManager::updateEnsemble(const zab::EnsemblePtr& active) {
     }
 }
 
-std::string ElectionConnectionManager::listen() {
+Result<void> ElectionConnectionManager::listen() {
     auto address = m_transport.listen(m_members.ownEntry().electionAddress, m_config.listenOnAllAddresses,
                                       [this](const ConnectionPtr& stream) { onAccepted(stream); });
-    if (!address) return address.error().message();
+    QS_TRY(address);
     m_ownAddress = std::move(address).value();
     return {};
 }
@@ -159,9 +159,9 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
             *in += bytes;
             std::size_t used = 0;
             const std::optional<Protocol> other = registry::protocolOfConnection(*in);
-            const auto handshake = other
-                                       ? Error{{}, fmt::format("the peer runs {}, but this server runs ZAB", traitsOf(*other).name)}
-                                       : codec::readElectionHandshake(*in, used);
+            const auto handshake =
+                other ? Error{{}, fmt::format("the peer runs {}, but this server runs ZAB", traitsOf(*other).name)}
+                      : codec::readElectionHandshake(*in, used);
             if (!handshake) {
                 logLine(LogLevel::Warn,
                         fmt::format("election port, {}: {}", stream->peerAddress(), handshake.error().message()));

@@ -35,8 +35,8 @@ public:
 
     ElectionConnectionManager(Transport& transport, const config::ZooConfig& config, const wire::SenderInfo& sender,
                               const PeerAddressBook& members, const LinkFaults& faults, Callbacks callbacks);
-    /// Listens on this server's election address. Returns an error message, or an empty string on success.
-    std::string listen();
+    /// Listens on this server's election address.
+    Result<void> listen();
     /// Reloads the peer addresses from PeerAddressBook, and makes resent votes carry the configuration `active`. Call
     /// this after a configuration change.
     void updateEnsemble(const zab::EnsemblePtr& active);

@@ -23,7 +23,8 @@ constexpr std::size_t MaxBacklogBytes = std::size_t{256} << 20U;
 }  // namespace
 
 MeshConnectionManager::MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, NodeId self,
-                                             const request_log::Formats& formats, const LinkFaults& faults, Callbacks callbacks)
+                                             const request_log::Formats& formats, const LinkFaults& faults,
+                                             Callbacks callbacks)
     : m_loop(loop),
       m_config(config),
       m_self(self),
@@ -36,10 +37,10 @@ MeshConnectionManager::MeshConnectionManager(asio::io_context& loop, const confi
         if (id != self) m_peers.emplace(id, Peer{.redialTimer = asio::steady_timer(loop)});
 }
 
-std::string MeshConnectionManager::listen() {
+Result<void> MeshConnectionManager::listen() {
     const auto at = resolveListenAddress(m_loop, m_config.ensemble.servers.at(m_self).electionAddress,
                                          m_config.listenOnAllAddresses);
-    if (!at) return at.error().message();
+    QS_TRY(at);
     for (const auto& [id, peer] : m_peers)
         redialLater(id);
     keepAlive();

@@ -32,8 +32,8 @@ public:
 
     MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, NodeId self,
                           const request_log::Formats& formats, const LinkFaults& faults, Callbacks callbacks);
-    /// Opens the port and starts dialing. Returns an error message, or an empty string on success.
-    std::string listen();
+    /// Opens the port and starts dialing.
+    Result<void> listen();
     /// Returns the open connection to `peer`, or 0 if there is none.
     std::uint32_t connectionTo(NodeId peer) const;
     /// Buffers the frame until flush().
@@ -56,7 +56,7 @@ private:
         NodeId peer;  ///< On an accepted connection, unset until the first Hello has arrived.
         request_log::WireDecoder decoder;
         std::optional<request_log::SnapshotEncoder> snapshot = {};  ///< The snapshot that is being sent.
-        int silentIntervals = 0;                                   ///< The keepalive intervals without received data.
+        int silentIntervals = 0;                                    ///< The keepalive intervals without received data.
         bool isPaused = false;
     };
     struct Peer {

@@ -33,15 +33,15 @@ QuorumConnectionManager::QuorumConnectionManager(asio::io_context& loop, const c
       m_onInput(std::move(onInput)),
       m_admitTimer(loop) {}
 
-std::string QuorumConnectionManager::resolveOwnAddress() {
+Result<void> QuorumConnectionManager::resolveOwnAddress() {
     const auto at = resolveListenAddress(m_loop, m_members.ownEntry().quorumAddress, m_config.listenOnAllAddresses);
-    if (!at) return at.error().message();
+    QS_TRY(at);
     m_own = *at;
     m_listener.reset();  // setListening() reopens the quorum port at the new address if this server leads
     return {};
 }
 
-std::string QuorumConnectionManager::setListening(bool on) {
+Result<void> QuorumConnectionManager::setListening(bool on) {
     if (on == (m_listener != nullptr)) return {};
     if (!on) {
         m_listener.reset();

@@ -33,11 +33,10 @@ public:
                             const PeerAddressBook& members, const LinkFaults& faults, TimeSlicer& timeSlicer,
                             OnInput onInput);
     /// Resolves this server's quorum address, which may block on DNS. Closes the quorum port so that setListening()
-    /// reopens it at the new address. Returns an error message, or an empty string on success.
-    std::string resolveOwnAddress();
-    /// Opens or closes the quorum port. resolveOwnAddress() must have succeeded. Returns an error message, or an empty
-    /// string on success.
-    std::string setListening(bool on);
+    /// reopens it at the new address.
+    Result<void> resolveOwnAddress();
+    /// Opens or closes the quorum port. resolveOwnAddress() must have succeeded.
+    Result<void> setListening(bool on);
     void dial(NodeId peer);
     void cancelDial(NodeId peer);
     void close(std::uint32_t connection);

@@ -12,8 +12,7 @@ Result<std::string> SocketTransport::listen(const config::HostPort& at, bool any
     const auto resolved = resolveListenAddress(m_loop, at, false);
     if (!resolved) return resolved.error();
     const tcp::endpoint where = anyAddress ? tcp::endpoint(tcp::v4(), at.port) : *resolved;
-    const std::string problem = Listener::open(m_loop, where, std::move(onAccept), m_listener);
-    if (!problem.empty()) return Error{{}, problem};
+    QS_TRY(Listener::open(m_loop, where, std::move(onAccept), m_listener));
     return fmt::format("{}:{}", config::withIpv6Brackets(resolved->address().to_string()), at.port);
 }
 

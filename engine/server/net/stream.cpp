@@ -404,8 +404,8 @@ Result<std::unique_ptr<Listener>> Listener::at(asio::io_context& loop, const tcp
     return std::unique_ptr<Listener>(new Listener(std::move(state)));
 }
 
-std::string Listener::open(asio::io_context& loop, const tcp::endpoint& where, const OnAccept& onAccept,
-                           std::unique_ptr<Listener>& out) {
+Result<void> Listener::open(asio::io_context& loop, const tcp::endpoint& where, const OnAccept& onAccept,
+                            std::unique_ptr<Listener>& out) {
     auto made = at(loop, where, onAccept);
     asio::error_code ignored;
     const tcp::endpoint before = out ? out->m_state->acceptor.local_endpoint(ignored) : tcp::endpoint();
@@ -417,7 +417,7 @@ std::string Listener::open(asio::io_context& loop, const tcp::endpoint& where, c
             if (auto previous = at(loop, before, onAccept)) out = std::move(previous).value();
         }
     }
-    if (!made) return made.error().message();
+    QS_TRY(made);
     out = std::move(made).value();
     return {};
 }

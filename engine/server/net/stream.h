@@ -140,10 +140,10 @@ Result<asio::ip::tcp::endpoint> resolveListenAddress(asio::io_context& loop, con
 class Listener {
 public:
     using OnAccept = std::function<void(StreamPtr)>;
-    /// Opens a listener and stores it in `out`. Returns an error message, or an empty string on success. On failure,
+    /// Opens a listener and stores it in `out`. On failure,
     /// `out` listens on its previous address, or is null if that cannot be reopened.
-    static std::string open(asio::io_context& loop, const asio::ip::tcp::endpoint& where, const OnAccept& onAccept,
-                            std::unique_ptr<Listener>& out);
+    static Result<void> open(asio::io_context& loop, const asio::ip::tcp::endpoint& where, const OnAccept& onAccept,
+                             std::unique_ptr<Listener>& out);
     ~Listener();  // NOLINT(bugprone-exception-escape)
 
 private:

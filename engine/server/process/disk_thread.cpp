@@ -82,21 +82,20 @@ void DiskWriter::setFault(FaultKind kind, std::int64_t factor) {
     m_faults = faults;
 }
 
-/// Returns the error that the simulated faults cause for `op`, or an empty string if there is none.
-std::string DiskWriter::injectedError(const storage::FileOp& op) const {
+/// Fails if a simulated fault affects `op`.
+Result<void> DiskWriter::checkInjectedFaults(const storage::FileOp& op) const {
     const trace::DiskFaults faults = m_faults;
-    const auto fails = [](int code) { return std::string("injected fault: ") + std::strerror(code); };
+    const auto fails = [](int code) { return Error{"injected fault", std::strerror(code)}; };
     if (faults.has(FaultKind::DiskFull) && storage::needsSpace(op)) return fails(ENOSPC);
     if (faults.has(FaultKind::DiskNoFiles) && storage::createsFile(op)) return fails(EMFILE);
     if (faults.has(FaultKind::DiskFailing) && storage::isSync(op)) return fails(EIO);
     return {};
 }
 
-std::string DiskWriter::execute(const storage::FileOp& op) {
-    std::string problem = injectedError(op);
-    if (!problem.empty()) return problem;
+Result<void> DiskWriter::execute(const storage::FileOp& op) {
+    QS_TRY(checkInjectedFaults(op));
     const auto begin = std::chrono::steady_clock::now();
-    problem = m_directory.execute(op);
+    Result<void> result = m_directory.execute(op);
     if (const auto factor = m_faults.load().slowdownFactor(); factor > 1 && storage::isSync(op)) {
         const auto took = std::max(std::chrono::steady_clock::now() - begin, MinSyncTime);
         std::this_thread::sleep_for(took * (factor - 1));
@@ -105,7 +104,7 @@ std::string DiskWriter::execute(const storage::FileOp& op) {
         const std::lock_guard lock(m_timesMutex);
         m_times.logSyncTimes.add(msSince(begin));
     }
-    return problem;
+    return result;
 }
 
 DiskWriter::DiskTimings DiskWriter::timings() const {
@@ -120,9 +119,8 @@ void DiskWriter::resetTimings() {
 
 bool DiskWriter::execute(const storage::FileSteps& steps) {
     for (const storage::FileStep& step : steps) {
-        const std::string problem = execute(step.op);
-        if (!problem.empty()) {
-            m_callbacks.onFailed(problem);
+        if (const Result<void> done = execute(step.op); !done.ok()) {
+            m_callbacks.onFailed(done.error().message());
             return false;
         }
         if (step.durablePersistId != 0) m_callbacks.onDurable(step.durablePersistId);
@@ -130,14 +128,14 @@ bool DiskWriter::execute(const storage::FileSteps& steps) {
     return true;
 }
 
-std::string DiskWriter::writeSnapshotFile(const std::string& name, const DataDirectory::ContentWriter& fill) {
+Result<void> DiskWriter::writeSnapshotFile(const std::string& name, const DataDirectory::ContentWriter& fill) {
     const Time begin = std::chrono::steady_clock::now();
-    std::string problem = injectedError(storage::Create{name});
-    if (problem.empty()) problem = injectedError(storage::Fsync{name});
-    if (problem.empty()) problem = m_directory.writeNewFile(name, fill);
+    QS_TRY(checkInjectedFaults(storage::Create{name}));
+    QS_TRY(checkInjectedFaults(storage::Fsync{name}));
+    QS_TRY(m_directory.writeNewFile(name, fill));
     const std::lock_guard lock(m_timesMutex);
-    if (problem.empty()) m_times.snapshotTimes.add(msSince(begin));
-    return problem;
+    m_times.snapshotTimes.add(msSince(begin));
+    return {};
 }
 
 // --- DiskThread ----------------------------------------------------------------------------------------------------
@@ -202,13 +200,13 @@ void DiskThread<Store>::saveSnapshot(SnapshotPtr snapshot) {
 template <class Store>
 void DiskThread<Store>::writeSnapshot(const SnapshotPtr& snapshot) {
     const Zxid zxid = lastZxidOf(*snapshot);
-    const std::string problem = writeSnapshotFile(storage::temporarySnapshotName(zxid), [&](const ChunkSink& sink) {
+    const Result<void> result = writeSnapshotFile(storage::temporarySnapshotName(zxid), [&](const ChunkSink& sink) {
         encodeSnapshotTo([&](std::string_view piece) { return !m_abandonSnapshot && sink(piece); }, m_store, *snapshot);
     });
     {
         const std::lock_guard lock(m_mutex);
         if (m_abandonSnapshot) return;  // the next start removes the unfinished file
-        m_waiting.emplace_back(SnapshotWritten{zxid, problem});
+        m_waiting.emplace_back(SnapshotWritten{zxid, result});
     }
     m_wake.notify_one();
 }
@@ -216,8 +214,8 @@ void DiskThread<Store>::writeSnapshot(const SnapshotPtr& snapshot) {
 template <class Store>
 bool DiskThread<Store>::finishSnapshot(const SnapshotWritten& written) {
     storage::FileSteps steps;
-    if (!written.problem.empty()) {
-        m_callbacks.onFailed(written.problem);
+    if (!written.result.ok()) {
+        m_callbacks.onFailed(written.result.error().message());
         return false;
     }
     if (std::exchange(m_snapshotIsStale, false)) {

@@ -46,16 +46,16 @@ protected:
         : m_directory(std::move(directory)), m_callbacks(std::move(callbacks)) {}
     /// Executes the steps and calls the callbacks. Returns false if the disk has failed.
     bool execute(const storage::FileSteps& steps);
-    /// Writes and syncs a snapshot file. Returns an error message, or an empty string on success.
-    std::string writeSnapshotFile(const std::string& name, const DataDirectory::ContentWriter& fill);
+    /// Writes and syncs a snapshot file.
+    Result<void> writeSnapshotFile(const std::string& name, const DataDirectory::ContentWriter& fill);
 
     DataDirectory m_directory;
     Callbacks m_callbacks;
     std::atomic<trace::DiskFaults> m_faults{};  ///< written by only one thread
 
 private:
-    std::string execute(const storage::FileOp& op);
-    std::string injectedError(const storage::FileOp& op) const;
+    Result<void> execute(const storage::FileOp& op);
+    Result<void> checkInjectedFaults(const storage::FileOp& op) const;
 
     mutable std::mutex m_timesMutex;
     DiskTimings m_times;  ///< guarded by m_timesMutex
@@ -83,7 +83,7 @@ public:
 private:
     struct SnapshotWritten {
         Zxid zxid;
-        std::string problem;  ///< error message, or empty on success
+        Result<void> result;
     };
     using Work = std::variant<Persist, SnapshotPtr, SnapshotWritten>;  // A SnapshotPtr marks the start of a snapshot.
 

@@ -17,13 +17,13 @@ struct HttpServer::Connection {
 HttpServer::HttpServer(asio::io_context& loop, Handler handler)
     : m_handler(std::move(handler)), m_acceptor(loop), m_retry(loop) {}
 
-std::string HttpServer::listen(const config::HostPort& address) {
+Result<void> HttpServer::listen(const config::HostPort& address) {
     try {
         const auto found = asio::ip::tcp::resolver(m_acceptor.get_executor()).resolve(address.host, "");
         m_acceptor =
             asio::ip::tcp::acceptor(m_acceptor.get_executor(), {found.begin()->endpoint().address(), address.port});
     } catch (const asio::system_error& error) {
-        return error.code().message();
+        return Error{{}, error.code().message()};
     }
     accept();
     return {};

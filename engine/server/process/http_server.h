@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/base/result.h"
 #include "engine/zookeeper/config/server_list.h"
 
 namespace qs::server {
@@ -25,9 +26,7 @@ public:
 
     /// The event loop must not run after this object has been destroyed.
     HttpServer(asio::io_context& loop, Handler handler);
-
-    /// Returns an error message, or an empty string on success.
-    std::string listen(const config::HostPort& address);
+    Result<void> listen(const config::HostPort& address);
 
 private:
     struct Connection;

@@ -12,8 +12,8 @@ namespace {
 constexpr std::size_t MaxUnsyncedBytes = std::size_t{64} << 20U;
 /// A log of this size is compacted even before snapCount is reached. Recovery reads the whole log into memory.
 constexpr std::size_t MaxLogBytes = std::size_t{64} << 20U;
-/// After a server has fetched entries, recovery cannot execute its later entries, so it needs a snapshot this many times
-/// sooner.
+/// After a server has fetched entries, recovery cannot execute its later entries, so it needs a snapshot this many
+/// times sooner.
 constexpr std::size_t UrgencyAfterFetch = 64;
 
 }  // namespace
@@ -24,12 +24,14 @@ Result<std::unique_ptr<Server>> RequestLogServer<Consensus>::start(Startup& star
     const Membership& membership = startup.replica.peer.membership;
     // A term cannot encode ID 0, and the sessions of server 255 would look like TTL znodes in a snapshot.
     if (membership.allMembers().contains(NodeId{0}) || membership.allMembers().contains(NodeId{NodeId::Max}))
-        return Error{config.filePath, fmt::format("server IDs must be between 1 and 254 with consensus={}", config.protocol)};
+        return Error{config.filePath,
+                     fmt::format("server IDs must be between 1 and 254 with consensus={}", config.protocol)};
     for (const auto& [isSet, key] : {std::pair(config.reconfigEnabled, "reconfigEnabled"),
                                      std::pair(config.readOnlyModeEnabled, "readonlymode.enabled")})
         if (isSet) logLine(LogLevel::Warn, fmt::format("{} is ignored with consensus={}", key, config.protocol));
 
-    const Store store(fmt::format("server {} with {}", startup.replica.peer.self, request_log::describeMembers(membership)));
+    const Store store(
+        fmt::format("server {} with {}", startup.replica.peer.self, request_log::describeMembers(membership)));
     const auto found = store.recover(startup.files);
     if (!found) return Error{config.dataDir, found.error().message()};
     if (found->hadTornWrite)
@@ -41,20 +43,20 @@ Result<std::unique_ptr<Server>> RequestLogServer<Consensus>::start(Startup& star
             if (const auto event = describeDurable(op)) startup.recorder->onEventEmitted(*event);
     }
     std::unique_ptr<RequestLogServer> out(new RequestLogServer(startup, *found));
-    std::string problem = out->listen();
-    if (problem.empty()) problem = startup.files.prepare();
+    QS_TRY(out->listen());
+    QS_TRY(startup.files.prepare());
     for (const storage::FileStep& step : found->repairSteps)
-        if (problem.empty()) problem = startup.files.execute(step.op);
-    if (!problem.empty()) return Error{{}, problem};
-    out->m_disk =
-        std::make_unique<DiskThread<Store>>(std::move(startup.files), store, out->diskCallbacks());
+        QS_TRY(startup.files.execute(step.op));
+    out->m_disk = std::make_unique<DiskThread<Store>>(std::move(startup.files), store, out->diskCallbacks());
     out->begin();
     return std::unique_ptr<Server>(std::move(out));
 }
 
 template <class Consensus>
 RequestLogServer<Consensus>::RequestLogServer(Startup& startup, const typename Store::Recovered& found)
-    : Server(startup, replica::Replica(startup.replica, replica::RequestLogReplication<Consensus>(startup.replica, found.state), VirtualTime{})),
+    : Server(startup,
+             replica::Replica(startup.replica, replica::RequestLogReplication<Consensus>(startup.replica, found.state),
+                              VirtualTime{})),
       m_snapshotSlot(found.state.snapshot.firstOpenSlot() - 1),
       m_bytesSinceSnapshot(found.logBytes) {
     if (!m_config.isEnsemble()) return;
@@ -76,14 +78,14 @@ RequestLogServer<Consensus>::RequestLogServer(Startup& startup, const typename S
     callbacks.canReceive = [this] { return m_timeSlicer.canProcessInput() && !isDiskBehind(); };
     callbacks.ensembleId = [this] { return peer().state().ensembleId; };
     callbacks.flushSoon = [this] { flushSoon(); };
-    m_mesh =
-        std::make_unique<MeshConnectionManager>(m_loop, m_config, peer().config().self, Consensus::FileAndWireFormats, m_faults, std::move(callbacks));
+    m_mesh = std::make_unique<MeshConnectionManager>(m_loop, m_config, peer().config().self,
+                                                     Consensus::FileAndWireFormats, m_faults, std::move(callbacks));
 }
 
 // --- Peers ---------------------------------------------------------------------------------------------------------
 
 template <class Consensus>
-std::string RequestLogServer<Consensus>::listenForPeers() {
+Result<void> RequestLogServer<Consensus>::listenForPeers() {
     return errorAt(m_members.ownEntry().electionAddress, m_mesh->listen());
 }
 
@@ -150,9 +152,8 @@ void RequestLogServer<Consensus>::transmit(const Send& send) {
 template <class Consensus>
 control::Status RequestLogServer<Consensus>::afterStep() {
     const request_log::Term term = Consensus::termOf(peer());
-    return {
-        peer().role(),      peer().phase(), term.proposer(), Epoch{term.round()}, peer().state().tree.lastZxid(),
-        m_replica.serving()};
+    return {peer().role(),      peer().phase(), term.proposer(), Epoch{term.round()}, peer().state().tree.lastZxid(),
+            m_replica.serving()};
 }
 
 template <class Consensus>

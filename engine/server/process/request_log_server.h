@@ -23,7 +23,7 @@ private:
 
     RequestLogServer(Startup& startup, const typename Store::Recovered& found);
 
-    std::string listenForPeers() override;
+    Result<void> listenForPeers() override;
     void applyLinkFaults(NodeId peer) override;
     void resetConnections(NodeId peer) override;
     bool resumePausedConnections() override;
@@ -42,13 +42,13 @@ private:
     bool isDiskBehind() const;
     void saveSnapshotWhenDue();
 
-    std::unique_ptr<MeshConnectionManager> m_mesh;           ///< Null in standalone mode.
-    std::unique_ptr<DiskThread<Store>> m_disk;  ///< Null until the ports are open.
-    std::vector<Persist> m_pendingPersists;      ///< The writes that the disk thread does not have yet.
+    std::unique_ptr<MeshConnectionManager> m_mesh;  ///< Null in standalone mode.
+    std::unique_ptr<DiskThread<Store>> m_disk;      ///< Null until the ports are open.
+    std::vector<Persist> m_pendingPersists;         ///< The writes that the disk thread does not have yet.
     protocols::Outbox<Message> m_outbox;
     std::deque<std::size_t> m_unsyncedSizes;  ///< The size in bytes of each write after Outbox::lastDurableId().
     std::size_t m_unsyncedBytes = 0;          ///< The sum of m_unsyncedSizes.
-    request_log::Slot m_snapshotSlot = 0;      ///< The last slot of the newest snapshot, which may still be in progress.
+    request_log::Slot m_snapshotSlot = 0;     ///< The last slot of the newest snapshot, which may still be in progress.
     std::size_t m_bytesSinceSnapshot = 0;
 };
 

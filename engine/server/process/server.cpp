@@ -112,20 +112,18 @@ config::HostPort Server::clientAddress() const {
     return inList ? *m_members.ownEntry().clientAddress : m_config.clientAddress.value_or(config::HostPort{});
 }
 
-std::string Server::errorAt(const config::HostPort& address, const std::string& problem) {
-    return problem.empty() ? problem : fmt::format("{}:{}: {}", address.host, address.port, problem);
+Result<void> Server::errorAt(const config::HostPort& address, const Result<void>& result) {
+    return result.ok() ? result : Error{fmt::format("{}:{}", address.host, address.port), result.error().message()};
 }
 
-std::string Server::listen() {
-    if (std::string problem = m_config.isEnsemble() ? listenForPeers() : ""; !problem.empty()) return problem;
+Result<void> Server::listen() {
+    if (m_config.isEnsemble()) QS_TRY(listenForPeers());
     const config::HostPort client = clientAddress();
-    if (client.port == 0) return "clientPort is not set";
-    std::string problem = errorAt(client, m_clients.listen(client));
-    if (const auto& admin = m_config.adminAddress; admin && problem.empty())
-        problem = errorAt(*admin, m_adminServer.listen(*admin));
-    if (const auto& metrics = m_config.metricsAddress; metrics && problem.empty())
-        problem = errorAt(*metrics, m_metricsServer.listen(*metrics));
-    return problem;
+    if (client.port == 0) return Error{{}, "clientPort is not set"};
+    QS_TRY(errorAt(client, m_clients.listen(client)));
+    if (const auto& admin = m_config.adminAddress) QS_TRY(errorAt(*admin, m_adminServer.listen(*admin)));
+    if (const auto& metrics = m_config.metricsAddress) QS_TRY(errorAt(*metrics, m_metricsServer.listen(*metrics)));
+    return {};
 }
 
 void Server::executeCommand(const control::ControlCommand& command) {
@@ -183,7 +181,13 @@ VirtualTime Server::now() const {
 void Server::feed(const replica::Input& input) {
     if (!m_failure.empty()) return;
     // The inputs of each protocol form a variant of their own.
-    const bool isProtocolInput = std::visit([](const auto& each) { return requires { each.index(); }; }, input);
+    const bool isProtocolInput = std::visit(
+        [](const auto& each) {
+            return requires {
+                each.index();
+            };
+        },
+        input);
     if (m_recorder && !isProtocolInput) m_recorder->updateClock();
     const VirtualTime at = now();
     if (std::exchange(m_originReadMs, at.ms()) != at.ms()) m_originMs = wallMs() - at.ms();

@@ -71,10 +71,10 @@ protected:
 
     /// Takes the supervisor and the recorder from `startup`.
     Server(Startup& startup, replica::Replica&& replica);
-    /// Opens the peer, client and HTTP ports. Returns an error message, or an empty string on success.
-    std::string listen();
-    /// Prefixes an error message with its address. An empty message stays empty.
-    static std::string errorAt(const config::HostPort& address, const std::string& problem);
+    /// Opens the peer, client and HTTP ports.
+    Result<void> listen();
+    /// Prefixes the error of `result`, if any, with the address.
+    static Result<void> errorAt(const config::HostPort& address, const Result<void>& result);
     config::HostPort clientAddress() const;
     DiskWriter::Callbacks diskCallbacks();
     /// Starts the replica. disk() must be available.
@@ -101,8 +101,8 @@ protected:
 private:
     using Clock = std::chrono::steady_clock;
 
-    /// Called only in an ensemble. Returns an error message, or an empty string on success.
-    virtual std::string listenForPeers() = 0;
+    /// Called only in an ensemble.
+    virtual Result<void> listenForPeers() = 0;
     virtual void applyLinkFaults(NodeId peer) = 0;
     virtual void resetConnections(NodeId peer) = 0;
     /// Processes the peer messages that are left over from the last time slice. Returns true if more remain.

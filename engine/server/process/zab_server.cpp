@@ -20,9 +20,8 @@ Result<std::unique_ptr<Server>> ZabServer::start(Startup& startup, HistoryScope 
     if (startup.recorder && scope != HistoryScope::Whole) shortenLogForTracing(found.state);
     if (startup.recorder) startup.recorder->onRecovered(found);
     std::unique_ptr<ZabServer> out(new ZabServer(startup, found));
-    std::string problem = out->listen();
-    if (problem.empty()) problem = prepareDiskForWriting(startup.config, startup.files, found);
-    if (!problem.empty()) return Error{{}, problem};
+    QS_TRY(out->listen());
+    QS_TRY(prepareDiskForWriting(startup.config, startup.files, found));
     out->m_disk = std::make_unique<DiskThread<storage::Store>>(std::move(startup.files), std::move(found.store),
                                                                out->diskCallbacks());
     out->begin();
@@ -72,10 +71,10 @@ ZabServer::ZabServer(Startup& startup, const storage::RecoveryResult& found)
                                                          [this](zab::Input input) { feedPeerInput(std::move(input)); });
 }
 
-std::string ZabServer::listenForPeers() {
+Result<void> ZabServer::listenForPeers() {
     const config::ServerLine& own = m_members.ownEntry();
-    const std::string problem = errorAt(own.electionAddress, m_election->listen());
-    return problem.empty() ? errorAt(own.quorumAddress, m_quorum->resolveOwnAddress()) : problem;
+    QS_TRY(errorAt(own.electionAddress, m_election->listen()));
+    return errorAt(own.quorumAddress, m_quorum->resolveOwnAddress());
 }
 
 void ZabServer::applyLinkFaults(NodeId peer) {
@@ -100,8 +99,8 @@ void ZabServer::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
                      ensemble.proposedEnsemble ? &ensemble.proposedEnsemble->serverList : nullptr);
     m_election->updateEnsemble(ensemble.activeEnsemble);
     const config::ServerLine& own = m_members.ownEntry();
-    const auto logFailure = [](const char* what, const std::string& problem) {
-        if (!problem.empty()) logLine(LogLevel::Error, fmt::format("{}: {}", what, problem));
+    const auto logFailure = [](const char* what, const Result<void>& result) {
+        if (!result.ok()) logLine(LogLevel::Error, fmt::format("{}: {}", what, result.error().message()));
     };
     if (own.electionAddress != before.electionAddress)
         logFailure("cannot listen on the new election port", m_election->listen());
@@ -113,13 +112,13 @@ void ZabServer::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
     // A server cannot start from a configuration that excludes it. A supervisor must be able to restart a server that
     // is joining or leaving, so that server keeps its previous file.
     const bool keepsFile = m_recorder && !ensemble.activeEnsemble->serverList.servers.contains(m_sender.self);
-    const std::string problem = keepsFile ? "" : saveEnsemble(m_config, m_sender.self, ensemble);
-    if (const std::string error = saveConfigVersions(m_config, ensemble); !error.empty())
-        return fail("cannot save the configuration: " + error);
-    if (!problem.empty()) {
-        const std::string fallbackError = saveEnsembleFallback(m_config, *ensemble.activeEnsemble);
-        if (!fallbackError.empty()) return fail("cannot save the configuration: " + fallbackError);
-        logLine(LogLevel::Warn, "saved the configuration in dataDir because zoo.cfg could not be updated: " + problem);
+    const Result<void> saved = keepsFile ? Result<void>() : saveEnsemble(m_config, m_sender.self, ensemble);
+    Result<void> kept = saveConfigVersions(m_config, ensemble);
+    if (kept.ok() && !saved.ok()) kept = saveEnsembleFallback(m_config, *ensemble.activeEnsemble);
+    if (!kept.ok()) return fail("cannot save the configuration: " + kept.error().message());
+    if (!saved.ok()) {
+        logLine(LogLevel::Warn,
+                "saved the configuration in dataDir because zoo.cfg could not be updated: " + saved.error().message());
     }
     if (m_recorder) m_recorder->onEventEmitted({ensemble.toEvent()});
     std::string line = fmt::format("configuration {:#x} is active", ensemble.activeEnsemble->version());
@@ -217,7 +216,7 @@ void ZabServer::saveSnapshotWhenDue() {
 void ZabServer::backUpDivergedData() {
     for (const std::filesystem::path& each : versionDirectories(m_config.dataDir, m_config.dataLogDir)) {
         const std::filesystem::path copy = unusedSiblingPath(each, ".other");
-        if (const std::string problem = hardLinkDirectory(each, copy); !problem.empty()) return fail(problem);
+        if (const auto error = hardLinkDirectory(each, copy).failure()) return fail(error->message());
         logLine(LogLevel::Warn,
                 "replacing diverged local data with the leader's snapshot; the old data is saved in " + copy.string());
     }
@@ -227,8 +226,8 @@ control::Status ZabServer::afterStep() {
     const zab::Peer& peer = m_replica.peer();
     m_startupWait.observe(peer);
     if (m_quorum) {
-        const std::string problem = m_quorum->setListening(m_replica.acceptsLearners());
-        if (!problem.empty()) fail("cannot listen on the quorum port: " + problem);
+        const Result<void> listening = m_quorum->setListening(m_replica.acceptsLearners());
+        if (!listening.ok()) fail("cannot listen on the quorum port: " + listening.error().message());
     }
     if (peer.hasForeignData() && !std::exchange(m_loggedForeignData, true))
         logLine(LogLevel::Error,

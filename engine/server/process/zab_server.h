@@ -19,7 +19,7 @@ public:
 private:
     ZabServer(Startup& startup, const storage::RecoveryResult& found);
 
-    std::string listenForPeers() override;
+    Result<void> listenForPeers() override;
     void applyLinkFaults(NodeId peer) override;
     void resetConnections(NodeId peer) override;
     bool resumePausedConnections() override;

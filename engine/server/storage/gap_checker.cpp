@@ -8,12 +8,12 @@
 
 namespace qs::storage {
 
-std::optional<Error> GapChecker::checkForGap(Zxid last, const TxnPosition& next) {
+Result<void> GapChecker::checkForGap(Zxid last, const TxnPosition& next) {
     std::optional<Error> torn = std::exchange(m_torn, std::nullopt);
     const bool sameEpoch = next.zxid.epoch() == last.epoch();
-    if (!sameEpoch && QS_MUTANT(MissingLogPasses)) return std::nullopt;
+    if (!sameEpoch && QS_MUTANT(MissingLogPasses)) return {};
     const bool consecutive = sameEpoch && next.zxid.counter() == last.counter() + 1;
-    if (consecutive || next.predecessorZxid == last || QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
+    if (consecutive || next.predecessorZxid == last || QS_MUTANT(RotIsEndOfFile)) return {};
     const std::string follows = fmt::format("{} follows {}", next.zxid, last);
     if (next.predecessorZxid && torn) return torn;
     if (next.predecessorZxid)
@@ -29,7 +29,7 @@ std::optional<Error> GapChecker::checkForGap(Zxid last, const TxnPosition& next)
                           last < m_completeUpTo && !isBeginning,
                           {next.location, "a transaction log is missing: " + follows}});
     }
-    return std::nullopt;
+    return {};
 }
 
 void GapChecker::compareDigest(const tree::Txn& txn, std::uint64_t digest) {
@@ -44,9 +44,9 @@ void GapChecker::compareDigest(const tree::Txn& txn, std::uint64_t digest) {
     m_agreed = agree;
 }
 
-std::optional<Error> GapChecker::firstError() const {
+Result<void> GapChecker::firstError() const {
     const auto first = std::ranges::find_if(m_gaps, &Gap::isFatal);
-    return first == m_gaps.end() ? std::nullopt : std::optional(first->error);
+    return first == m_gaps.end() ? Result<void>() : first->error;
 }
 
 }  // namespace qs::storage

@@ -50,7 +50,7 @@ public:
     void requireCompleteUpTo(Zxid zxid) { m_completeUpTo = zxid; }
     /// Checks for a gap between `last` and the next transaction. Returns an error if a transaction is definitely
     /// missing.
-    std::optional<Error> checkForGap(Zxid last, const TxnPosition& next);
+    Result<void> checkForGap(Zxid last, const TxnPosition& next);
     /// Records that the most recently read log ends with a torn write, which `damage` describes.
     void recordTornTail(Error damage) { m_torn = std::move(damage); }
     /// Compares a transaction's digest with the digest of the local tree after applying the transaction. Must be called
@@ -58,9 +58,9 @@ public:
     void compareDigest(const tree::Txn& txn, std::uint64_t digest);
     /// Returns true if there are gaps that no matching digest has proved harmless.
     bool hasUnresolvedGaps() const { return !m_gaps.empty(); }
-    /// Returns the error for the first fatal gap, or nullopt if there is none. compareDigest() must have been called
+    /// Fails with the error for the first fatal gap. compareDigest() must have been called
     /// for all transactions.
-    std::optional<Error> firstError() const;
+    Result<void> firstError() const;
 
 private:
     struct Gap {

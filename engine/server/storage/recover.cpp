@@ -71,7 +71,8 @@ private:
         if (good()) m_error = Error{e.location.empty() ? file : file + ", " + e.location.english, e.text};
     }
 
-    void setError(const std::optional<Error>& e) {
+    void setError(const Result<void>& result) {
+        const std::optional<Error> e = result.failure();
         if (good()) m_error = e;
     }
 
@@ -94,8 +95,9 @@ private:
         std::string marker;
         for (const std::string& name : m_names) {
             if (const request_log::Formats* other = registry::formatsOfFile(name))
-                fail(name, {{}, fmt::format("this is {} data. Set consensus={} in zoo.cfg, or use an empty directory",
-                                            traitsOf(other->protocol).name, other->protocol)});
+                fail(name, {{},
+                            fmt::format("this is {} data. Set consensus={} in zoo.cfg, or use an empty directory",
+                                        traitsOf(other->protocol).name, other->protocol)});
             const auto install = zxidFromName(name, InstallSnapshotPrefix);
             const auto limit = zxidFromName(name, TruncatePrefix);
             if (!install && !limit) continue;

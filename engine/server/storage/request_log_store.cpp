@@ -59,7 +59,8 @@ FileSteps RequestLogStore<Consensus>::snapshotAndRollLog(const DurableState& che
 }
 
 template <class Consensus>
-auto RequestLogStore<Consensus>::recover(const DirectoryReader& directory, const tree::Tree& fresh) const -> Result<Recovered> {
+auto RequestLogStore<Consensus>::recover(const DirectoryReader& directory, const tree::Tree& fresh) const
+    -> Result<Recovered> {
     const auto names = directory.fileNames();
     if (!names) return names.error();
     Recovered out{DurableState{{fresh}}};
@@ -69,7 +70,8 @@ auto RequestLogStore<Consensus>::recover(const DirectoryReader& directory, const
         } else if (const request_log::Formats* found = registry::formatsOfFile(name); found != &Files) {
             return Error{name, fmt::format("this is {} data, but zoo.cfg has consensus={}. {} that setting, or use an "
                                            "empty directory",
-                                           found ? traitsOf(found->protocol).name : "ZAB", Files.protocol, found ? "Change" : "Remove")};
+                                           found ? traitsOf(found->protocol).name : "ZAB", Files.protocol,
+                                           found ? "Change" : "Remove")};
         }
     }
     const auto exists = [&](const char* name) { return std::ranges::find(*names, name) != names->end(); };

@@ -53,7 +53,7 @@ int reportError(const std::string& text) {
 /// Writes a file, or does nothing if the path is empty. On failure, prints the error and returns false.
 bool writeFile(const std::string& path, const std::string& bytes, io::FileAccess access = io::FileAccess::Default) {
     if (path.empty()) return true;
-    const std::optional<Error> error = io::saveFile(path, bytes, access);
+    const auto error = io::saveFile(path, bytes, access).failure();
     if (error) reportError(error->message());
     return !error;
 }
@@ -159,7 +159,7 @@ struct TraceFileOptions {
 int printTrace(const TraceFileOptions& options) {
     const auto stream = cli::InputFile::open(options.file, "trace", MaxPipeBytes);
     if (!stream) return reportError(stream.error().message());
-    const auto error = cli::printTrace(stream->bytes(), options.json, std::cout);
+    const auto error = cli::printTrace(stream->bytes(), options.json, std::cout).failure();
     std::cout.flush();
     return error ? reportError(options.file + ": " + error->message()) : 0;
 }

@@ -26,7 +26,7 @@ public:
     Result<std::string> read(std::uint64_t offset, std::size_t count) const override {
         return std::string(m_bytes.substr(std::min(offset, size()), count));
     }
-    std::optional<Error> append(std::string_view) override { return Error{{}, "the file is read-only"}; }
+    Result<void> append(std::string_view) override { return Error{{}, "the file is read-only"}; }
 
 private:
     std::string_view m_bytes;
@@ -47,7 +47,7 @@ std::string localTime(std::int64_t unixMs) {
 
 using BatchHandler = std::function<void(trace::Batch&, const trace::Tables&)>;
 
-std::optional<Error> readAll(trace::Recording& recording, const BatchHandler& handle) {
+Result<void> readAll(trace::Recording& recording, const BatchHandler& handle) {
     trace::Tables tables;
     tables.setPaxosRoles(recording.header().settings.paxosRules);
     trace::TraceWindow window(recording, recording.firstSegment());
@@ -61,7 +61,7 @@ std::optional<Error> readAll(trace::Recording& recording, const BatchHandler& ha
 
 }  // namespace
 
-std::optional<Error> printTrace(std::string_view bytes, bool json, std::ostream& out) {
+Result<void> printTrace(std::string_view bytes, bool json, std::ostream& out) {
     auto opened = open(bytes);
     if (!opened) return opened.error();
     trace::Recording recording = std::move(opened).value();
@@ -91,11 +91,11 @@ Result<TraceCheckResult> checkTrace(std::string_view bytes) {
     if (out.isFromRecording) return out;
     invariants::CheckerSuite suite(recording.header().settings);
     out.violations.clear();
-    const auto error = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
+    const Result<void> read = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
         suite.observe(batch, tables);
         out.violations.insert(out.violations.end(), batch.violations.begin(), batch.violations.end());
     });
-    if (error) return *error;
+    QS_TRY(read);
     out.checkerStatuses = suite.statuses();
     return out;
 }

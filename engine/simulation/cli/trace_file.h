@@ -13,7 +13,7 @@ namespace qs::cli {
 
 /// Prints one line per record, as text (sequence number, time, node and event) or as a JSON object. Stops and returns
 /// an error if the file is corrupt.
-std::optional<Error> printTrace(std::string_view bytes, bool json, std::ostream& out);
+Result<void> printTrace(std::string_view bytes, bool json, std::ostream& out);
 
 struct TraceCheckResult {
     std::uint64_t recordCount = 0;

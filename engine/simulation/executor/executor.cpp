@@ -77,7 +77,7 @@ Response CommandExecutor::forEachNode(const command::NodeSelection& selection, c
 /// the action fails on one node, it still runs on the remaining nodes.
 Response CommandExecutor::forEachDeadNode(const command::NodeSelection& selection, const NodeErrorFunction& diskProblem,
                                           Phrase rejection, Phrase groupIneligible, Phrase done,
-                                          const NodeErrorFunction& action) {
+                                          const std::function<Result<void>(NodeId)>& action) {
     const auto nodes = select(selection);
     if (!nodes) return nodes.error();
     for (const NodeId n : *nodes) {
@@ -89,8 +89,8 @@ Response CommandExecutor::forEachDeadNode(const command::NodeSelection& selectio
         selection.isGroup() && m_target.supportsDiskInspection() ? groupIneligible : Phrase::IsRunning;
     Text errors;
     const Response response = forEachNode(selection, isEligible, ineligible, done, [&](NodeId n) {
-        const Text error = action(n);
-        if (!error.empty()) errors = errors.empty() ? error : makeText<Phrase::JoinedErrors>(errors, error);
+        const auto error = action(n).failure();
+        if (error) errors = errors.empty() ? error->toText() : makeText<Phrase::JoinedErrors>(errors, error->toText());
     });
     return errors.empty() ? response : reject(errors);
 }
@@ -202,8 +202,8 @@ Response CommandExecutor::run(const command::AddServer& c) {
     if (!problem.empty()) return reject(problem);
     recordCommand();
     const NodeId server = m_target.membership().nextId();
-    problem = m_target.addServer(server, c.isObserver);
-    return problem.empty() ? Response(makeText<Phrase::AddingServer>(server)) : reject(problem);
+    const Result<void> added = m_target.addServer(server, c.isObserver);
+    return added.ok() ? Response(makeText<Phrase::AddingServer>(server)) : reject(added.error().toText());
 }
 
 Response CommandExecutor::run(const command::RemoveServer& c) {

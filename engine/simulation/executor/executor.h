@@ -68,7 +68,8 @@ private:
     using NodeErrorFunction = std::function<Text(NodeId)>;
 
     Response forEachDeadNode(const command::NodeSelection& selection, const NodeErrorFunction& diskProblem,
-                             Phrase rejection, Phrase groupIneligible, Phrase done, const NodeErrorFunction& action);
+                             Phrase rejection, Phrase groupIneligible, Phrase done,
+                             const std::function<Result<void>(NodeId)>& action);
     /// Returns false if the command's rules make it pointless to apply `fault`.
     bool hasEffect(const Fault& fault);
     Response setNodeFaults(const command::SetFault& c);

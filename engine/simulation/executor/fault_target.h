@@ -50,8 +50,8 @@ public:
 
     virtual command::NodeRoles nodeRoles() const = 0;
     virtual NodeInfo node(NodeId id) const = 0;
-    /// Starts the node. Returns an error message, or an empty text on success.
-    virtual Text start(NodeId id) = 0;
+    /// Starts the node.
+    virtual Result<void> start(NodeId id) = 0;
     virtual void kill(NodeId id) = 0;
     virtual void stop(NodeId id) = 0;
 
@@ -63,12 +63,11 @@ public:
     virtual MembershipManager& membership() = 0;
     /// Returns why this cluster never allows a membership change, or an empty text if it does.
     virtual Text fixedMembershipReason() const { return {}; }
-    /// Creates and starts a server, and passes it to membership(). Returns an error message, or an empty text on
-    /// success.
-    virtual Text addServer(NodeId id, bool isObserver) = 0;
+    /// Creates and starts a server, and passes it to membership().
+    virtual Result<void> addServer(NodeId id, bool isObserver) = 0;
 
-    /// Damages the files of a dead node. Returns an error message, or an empty text on success.
-    virtual Text damageDisk(NodeId id, const command::DiskFault& damage) = 0;
+    /// Damages the files of a dead node.
+    virtual Result<void> damageDisk(NodeId id, const command::DiskFault& damage) = 0;
     /// Whether the target implements startBlockedReason() and damageRejectionReason().
     virtual bool supportsDiskInspection() const { return false; }
     /// Returns why the node cannot start from its files, or an empty text if it can.

@@ -52,7 +52,7 @@ private:
 
 }  // namespace
 
-std::optional<Error> validateLesson(const Scenario& scenario) {
+Result<void> validateLesson(const Scenario& scenario) {
     LessonValidator validator;
     const auto at = [&](const ScenarioStep& step, const char* text) {
         return Error{std::to_string(step.line) + ":1", text};
@@ -66,7 +66,7 @@ std::optional<Error> validateLesson(const Scenario& scenario) {
             return at(step, "if a lesson has branches, its pages must be in the first one");
     }
     if (validator.isOpen()) return at(*last, "this question has no `explain`");
-    return std::nullopt;
+    return {};
 }
 
 std::vector<LessonPage> lessonPages(const Scenario& scenario) {

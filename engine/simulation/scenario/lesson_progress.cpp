@@ -21,9 +21,9 @@ void LessonProgress::beginPage() {
     m_task.clear();
 }
 
-std::optional<Error> LessonProgress::resolveTask(const AssignTask& task, const command::NodeBindings& names,
-                                                 const simulator::Simulator& simulator) {
-    if (!m_task.empty()) return std::nullopt;
+Result<void> LessonProgress::resolveTask(const AssignTask& task, const command::NodeBindings& names,
+                                         const simulator::Simulator& simulator) {
+    if (!m_task.empty()) return {};
     for (const std::string& text : task.commands) {
         const auto command = command::parse(text, names);
         if (!command) {
@@ -32,7 +32,7 @@ std::optional<Error> LessonProgress::resolveTask(const AssignTask& task, const c
         }
         m_task.push_back(resolveSelectors(*command, simulator));
     }
-    return std::nullopt;
+    return {};
 }
 
 bool LessonProgress::waitForStudentAt(Stage stage) {

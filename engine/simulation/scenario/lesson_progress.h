@@ -27,8 +27,8 @@ public:
     void beginPage();
     /// Resolves the node selectors in the task's commands, once per page. Returns an error if a command uses a node
     /// name that is not bound yet.
-    std::optional<Error> resolveTask(const AssignTask& task, const command::NodeBindings& names,
-                                     const simulator::Simulator& simulator);
+    Result<void> resolveTask(const AssignTask& task, const command::NodeBindings& names,
+                             const simulator::Simulator& simulator);
     /// Returns the commands of the task that are not done yet.
     std::vector<command::Command> remainingCommands(const simulator::Simulator& simulator) const {
         return m_taskTracker.remainingCommands(m_task, simulator);

@@ -67,7 +67,7 @@ public:
         for (const auto& [name, value] : m_settings) {
             if (!isParameter(name)) return Error{m_out.file, "cannot set unknown parameter " + command::quote(name)};
         }
-        if (const auto problem = validateLesson(m_out)) return inFile(*problem);
+        if (const auto problem = validateLesson(m_out).failure()) return inFile(*problem);
         return std::move(m_out);
     }
 

@@ -339,8 +339,8 @@ std::string format(const StepAction& action);
 /// Returns the pages of a lesson, or an empty list if the scenario is not a lesson.
 std::vector<LessonPage> lessonPages(const Scenario& scenario);
 /// Validates the structure of a lesson's questions, tasks and explanations. Returns the first error, with a
-/// "line:column" location, or nullopt if there is none.
-std::optional<Error> validateLesson(const Scenario& scenario);
+/// "line:column" location.
+Result<void> validateLesson(const Scenario& scenario);
 /// Formats a TEXT token of the grammar: a quoted string and its optional translation.
 std::string formatQuotedText(const BilingualText& bilingual);
 /// Formats the `view` line, without a line feed.

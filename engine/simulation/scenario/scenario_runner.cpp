@@ -341,7 +341,7 @@ ScenarioRunner::Progress ScenarioRunner::attempt(const AskQuestion& s) {
     m_lesson.beginPage();
     // Resolve the task's node selectors now, because the student may crash the leader before answering the question.
     if (const auto* task = remaining().size() > 1 ? std::get_if<AssignTask>(&remaining()[1].action) : nullptr)
-        m_lesson.resolveTask(*task, m_evaluator.bindings(), m_simulator);
+        (void)m_lesson.resolveTask(*task, m_evaluator.bindings(), m_simulator);
     m_transcript.addLine(m_simulator.now(), "question: " + s.question.text);
     m_transcript.addLine(m_simulator.now(),
                          "answer: " + std::ranges::find_if(s.choices, &LessonChoice::isCorrect)->label.text);
@@ -350,7 +350,8 @@ ScenarioRunner::Progress ScenarioRunner::attempt(const AskQuestion& s) {
 
 ScenarioRunner::Progress ScenarioRunner::attempt(const AssignTask& s) {
     m_transcript.addLine(m_simulator.now(), "task: " + s.text.text);
-    if (const auto error = m_lesson.resolveTask(s, m_evaluator.bindings(), m_simulator)) return fail(error->message());
+    if (const auto error = m_lesson.resolveTask(s, m_evaluator.bindings(), m_simulator).failure())
+        return fail(error->message());
     if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_simulator) ? Progress::Waiting : Progress::Done;
     const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
     if (done && !m_lesson.remainingCommands(m_simulator).empty())

@@ -42,7 +42,7 @@ public:
         const SimNode& state = m_sim.nodes[id];
         return {state.process.has_value(), state.isFrozen, state.disk.isFaulty()};
     }
-    Text start(NodeId id) override {
+    Result<void> start(NodeId id) override {
         m_sim.nodes.start(id);
         return {};
     }
@@ -59,12 +59,12 @@ public:
     }
 
     executor::MembershipManager& membership() override { return m_sim.nodes.membershipManager(); }
-    Text addServer(NodeId id, bool isObserver) override {
+    Result<void> addServer(NodeId id, bool isObserver) override {
         m_sim.nodes.add(id, isObserver);
         return {};
     }
 
-    Text damageDisk(NodeId id, const command::DiskFault& damage) override {
+    Result<void> damageDisk(NodeId id, const command::DiskFault& damage) override {
         m_sim.nodes.damageDisk(id, damage);
         return {};
     }

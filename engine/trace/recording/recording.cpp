@@ -22,9 +22,9 @@ public:
     Result<std::string> read(std::uint64_t offset, std::size_t count) const override {
         return m_bytes.substr(std::min<std::uint64_t>(offset, m_bytes.size()), count);
     }
-    std::optional<Error> append(std::string_view bytes) override {
+    Result<void> append(std::string_view bytes) override {
         m_bytes += bytes;
-        return std::nullopt;
+        return {};
     }
 
 private:
@@ -59,7 +59,7 @@ Result<Recording> Recording::open(const std::vector<RecordingFilePtr>& files, st
     out.m_recent.clear();
     out.m_files.assign(files.begin(), files.end());
     for (const RecordingFilePtr& file : files)
-        out.m_problem = out.indexFile(file);
+        out.m_problem = out.indexFile(file).failure();
     // A crash can leave a block whose index reached the disk but whose payload did not.
     for (; !out.m_entries.empty(); out.m_entries.pop_back()) {
         const auto last = out.segment(out.lastSegment());
@@ -69,7 +69,7 @@ Result<Recording> Recording::open(const std::vector<RecordingFilePtr>& files, st
     return out.m_problem.value_or(Error{"byte 0", "the recording is empty"});
 }
 
-std::optional<Error> Recording::indexFile(const RecordingFilePtr& file) {
+Result<void> Recording::indexFile(const RecordingFilePtr& file) {
     const auto start = file->read(0, MaxRecordingHeaderBytes);
     if (!start) return start.error();
     std::size_t headerBytes = 0;
@@ -79,7 +79,7 @@ std::optional<Error> Recording::indexFile(const RecordingFilePtr& file) {
     for (std::uint64_t offset = headerBytes;;) {
         const auto size = indexBlock(file, offset);
         if (!size) return size.error();
-        if (*size == 0) return std::nullopt;
+        if (*size == 0) return {};
         offset += *size;
     }
 }
@@ -164,7 +164,7 @@ Result<SegmentPtr> Recording::segment(std::size_t number) {
         const auto layout = decodeBlockLayout(rest, blocks.offset + at);
         if (!layout) return layout.error();
         const std::string_view block = rest.substr(0, layout->totalBytes);
-        if (auto error = decodeBlock(block, blocks.offset + at, m_header.settings, m_checkers, *out)) return *error;
+        QS_TRY(decodeBlock(block, blocks.offset + at, m_header.settings, m_checkers, *out));
         at += block.size();
     }
     if (bytes->empty() || !isWanted(out->summary))
@@ -199,7 +199,7 @@ Result<Batch> Recording::appendBlock(std::string_view block) {
     if (!layout) return layout.error();
     const auto segment = layout->isContinuation && !m_recent.empty() ? m_recent.back() : std::make_shared<Segment>();
     const std::size_t knownViolations = segment->violations.size();
-    if (auto error = decodeBlock(block, 0, m_header.settings, m_checkers, *segment)) return *error;
+    QS_TRY(decodeBlock(block, 0, m_header.settings, m_checkers, *segment));
     if (!layout->isContinuation) {
         const SegmentSummary& added = segment->summary;
         if (m_recent.empty()) m_problem.reset();  // The last file of a running ensemble is always incomplete.
@@ -231,17 +231,16 @@ void Recording::replaceFrom(std::size_t number, std::shared_ptr<Segment> current
 void Recording::flush() {
     const bool isUpToDate = isStored() && m_stored == currentSegment().end();
     if (m_problem || isUpToDate || m_maxDiskBytes <= m_rejectedBytes) return;
-    m_problem = store();
+    m_problem = store().failure();
     if (m_problem) makeRoom();
 }
 
-std::optional<Error> Recording::store() {
+Result<void> Recording::store() {
     FileRange& blocks = m_entries.back().blocks;
     const bool continues = blocks.file != nullptr;
     const auto bytes = encodeBlock(currentSegment(), continues ? std::optional(m_stored) : std::nullopt);
     if (!bytes) return bytes.error();
-    if (!continues && m_openFile && m_openFile->size() >= m_maxDiskBytes / FilesPerQuota)
-        if (auto error = closeFile()) return error;
+    if (!continues && m_openFile && m_openFile->size() >= m_maxDiskBytes / FilesPerQuota) QS_TRY(closeFile());
     const std::string header = encodeRecordingHeader(m_header);
     const std::uint64_t neededBytes = header.size() + bytes->size() + RecordingEndMarker.size();
     if (neededBytes > m_maxDiskBytes) {
@@ -258,22 +257,22 @@ std::optional<Error> Recording::store() {
         const auto created = m_createFile();
         if (!created) return created.error();
         m_files.push_back(m_openFile = *created);
-        if (auto error = m_openFile->append(header)) return error;
+        QS_TRY(m_openFile->append(header));
     }
     const std::uint64_t offset = continues ? blocks.offset : m_openFile->size();
-    if (auto error = m_openFile->append(*bytes)) return error;
+    QS_TRY(m_openFile->append(*bytes));
     blocks = {m_openFile, offset, m_openFile->size() - offset};
     m_stored = currentSegment().end();
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Error> Recording::closeFile() {
-    return m_openFile ? std::exchange(m_openFile, nullptr)->append(RecordingEndMarker) : std::nullopt;
+Result<void> Recording::closeFile() {
+    return m_openFile ? std::exchange(m_openFile, nullptr)->append(RecordingEndMarker) : Result<void>();
 }
 
 void Recording::close() {
     flush();
-    if (!m_problem) m_problem = closeFile();
+    if (!m_problem) m_problem = closeFile().failure();
 }
 
 void Recording::setFileFactory(FileFactory createFile) {

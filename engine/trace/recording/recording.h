@@ -20,7 +20,7 @@ public:
     virtual std::uint64_t size() const = 0;
     /// Returns up to `count` bytes. Fewer are returned only at the end of the file.
     virtual Result<std::string> read(std::uint64_t offset, std::size_t count) const = 0;
-    virtual std::optional<Error> append(std::string_view bytes) = 0;
+    virtual Result<void> append(std::string_view bytes) = 0;
     /// Called when the recording drops the file. A file that would outlive the process deletes itself.
     virtual void discard() {}
 };
@@ -109,14 +109,14 @@ private:
         std::size_t earlierViolations = 0;  ///< The size of m_violations before the segment.
     };
 
-    std::optional<Error> indexFile(const RecordingFilePtr& file);
+    Result<void> indexFile(const RecordingFilePtr& file);
     /// Adds the block at `offset` to the index and returns its size.
     Result<std::uint64_t> indexBlock(const RecordingFilePtr& file, std::uint64_t offset);
     void addViolations(std::span<const Violation> violations);
     /// Returns the segment if it is in m_recent, or null.
     std::shared_ptr<Segment> recentSegment(std::size_t number) const;
-    std::optional<Error> store();
-    std::optional<Error> closeFile();
+    Result<void> store();
+    Result<void> closeFile();
     /// Drops the oldest files until `neededBytes` more fit, and the segments that are then nowhere.
     void makeRoom(std::uint64_t neededBytes = 0);
 

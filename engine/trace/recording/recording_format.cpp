@@ -187,8 +187,8 @@ public:
           m_out(out) {}
 
     /// `summary` is that of the block. Returns the first error. Its location is an offset in the payload.
-    std::optional<Error> decode(const SegmentSummary& summary, bool isContinuation,
-                                const std::vector<CheckerStatus>& checkers) {
+    Result<void> decode(const SegmentSummary& summary, bool isContinuation,
+                        const std::vector<CheckerStatus>& checkers) {
         decodeList(m_in, [this] { readText(); });
         decodeList(m_in, [this] { readTxn(); });
         if (!isContinuation) readCheckpoint(summary);
@@ -204,7 +204,7 @@ public:
         m_out.records.insert(m_out.records.end(), records.begin(), records.end());
         m_out.checkerStatuses = statuses;
         m_out.servers = m_limits.members;
-        return std::nullopt;
+        return {};
     }
 
 private:
@@ -438,8 +438,8 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
     return out;
 }
 
-std::optional<Error> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
-                                 const std::vector<CheckerStatus>& checkers, Segment& segment) {
+Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
+                         const std::vector<CheckerStatus>& checkers, Segment& segment) {
     const auto index = decodeBlockIndex(bytes, offset);
     if (!index) return index.error();
     Decoder in(bytes, 0, offset);
@@ -458,12 +458,13 @@ std::optional<Error> decodeBlock(std::string_view bytes, std::uint64_t offset, c
     if (libdeflate_deflate_decompress(decompressor.get(), compressed.data(), compressed.size(), payload.data(),
                                       payload.size(), nullptr) != LIBDEFLATE_SUCCESS)
         return errorAt(payloadOffset, "invalid compressed data");
-    if (const auto error =
-            PayloadDecoder(payload, settings, segment).decode(index->summary, prefix.isContinuation, checkers))
+    if (const auto error = PayloadDecoder(payload, settings, segment)
+                               .decode(index->summary, prefix.isContinuation, checkers)
+                               .failure())
         return errorAt(payloadOffset, fmt::format("{} (at {} of the uncompressed block)", error->text.english,
                                                   error->location.english));
     segment.violations.insert(segment.violations.end(), index->violations.begin(), index->violations.end());
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace qs::trace

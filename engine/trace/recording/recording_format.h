@@ -54,7 +54,7 @@ Result<BlockLayout> decodeBlockLayout(std::string_view bytes, std::uint64_t offs
 Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset);
 /// Adds the block to `segment`, which must be empty unless the block is a continuation. `checkers` provides the names
 /// of the invariants. The statuses of other invariants are omitted. After an error, no records have been added.
-std::optional<Error> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
-                                 const std::vector<CheckerStatus>& checkers, Segment& segment);
+Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
+                         const std::vector<CheckerStatus>& checkers, Segment& segment);
 
 }  // namespace qs::trace

@@ -146,25 +146,27 @@ bool ServerList::isServerListKey(std::string_view key) {
     return key.starts_with("server.") || key.starts_with("weight.") || key.starts_with("group.");
 }
 
-std::string ServerList::addEntry(std::string_view key, std::string_view value) {
+Result<void> ServerList::addEntry(std::string_view key, std::string_view value) {
     if (key.starts_with("group.")) {
         const auto group = parseGroup(value);
-        if (!group) return group.error().message();
+        QS_TRY(group);
         groups.push_back(*group);
         return {};
     }
     const auto id = parseServerId(key.substr(7));
-    if (!id) return id.error().message();
+    QS_TRY(id);
     if (key.starts_with("weight.")) {
         const auto n = parseJavaInteger(value);
         if (!n || *n < 0 || *n > MaxWeight)
-            return fmt::format("{}: expected a number from 0 to {}, found \"{}\"", key, MaxWeight, value);
+            return Error{std::string(key),
+                         fmt::format("expected a number from 0 to {}, found \"{}\"", MaxWeight, value)};
         weights[*id] = static_cast<std::uint32_t>(*n);
         return {};
     }
     const auto line = parseServerLine(*id, value);
-    if (!line) return line.error().message();
-    return servers.emplace(*id, *line).second ? "" : "server " + toString(*id) + " is listed twice";
+    QS_TRY(line);
+    return servers.emplace(*id, *line).second ? Result<void>()
+                                              : Error{{}, "server " + toString(*id) + " is listed twice"};
 }
 
 Membership ServerList::membership() const {
@@ -225,8 +227,8 @@ Result<ServerList> parseServerList(std::string_view text) {
             out.version = *version;
         } else if (!ServerList::isServerListKey(p.key)) {
             return Error{line, expected("server.N, group.N or weight.N", p.key).text};
-        } else if (const std::string problem = out.addEntry(p.key, p.value); !problem.empty()) {
-            return Error{line, problem};
+        } else if (const auto error = out.addEntry(p.key, p.value).failure()) {
+            return Error{line, error->message()};
         }
     }
     if (const Text problem = out.membership().validate(); !problem.empty()) return Error{{}, problem};

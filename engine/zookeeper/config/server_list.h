@@ -47,9 +47,9 @@ struct ServerList {
 
     /// Whether `key` begins with "server.", "weight." or "group.".
     static bool isServerListKey(std::string_view key);
-    /// Adds one line to the list. Returns an error message, or an empty string on success. Requires:
+    /// Adds one line to the list. Requires:
     /// isServerListKey(key).
-    std::string addEntry(std::string_view key, std::string_view value);
+    Result<void> addEntry(std::string_view key, std::string_view value);
 };
 
 /// Parses the text form. An error names the line, unless it concerns the list as a whole.

@@ -199,8 +199,7 @@ private:
     }
     bool parseMember(std::string_view key, const Property& p) {
         if (!ServerList::isServerListKey(key)) return false;
-        const std::string problem = m_out.ensemble.addEntry(key, p.value);
-        if (!problem.empty()) fail(problem);
+        if (const auto error = m_out.ensemble.addEntry(key, p.value).failure()) fail(error->message());
         return true;
     }
     /// Reads the ensemble's servers from the dynamicConfigFile.

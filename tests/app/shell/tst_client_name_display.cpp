@@ -218,8 +218,9 @@ private slots:
 
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"saved.scenario"_s);
-        QVERIFY(!writeScenario(file,
-                               QString::fromStdString(b.lab.commandLog().toScenarioText({}, b.lab.currentPosition()))));
+        QVERIFY(
+            writeScenario(file, QString::fromStdString(b.lab.commandLog().toScenarioText({}, b.lab.currentPosition())))
+                .ok());
         const auto saved = SnapshotWindow::open({file, b.lab.simulator().now(), {}, u"en"_s});
         QVERIFY(saved.ok());
         SnapshotWindow& again = **saved;

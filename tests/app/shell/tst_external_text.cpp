@@ -194,7 +194,7 @@ private slots:
     /// The sources are the scenario's texts, client names, znode paths, data, ACLs, recipe settings and server logs.
     void scenarioInMainWindow() {
         const QString log = m_directory.filePath(u"log"_s);
-        QCOMPARE(saveFile(log, m_text + '\n'), QString());
+        QVERIFY(saveFile(log, m_text + '\n').ok());
         const auto scene = openScenario(R"(
 client CLIENT at 1,2,3
 client CLIENT: create PATH TEXT
@@ -266,7 +266,7 @@ wait 1s
         RunFiles& files = scene->window().runFiles();
         for (const std::string& content :
              {m_text, scenarioText("branch NAME\n  kill 1\nbranch \"other\"\n  kill 2\n")}) {
-            QCOMPARE(saveFile(file, content), QString());
+            QVERIFY(saveFile(file, content).ok());
             QCOMPARE(m_inspector->inspectPopups([&] { files.openScenarioFile(file, false); }), 1);
         }
         files.addRecentFile(file, false);
@@ -341,7 +341,7 @@ private:
 
     std::unique_ptr<SnapshotWindow> openScenario(const char* steps, SnapshotWindow::Settings setting) const {
         setting.scenarioPath = m_directory.filePath(u"hostile.scenario"_s);
-        if (!saveFile(setting.scenarioPath, scenarioText(steps)).isEmpty()) return nullptr;
+        if (!saveFile(setting.scenarioPath, scenarioText(steps)).ok()) return nullptr;
         auto opened = SnapshotWindow::open(setting);
         if (opened) return std::move(opened).value();
         qWarning("%.300s", opened.error().message().c_str());

@@ -41,8 +41,8 @@ QStringList describeState(const Run& run, bool endsInstant) {
     };
     add("time", state.now().us, state.seq());
     for (const auto& [id, node] : state.nodes()) {
-        add("node", id, node.isAlive, node.isFrozen, node.isServing, node.role, node.phase, node.term,
-            node.isReadOnly, node.zab.vote.zxid);
+        add("node", id, node.isAlive, node.isFrozen, node.isServing, node.role, node.phase, node.term, node.isReadOnly,
+            node.zab.vote.zxid);
         add("log", id, node.lastLoggedZxid, tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid,
             tables.zxid(node.lastCommittedTxn), node.tree.digest(), node.tree.sessions().size());
         for (const auto& [kind, timer] : node.timers)
@@ -383,7 +383,7 @@ private slots:
         recorded.recorder.append(batch);
         const QTemporaryDir directory;
         const QString path = directory.filePath(u"run.qsrec"_s);
-        QVERIFY(saveFile(path, QByteArrayView(recorded.bytes())).isEmpty());
+        QVERIFY(saveFile(path, QByteArrayView(recorded.bytes())).ok());
         LanguageManager language(u"en"_s);
         LiveSession session(readFileBackendOptions(path).value(), m_host, m_theme, language, {});
         Run& run = const_cast<Run&>(session.run());
@@ -409,7 +409,7 @@ private slots:
         trace::StreamWriter(bytes, played->settings).write(played->batch);
         const QTemporaryDir directory;
         const QString path = directory.filePath(u"run.trace"_s);
-        QVERIFY(saveFile(path, QByteArrayView(bytes).chopped(3)).isEmpty());
+        QVERIFY(saveFile(path, QByteArrayView(bytes).chopped(3)).ok());
         LanguageManager language(u"en"_s);
         LiveSession session(readFileBackendOptions(path).value(), m_host, m_theme, language, {});
         QTRY_VERIFY(session.run().index.extent().isIncomplete && !session.run().index.hasLaterHistory());

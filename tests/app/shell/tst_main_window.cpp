@@ -279,7 +279,7 @@ private slots:
     void opensScenariosAndSavedRuns() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"some.scenario"_s);
-        QVERIFY(!writeScenario(file, u"kill 1\n"_s));
+        QVERIFY(writeScenario(file, u"kill 1\n"_s).ok());
         QSignalSpy chosen(&m_window->runFiles(), &RunFiles::openRequested);
         for (const auto& [keys, repeat] : {std::pair(u"Ctrl+O"_s, false), std::pair(u"Ctrl+Shift+O"_s, true)}) {
             answerFileDialog(file);
@@ -356,7 +356,7 @@ private slots:
         QVERIFY(whileQuitting.isAccepted());
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"kill.scenario"_s);
-        QVERIFY(!writeScenario(file, u"by user\nat 2s kill leader\nwait 1ms\n"_s));
+        QVERIFY(writeScenario(file, u"by user\nat 2s kill leader\nwait 1ms\n"_s).ok());
         const auto played = playScenario(file, VirtualTime::ofMs(2500));
         m_run = std::make_unique<Run>(played->settings);
         build();

@@ -70,8 +70,8 @@ private slots:
     /// Each branch replays from the start, so the user selects which one to play.
     void scenarioWithBranchesAsksWhichToPlay() {
         const QString file = m_folder->filePath(u"two.scenario"_s);
-        QVERIFY(
-            !writeScenario(file, u"scenario \"End\"\nbranch \"killed\"\n  kill 1\nbranch \"frozen\"\n  freeze 1\n"_s));
+        QVERIFY(writeScenario(file, u"scenario \"End\"\nbranch \"killed\"\n  kill 1\nbranch \"frozen\"\n  freeze 1\n"_s)
+                    .ok());
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         m_files->openScenarioFile(file, false);
         QCOMPARE(opened.count(), 0);

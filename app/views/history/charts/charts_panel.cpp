@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "app/common/save_file.h"
+#include "app/model/store/text.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/history/charts/chart_csv.h"
 #include "app/views/history/charts/charts_bar.h"
@@ -257,15 +258,15 @@ void ChartsPanel::askForFile(const QString& title, const QString& filter, const 
 }
 
 void ChartsPanel::savePng(const QString& file) {
-    const QString problem = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
-    emit statusMessage(problem.isEmpty() ? tr("Saved the charts to %1").arg(file)
-                                         : tr("Could not save %1").arg(problem));
+    const Result<void> saved = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
+    emit statusMessage(saved.ok() ? tr("Saved the charts to %1").arg(file)
+                                  : tr("Could not save %1").arg(translated(saved.error())));
 }
 
 void ChartsPanel::saveCsv(const QString& file) {
-    const QString problem = saveFile(file, activityToCsv(m_index.activity(), m_index.liveState().now()));
-    emit statusMessage(problem.isEmpty() ? tr("Exported the run's metrics to %1").arg(file)
-                                         : tr("Could not save %1").arg(problem));
+    const Result<void> saved = saveFile(file, activityToCsv(m_index.activity(), m_index.liveState().now()));
+    emit statusMessage(saved.ok() ? tr("Exported the run's metrics to %1").arg(file)
+                                  : tr("Could not save %1").arg(translated(saved.error())));
 }
 
 }  // namespace qs::app

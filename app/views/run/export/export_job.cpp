@@ -20,13 +20,13 @@ ExportJob::~ExportJob() {
 
 void ExportJob::step() {
     if (!m_slide.isReady()) return;
-    const std::optional<Error> error = writeMore();
+    const auto error = writeMore().failure();
     if (!error && !m_exporter->isDone()) return emit progressed(m_exporter->percentDone());
     stop();
     emit finished(error ? translated(*error) : QString());
 }
 
-std::optional<Error> ExportJob::writeMore() {
+Result<void> ExportJob::writeMore() {
     if (m_hasTraceRestarted) return plainError(tr("the history in memory has changed; try again"));
     if (!m_file && !m_path.isEmpty()) {
         auto file = io::OutputFile::create(nativePath(m_path));
@@ -37,10 +37,10 @@ std::optional<Error> ExportJob::writeMore() {
     if (!bytes) return bytes.error();
     if (!m_file) {
         m_bytes += *bytes;
-        return std::nullopt;
+        return {};
     }
-    if (auto error = m_file->write(bytes->toStdString())) return error;
-    return m_exporter->isDone() ? m_file->commit() : std::nullopt;
+    QS_TRY(m_file->write(bytes->toStdString()));
+    return m_exporter->isDone() ? m_file->commit() : Result<void>();
 }
 
 void ExportJob::stop() {

@@ -26,7 +26,7 @@ signals:
 
 private:
     void step();
-    std::optional<Error> writeMore();
+    Result<void> writeMore();
     void stop();
 
     ViewState& m_state;

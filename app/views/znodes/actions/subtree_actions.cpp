@@ -7,6 +7,7 @@
 #include <QMimeData>
 
 #include "app/common/save_file.h"
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
@@ -207,8 +208,8 @@ void SubtreeActions::writeDataFile() {
     const tree::Znode* node = znode();
     if (file.isEmpty() || !node || path != m_path) return;
     const std::string_view bytes = *node->data;
-    if (const QString problem = saveFile(file, bytes); !problem.isEmpty())
-        return void(QMessageBox::warning(m_window, tr("Save failed"), problem));
+    if (const auto error = saveFile(file, bytes).failure())
+        return void(QMessageBox::warning(m_window, tr("Save failed"), translated(*error)));
     emit statusMessage(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
 }
 
@@ -268,10 +269,10 @@ void SubtreeActions::exportTo(const QString& file) {
     const bool isLong = isLargeSubtree(*source, path);
     const auto content = runWithProgress(m_window, isLong, [tree = *source, path] { return exportOf(tree, path); });
     if (!content) return;
-    const auto problem =
+    const auto saved =
         runWithProgress(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
-    if (!problem) return emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
-    if (!problem->isEmpty()) return void(QMessageBox::warning(m_window, tr("Export failed"), *problem));
+    if (!saved) return emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
+    if (!saved->ok()) return void(QMessageBox::warning(m_window, tr("Export failed"), translated(saved->error())));
     emit statusMessage(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
 }
 

@@ -128,7 +128,7 @@ private slots:
         std::filesystem::copy(original.directory().toStdString(), copy.directory().toStdString(),
                               std::filesystem::copy_options::recursive);
         QVERIFY(!copy.servers().ok());
-        QVERIFY(!copy.remove());
+        QVERIFY(copy.remove().ok());
         QVERIFY(original.servers().ok() && !QFileInfo::exists(copy.directory()));
     }
 
@@ -142,7 +142,7 @@ private slots:
         QVERIFY(here.mkpath(u"10/data"_s) && here.mkpath(u"1/data/backup"_s));
         QVERIFY(QFile::copy(here.filePath(u"1/zoo.cfg"_s), here.filePath(u"10/zoo.cfg"_s)));
         QVERIFY(QFile::link(outside.path(), here.filePath(u"2/data/version-2"_s)));
-        QVERIFY(!cluster.remove());
+        QVERIFY(cluster.remove().ok());
         QCOMPARE(here.entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  (QStringList{u"1"_s, u"10"_s, u"notes.txt"_s}));
         QVERIFY(here.exists(u"10/zoo.cfg"_s) && here.exists(u"1/data/backup"_s) && !here.exists(u"1/data/myid"_s));

@@ -11,6 +11,7 @@
 #include "app/backend/recording/cluster_history.h"
 #include "engine/trace/recording/trace_window.h"
 #include "tests/support/batches.h"
+#include "tests/support/results.h"
 
 namespace tst_daemon_server {
 
@@ -103,7 +104,7 @@ class TstDaemonServer : public QObject {
                                             trace::RecordingHeader{settingsOf(m_options), ++m_startUnixMs}, maxBytes);
         m_server = std::make_unique<DaemonServer>(m_options.cluster, m_history->recording(), *m_handle, *m_dispatcher);
         m_batches = std::make_unique<test::Batches>();
-        QVERIFY(m_server->listen().empty());
+        QVERIFY(test::messageOf(m_server->listen()).empty());
     }
     void feedRecords(int count) {
         for (int i = 0; i < count; ++i)

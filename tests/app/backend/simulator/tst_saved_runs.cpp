@@ -194,7 +194,8 @@ class TstSavedRuns : public QObject {
     QString replayDifference(SimulatorRun& run, const QString& live) {
         const QString file = m_directory.filePath(u"run.scenario"_s);
         const QString saved = QString::fromStdString(run.commandLog().toScenarioText({"run"}, run.currentPosition()));
-        if (const auto problem = writeScenario(file, saved)) return QString::fromStdString(problem->message());
+        if (const auto problem = writeScenario(file, saved).failure())
+            return QString::fromStdString(problem->message());
         const auto opened = readScenario(file);
         if (!opened) return QString::fromStdString(opened.error().message()) + u'\n' + saved;
         scenario::ScenarioRunner runner(*opened);

@@ -6,6 +6,7 @@
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/compare/fault_preset.h"
 #include "app/workspaces/compare/indexed_run.h"
+#include "tests/support/results.h"
 
 namespace tst_compare_report {
 
@@ -37,7 +38,9 @@ private slots:
     void describesTradeOffs() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.html"_s);
-        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"one_partition_two_outcomes"_s), file), QString());
+        QCOMPARE(QString::fromStdString(
+                     test::messageOf(runAndWriteReport(BuiltInPath.arg(u"one_partition_two_outcomes"_s), file))),
+                 QString());
         const QString html = QString::fromUtf8(contentOf(file));
         for (const QString& expected :
              {u"One partition, two outcomes"_s, u"What does each system give up during a network partition?"_s,
@@ -131,16 +134,24 @@ private slots:
     void writesPdf() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.pdf"_s);
-        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"tradeoffs_without_faults"_s), file), QString());
+        QCOMPARE(QString::fromStdString(
+                     test::messageOf(runAndWriteReport(BuiltInPath.arg(u"tradeoffs_without_faults"_s), file))),
+                 QString());
         QVERIFY(contentOf(file).startsWith("%PDF"));
     }
 
     void reportsFileErrors() {
         const QTemporaryDir folder;
-        QVERIFY(runAndWriteReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
-        QCOMPARE(runAndWriteReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
+        QVERIFY(QString::fromStdString(
+                    test::messageOf(runAndWriteReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s))))
+                    .contains(u"none"_s));
+        QCOMPARE(
+            QString::fromStdString(test::messageOf(runAndWriteReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)))),
+            u"/dev/null: not a regular file"_s);
         const QString good = BuiltInPath.arg(u"one_partition_two_outcomes"_s);
-        QVERIFY(!runAndWriteReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
+        QVERIFY(
+            !QString::fromStdString(test::messageOf(runAndWriteReport(good, folder.filePath(u"no/folder/r.html"_s))))
+                 .isEmpty());
     }
 };
 

@@ -100,7 +100,7 @@ private:
             const QDir directory(m_directory->path() + u'/' + (storage::isLogName(name) ? dataLogDir : dataDir) +
                                  u"/version-2"_s);
             QVERIFY(directory.mkpath(u"."_s));
-            QVERIFY(saveFile(directory.filePath(QString::fromStdString(name)), QByteArrayView(bytes)).isEmpty());
+            QVERIFY(saveFile(directory.filePath(QString::fromStdString(name)), QByteArrayView(bytes)).ok());
         }
     }
     void open(const HistoryLimits& limits = {}) {

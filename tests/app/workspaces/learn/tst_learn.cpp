@@ -13,6 +13,7 @@
 #include "app/workspaces/learn/quorum_diagram.h"
 #include "app/workspaces/learn/task_hint_overlay.h"
 #include "app/workspaces/learn/worksheet.h"
+#include "tests/support/results.h"
 #include "tests/support/simulator_fixture.h"
 #include "tests/support/temporary_settings.h"
 
@@ -252,8 +253,8 @@ private slots:
             "ask \"question\"\n  right \"R\"\n  wrong \"W\" because \"feedback\"\n"
             "expect leader\nexplain \"explanation\"\n";
         QTextDocument document;
-        buildWorksheet(scenario::parse("scenario \"Two\"\nexpect leader\n" + page + "kill 1\n" + page, "f").value(),
-                       document);
+        QString::fromStdString(test::messageOf(buildWorksheet(
+            scenario::parse("scenario \"Two\"\nexpect leader\n" + page + "kill 1\n" + page, "f").value(), document)));
         const QString text = document.toPlainText();
         const qsizetype answers = text.indexOf(u"Answer key: Two"_s);
         QVERIFY(text.lastIndexOf(u"question"_s) < answers);
@@ -263,8 +264,9 @@ private slots:
             return document.resource(QTextDocument::ImageResource, u"diagram:%1"_s.arg(number)).value<QImage>();
         };
         QVERIFY(!diagram(1).isNull() && !diagram(2).isNull() && diagram(1) != diagram(2));
-        QVERIFY(
-            buildWorksheet(scenario::parse(page + "restart 1\n" + page, "f").value(), document).startsWith(u"f:6"_s));
+        QVERIFY(QString::fromStdString(test::messageOf(buildWorksheet(
+                                           scenario::parse(page + "restart 1\n" + page, "f").value(), document)))
+                    .startsWith(u"f:6"_s));
     }
 
     void shortPanelKeepsCorrectAndSelectedAnswers() {

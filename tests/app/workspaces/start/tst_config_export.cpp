@@ -30,7 +30,7 @@ private slots:
         ensemble.simulatorConfig.weights = {{NodeId{5}, 2}};
         ensemble.clientPort = 3000;
         const QString folder = m_home->filePath(u"six"_s);
-        QVERIFY(!exportServerConfigs(folder, ensemble));
+        QVERIFY(exportServerConfigs(folder, ensemble).ok());
         const auto found = findServerSet(folder);
         QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
         const ServerSet& set = *found;
@@ -49,7 +49,7 @@ private slots:
     void exportsWeightsWithoutGroups() {
         EnsembleOptions ensemble;
         ensemble.simulatorConfig.weights = {{NodeId{1}, 3}};
-        QVERIFY(!exportServerConfigs(m_home->filePath(u"e"_s), ensemble));
+        QVERIFY(exportServerConfigs(m_home->filePath(u"e"_s), ensemble).ok());
         const auto found = findServerSet(m_home->filePath(u"e"_s));
         QVERIFY(found.ok());
         QVERIFY(found->membership.isQuorum(NodeSet(0b10)));
@@ -59,14 +59,14 @@ private slots:
     void exportRejectsNonEmptyFolderAndHighPorts() {
         const QString folder = m_home->filePath(u"full"_s);
         QVERIFY(QDir().mkpath(folder + u"/mine"_s));
-        const auto written = exportServerConfigs(folder, {});
+        const auto written = exportServerConfigs(folder, {}).failure();
         QVERIFY(written);
         QCOMPARE(QString::fromStdString(written->message()), folder + u": the folder is not empty"_s);
         EnsembleOptions ensemble;
         ensemble.clientPort = 65527;
-        QVERIFY(!exportServerConfigs(m_home->filePath(u"fits"_s), ensemble));
+        QVERIFY(exportServerConfigs(m_home->filePath(u"fits"_s), ensemble).ok());
         ensemble.clientPort = 65528;
-        const auto high = exportServerConfigs(m_home->filePath(u"high"_s), ensemble);
+        const auto high = exportServerConfigs(m_home->filePath(u"high"_s), ensemble).failure();
         QVERIFY(high);
         QVERIFY(QString::fromStdString(high->message()).contains(u"not enough ports below 65536"_s));
     }

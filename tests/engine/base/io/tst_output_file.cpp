@@ -38,12 +38,12 @@ private slots:
         m_temporary.emplace();
         m_directory = m_temporary->path().toStdString();
         m_file = m_directory / "file";
-        QVERIFY(!saveFile(m_file, "old"));
+        QVERIFY(saveFile(m_file, "old").ok());
     }
 
     void failedSaveKeepsTheOldFile() {
         for (const rlim_t freeBytes : {rlim_t{0}, rlim_t{5}}) {
-            const auto error = test::onFullDisk([&] { return saveFile(m_file, "new content"); }, freeBytes);
+            const auto error = test::onFullDisk([&] { return saveFile(m_file, "new content"); }, freeBytes).failure();
             QVERIFY(error);
             QCOMPARE(error->message(), m_file.string() + ": " + std::strerror(EFBIG));
             QCOMPARE(contentOf(m_file), "old");
@@ -53,33 +53,33 @@ private slots:
 
     void replacesAtCommitAndThenAppends() {
         OutputFile file = OutputFile::create(m_file).value();
-        QVERIFY(!file.write("new"));
+        QVERIFY(file.write("new").ok());
         QCOMPARE(contentOf(m_file), "old");
-        QVERIFY(!file.commit());
-        QVERIFY(!file.write("er"));
+        QVERIFY(file.commit().ok());
+        QVERIFY(file.write("er").ok());
         QCOMPARE(contentOf(m_file), "newer");
     }
 
     void keepsOrRestrictsPermissions() {
         fs::permissions(m_file, fs::perms(0660));
-        QVERIFY(!saveFile(m_file, "new"));
+        QVERIFY(saveFile(m_file, "new").ok());
         QCOMPARE(modeOf(m_file), 0660);
-        QVERIFY(!saveFile(m_file, "secret", FileAccess::OwnerOnly));
+        QVERIFY(saveFile(m_file, "secret", FileAccess::OwnerOnly).ok());
         QCOMPARE(modeOf(m_file), 0600);
     }
 
     void followsOnlyOwnLinks() {
         const fs::path link = m_directory / "link";
         fs::create_symlink("file", link);
-        QVERIFY(!saveFile(link, "new"));
+        QVERIFY(saveFile(link, "new").ok());
         QVERIFY(fs::is_symlink(link));
         QCOMPARE(contentOf(m_file), "new");
         if (::geteuid() != 0) return;  // Only root can create a link that another user owns.
         QCOMPARE(::lchown(link.c_str(), 12345, 12345), 0);
-        QVERIFY(saveFile(link, "attack"));
+        QVERIFY(saveFile(link, "attack").failure());
         fs::create_directory_symlink(".", m_directory / "directory");
         QCOMPARE(::lchown((m_directory / "directory").c_str(), 12345, 12345), 0);
-        QVERIFY(saveFile(m_directory / "directory/file", "attack"));
+        QVERIFY(saveFile(m_directory / "directory/file", "attack").failure());
         QCOMPARE(contentOf(m_file), "new");
     }
 
@@ -87,13 +87,13 @@ private slots:
         if (::geteuid() != 0) QSKIP("Only root can give a file to another user.");
         QCOMPARE(::chown(m_file.c_str(), 12345, 54321), 0);
         fs::permissions(m_file, fs::perms(0640));
-        QVERIFY(!saveFile(m_file, "new"));
+        QVERIFY(saveFile(m_file, "new").ok());
         struct stat saved {};
         QCOMPARE(::stat(m_file.c_str(), &saved), 0);
         QVERIFY(saved.st_uid == 12345 && saved.st_gid == 54321 && modeOf(m_file) == 0640);
-        QVERIFY(saveFile(m_file, "secret", FileAccess::OwnerOnly));
+        QVERIFY(saveFile(m_file, "secret", FileAccess::OwnerOnly).failure());
         fs::permissions(m_directory, fs::perms(01777));
-        QVERIFY(saveFile(m_file, "secret"));
+        QVERIFY(saveFile(m_file, "secret").failure());
         QCOMPARE(contentOf(m_file), "new");
     }
 
@@ -104,7 +104,7 @@ private slots:
         fs::rename(m_directory / "output", m_directory / "moved");
         fs::create_directory_symlink(".", m_directory / "output");
         OutputFile file = std::move(created).value();
-        QVERIFY(!file.write("new") && !file.commit());
+        QVERIFY(file.write("new").ok() && file.commit().ok());
         QCOMPARE(contentOf(m_directory / "moved/file"), "new");
         QCOMPARE(contentOf(m_file), "old");
     }
@@ -113,7 +113,7 @@ private slots:
         const fs::path pipe = m_directory / "pipe";
         QCOMPARE(::mkfifo(pipe.c_str(), 0600), 0);
         const int reader = ::open(pipe.c_str(), O_RDONLY | O_NONBLOCK);
-        QVERIFY(!saveFile(pipe, "data"));
+        QVERIFY(saveFile(pipe, "data").ok());
         char bytes[8];
         QCOMPARE(::read(reader, bytes, sizeof bytes), 4);
         ::close(reader);
@@ -122,10 +122,10 @@ private slots:
 
     void writesToAnInheritedDescriptorWithoutReplacingItsFile() {
         const fs::path log = m_directory / "log";
-        QVERIFY(!saveFile(log, "old"));
+        QVERIFY(saveFile(log, "old").ok());
         const auto saveThrough = [&](int flags, FileAccess access = FileAccess::Default) {
             const int fd = ::open(log.c_str(), flags);
-            const bool saved = !saveFile("/dev/fd/" + std::to_string(fd), " new", access);
+            const bool saved = saveFile("/dev/fd/" + std::to_string(fd), " new", access).ok();
             ::close(fd);
             return saved;
         };
@@ -139,7 +139,7 @@ private slots:
     void reportsUnwritableTargets() {
         fs::create_symlink("loop", m_directory / "loop");
         for (const fs::path& path : {m_directory, m_directory / "missing/file", m_directory / "loop"})
-            QVERIFY2(saveFile(path, "data"), path.c_str());
+            QVERIFY2(saveFile(path, "data").failure(), path.c_str());
     }
 
 private:

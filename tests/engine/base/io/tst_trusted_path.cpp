@@ -32,35 +32,35 @@ private slots:
     }
 
     void acceptsPrivateAndMissingDirectories() {
-        QCOMPARE(errorPath(checkTrustedPath(m_path)), "");
-        QCOMPARE(errorPath(checkTrustedPath(m_path / "not/yet")), "");
-        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent)), "");
+        QCOMPARE(errorPath(checkTrustedPath(m_path).failure()), "");
+        QCOMPARE(errorPath(checkTrustedPath(m_path / "not/yet").failure()), "");
+        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent).failure()), "");
     }
 
     void rejectsWritableDirectoryEvenIfSticky() {
         for (const int mode : {0777, 01777, 0703}) {
             fs::permissions(m_path, fs::perms(mode));
-            QCOMPARE(errorPath(checkTrustedPath(m_path)), m_path.string());
-            QVERIFY(checkTrustedPath(m_path / ""));
-            QVERIFY(checkTrustedPath(m_path / "."));
+            QCOMPARE(errorPath(checkTrustedPath(m_path).failure()), m_path.string());
+            QVERIFY(checkTrustedPath(m_path / "").failure());
+            QVERIFY(checkTrustedPath(m_path / ".").failure());
         }
     }
 
     void acceptsSharedParentOnlyIfSticky() {
         fs::permissions(m_parent, fs::perms(0777));
-        QCOMPARE(errorPath(checkTrustedPath(m_path)), m_parent.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_path).failure()), m_parent.string());
         fs::permissions(m_parent, fs::perms(01777));
-        QCOMPARE(errorPath(checkTrustedPath(m_path)), "");
+        QCOMPARE(errorPath(checkTrustedPath(m_path).failure()), "");
     }
 
     void checksLinkTargets() {
         fs::create_symlink("cluster", m_parent / "link");
-        QCOMPARE(errorPath(checkTrustedPath(m_parent / "link")), "");
-        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent)), (m_parent / "link").string());
+        QCOMPARE(errorPath(checkTrustedPath(m_parent / "link").failure()), "");
+        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent).failure()), (m_parent / "link").string());
         fs::permissions(m_path, fs::perms(0777));
-        QCOMPARE(errorPath(checkTrustedPath(m_parent / "link")), m_path.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_parent / "link").failure()), m_path.string());
         fs::create_symlink("loop", m_parent / "loop");
-        QVERIFY(checkTrustedPath(m_parent / "loop"));
+        QVERIFY(checkTrustedPath(m_parent / "loop").failure());
     }
 
     /// Checking the whole prefix again at each link would take 2^39 steps.
@@ -69,26 +69,26 @@ private slots:
         fs::path path = m_path;
         for (int i = 0; i < 39; ++i)
             path /= "link";
-        QCOMPARE(errorPath(checkTrustedPath(path)), "");
+        QCOMPARE(errorPath(checkTrustedPath(path).failure()), "");
     }
 
     void survivesVeryDeepPaths() {
         fs::path deep = m_path;
         for (int i = 0; i < 1500; ++i)
             deep /= "a";
-        QCOMPARE(errorPath(checkTrustedPath(deep)), "");
-        QVERIFY(checkTrustedPath(deep / deep.relative_path()));
+        QCOMPARE(errorPath(checkTrustedPath(deep).failure()), "");
+        QVERIFY(checkTrustedPath(deep / deep.relative_path()).failure());
     }
 
     void rejectsOtherOwnersAndSharedGroups() {
         if (::geteuid() != 0) QSKIP("Only root can give a file to another user.");
         QCOMPARE(::chown(m_path.c_str(), 0, 12345), 0);
         fs::permissions(m_path, fs::perms(0770));
-        QCOMPARE(errorPath(checkTrustedPath(m_path)), m_path.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_path).failure()), m_path.string());
         fs::permissions(m_path, fs::perms(0755));
         QCOMPARE(::chown(m_path.c_str(), 12345, 0), 0);
-        QCOMPARE(errorPath(checkTrustedPath(m_path / "below")), m_path.string());
-        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent)), m_path.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_path / "below").failure()), m_path.string());
+        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent).failure()), m_path.string());
     }
 
 private:

@@ -729,13 +729,13 @@ private slots:
 
     void rejectsOrSkipsInvalidInput() {
         TraceCollector collector(Origin);
-        QVERIFY(collector.feed(One, "R"));
+        QVERIFY(!collector.feed(One, "R").ok());
         Process one(One);
         one.starts(1);
         std::string bytes = one.bytes();
         bytes.back() ^= 1;
-        QVERIFY(collector.feed(One, bytes));
-        QVERIFY(collector.feed(One, "T"));
+        QVERIFY(!collector.feed(One, bytes).ok());
+        QVERIFY(!collector.feed(One, "T").ok());
         Process two(Two);
         two.starts(1);
         two.emits(2, Event{trace::MessageReleased{77, at(2)}});

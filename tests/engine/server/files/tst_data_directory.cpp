@@ -19,6 +19,7 @@
 
 #include "engine/server/files/data_directory.h"
 #include "tests/support/page_cache.h"
+#include "tests/support/results.h"
 
 namespace {
 std::set<std::string> synced;  ///< files and directories passed to fsync()
@@ -89,17 +90,17 @@ private slots:
                                                storage::Create{"snapshot.0"},
                                                storage::Remove{"snapshot.0"}};
         for (const auto& op : ops)
-            QCOMPARE(directory.execute(op), std::string());
+            QCOMPARE(test::messageOf(directory.execute(op)), std::string());
         QCOMPARE(namesIn(directory), (std::set<std::string>{"log.1", "currentEpoch"}));
         std::array<char, 8> buffer{};
         const auto text = [&buffer](std::size_t count) { return std::string(buffer.data(), count); };
         const std::string grows = text(directory.read("log.1", 0, buffer).value());  // zeros may follow
         QVERIFY(grows == "abcd!" || grows == std::string("abcd!\0\0\0", buffer.size()));
         QCOMPARE(text(directory.read("log.1", 1, std::span(buffer).first(3)).value()), std::string("bcd"));
-        QCOMPARE(directory.execute(storage::Create{"log.9"}), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.9"})), std::string());
         QCOMPARE(text(directory.read("log.1", 0, buffer).value()), std::string("abcd!"));
         QCOMPARE(directory.read("log.1", 5, buffer).value(), std::size_t{0});
-        QCOMPARE(directory.execute(storage::Remove{"log.9"}), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Remove{"log.9"})), std::string());
         QCOMPARE(text(directory.read("currentEpoch", 0, buffer).value()), std::string("7"));
         const auto missing = directory.read("log.2", 0, buffer);
         QVERIFY(!missing.ok());
@@ -111,8 +112,8 @@ private slots:
         const std::string data = folder.filePath("data").toStdString();
         const std::string logs = folder.filePath("logs").toStdString();
         DataDirectory directory = opened(data, logs);
-        QCOMPARE(directory.execute(storage::Create{"log.1"}), std::string());
-        QCOMPARE(directory.execute(storage::Create{"snapshot.0"}), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.1"})), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Create{"snapshot.0"})), std::string());
         QVERIFY(QFile::exists(folder.filePath("logs/version-2/log.1")));
         QVERIFY(QFile::exists(folder.filePath("data/version-2/snapshot.0")));
         QCOMPARE(namesIn(directory), (std::set<std::string>{"log.1", "snapshot.0"}));
@@ -137,7 +138,7 @@ private slots:
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         const std::string logs = folder.filePath("logs").toStdString();
-        QCOMPARE(opened(data, logs).execute(storage::Create{"snapshot.0"}), std::string());
+        QCOMPARE(test::messageOf(opened(data, logs).execute(storage::Create{"snapshot.0"})), std::string());
         QVERIFY(DataDirectory::open(data, logs, true).ok());
         QVERIFY(QDir(folder.filePath("logs/version-2")).removeRecursively());
         const auto without = DataDirectory::open(data, logs, true);
@@ -153,9 +154,9 @@ private slots:
         const std::string logs = folder.filePath("logs").toStdString();
         {
             DataDirectory directory = opened(data, logs);
-            QCOMPARE(directory.prepare(), std::string());
-            QCOMPARE(directory.execute(storage::Create{"snapshot.0"}), std::string());
-            QCOMPARE(directory.execute(storage::Create{"log.1"}), std::string());
+            QCOMPARE(test::messageOf(directory.prepare()), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Create{"snapshot.0"})), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.1"})), std::string());
         }
         for (const std::string& other : {std::string(), folder.filePath("other").toStdString()}) {
             const auto without = DataDirectory::open(data, other, true);
@@ -166,7 +167,7 @@ private slots:
         }
         QVERIFY(DataDirectory::open(data, logs, true).ok());
         QVERIFY(QFile::rename(folder.filePath("logs/version-2/log.1"), folder.filePath("data/version-2/log.1")));
-        QCOMPARE(opened(data).prepare(), std::string());  // the logs were moved on purpose
+        QCOMPARE(test::messageOf(opened(data).prepare()), std::string());  // the logs were moved on purpose
         QVERIFY(QFile::remove(folder.filePath("data/version-2/log.1")));
         QVERIFY(DataDirectory::open(data, {}, true).ok());
     }
@@ -175,7 +176,7 @@ private slots:
     void rejectsFileOpenInAnotherProcess() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
-        QCOMPARE(opened(data).execute(storage::Create{"log.1"}), std::string());
+        QCOMPARE(test::messageOf(opened(data).execute(storage::Create{"log.1"})), std::string());
         const int log = ::open((data + "/version-2/log.1").c_str(), O_WRONLY);
         const auto second = DataDirectory::open(data, {}, true);
         QVERIFY(!second.ok());
@@ -202,13 +203,13 @@ private slots:
         {
             DataDirectory directory = opened(data);
             for (const char* name : {"snapshot.0", "log.1", "log.2", "install.log.7", "new.tmp"})
-                QCOMPARE(directory.execute(storage::Create{name}), std::string());
+                QCOMPARE(test::messageOf(directory.execute(storage::Create{name})), std::string());
             const bool cuts = mark.starts_with("truncate");
-            QCOMPARE(directory.execute(cuts ? storage::FileOp(storage::Create{mark})
-                                            : storage::FileOp(storage::Rename{"new.tmp", mark})),
+            QCOMPARE(test::messageOf(directory.execute(cuts ? storage::FileOp(storage::Create{mark})
+                                                            : storage::FileOp(storage::Rename{"new.tmp", mark}))),
                      std::string());
-            QCOMPARE(directory.execute(storage::Remove{"log.1"}), std::string());
-            QCOMPARE(directory.execute(storage::Rename{"install.log.7", "log.7"}), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Remove{"log.1"})), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Rename{"install.log.7", "log.7"})), std::string());
         }
         QVERIFY(namesIn(opened(data)).contains(mark));
         QFile file(folder.filePath("data/version-2/") + QString::fromStdString(later));
@@ -218,7 +219,7 @@ private slots:
         DataDirectory directory = opened(data);
         QVERIFY(!namesIn(directory).contains(mark));
         QVERIFY(QFile::exists(folder.filePath("data/version-2/") + QString::fromStdString(mark)));
-        QCOMPARE(directory.prepare(), std::string());
+        QCOMPARE(test::messageOf(directory.prepare()), std::string());
         QVERIFY(!QFile::exists(folder.filePath("data/version-2/") + QString::fromStdString(mark)));
     }
 
@@ -228,9 +229,9 @@ private slots:
         const std::string data = folder.filePath("data").toStdString();
         const std::string logs = folder.filePath("logs").toStdString();
         const std::string below = folder.filePath("below").toStdString();
-        const auto start = [&] { return opened(data, logs).prepare(); };
+        const auto start = [&] { return test::messageOf(opened(data, logs).prepare()); };
         QCOMPARE(start(), std::string());
-        QCOMPARE(opened(data, logs).execute(storage::Create{"log.1"}), std::string());
+        QCOMPARE(test::messageOf(opened(data, logs).execute(storage::Create{"log.1"})), std::string());
         std::filesystem::copy(logs, below, std::filesystem::copy_options::recursive);
         QCOMPARE(start(), std::string());
         std::filesystem::remove_all(logs);
@@ -246,7 +247,7 @@ private slots:
     void dropsPageCacheBeforeReadingLogs() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
-        QCOMPARE(opened(data).execute(storage::Create{"log.1"}), std::string());
+        QCOMPARE(test::messageOf(opened(data).execute(storage::Create{"log.1"})), std::string());
         QFile log(folder.filePath("data/version-2/log.1"));
         QVERIFY(log.open(QIODevice::WriteOnly));
         QCOMPARE(log.write(QByteArray(100'000, 'x')), qint64{100'000});
@@ -272,19 +273,19 @@ private slots:
         {
             DataDirectory directory = opened(data, {}, Prealloc);
             const auto write = [&directory](const char* name, std::size_t bytes) {
-                return directory.execute(storage::Append{name, std::string(bytes, 'x')});
+                return test::messageOf(directory.execute(storage::Append{name, std::string(bytes, 'x')}));
             };
-            QCOMPARE(directory.execute(storage::Create{"log.1"}), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.1"})), std::string());
             QCOMPARE(write("log.1", 5), std::string());
             QVERIFY(spaceOf(first).size >= 5 && spaceOf(first).size <= Block);
             QVERIFY(spaceOf(first).onDisk >= Prealloc);
-            QCOMPARE(directory.execute(storage::Create{"currentEpoch"}), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Create{"currentEpoch"})), std::string());
             QCOMPARE(write("currentEpoch", 1), std::string());
             QVERIFY(spaceOf(folder.filePath("data/version-2/currentEpoch")).onDisk < Prealloc);
             QCOMPARE(write("log.1", Prealloc + Block), std::string());
             QVERIFY(spaceOf(first).size >= Size && spaceOf(first).size <= Prealloc + 2 * Block);
             QVERIFY(spaceOf(first).onDisk >= 2 * Prealloc);
-            QCOMPARE(directory.execute(storage::Create{"log.2"}), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.2"})), std::string());
             QCOMPARE(write("log.2", 7), std::string());
             QCOMPARE(spaceOf(first).size, Size);
             QVERIFY(spaceOf(first).onDisk < 2 * Prealloc);
@@ -296,7 +297,7 @@ private slots:
         QVERIFY(canPreallocate(first, 3 * Prealloc));
         DataDirectory next = opened(data);
         QVERIFY(spaceOf(first).onDisk >= 2 * Prealloc);
-        QCOMPARE(next.prepare(), std::string());
+        QCOMPARE(test::messageOf(next.prepare()), std::string());
         QCOMPARE(spaceOf(first).size, Size);
         QVERIFY(spaceOf(first).onDisk < 2 * Prealloc);
     }
@@ -307,11 +308,11 @@ private slots:
         const QTemporaryDir folder;
         {
             DataDirectory directory = opened(folder.filePath("data").toStdString(), {}, 1 << 20);
-            QCOMPARE(directory.execute(storage::Create{"install.log.5"}), std::string());
-            QCOMPARE(directory.execute(storage::Append{"install.log.5", "abc"}), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Create{"install.log.5"})), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Append{"install.log.5", "abc"})), std::string());
             QVERIFY(spaceOf(folder.filePath("data/version-2/install.log.5")).onDisk < (1 << 20));
-            QCOMPARE(directory.execute(storage::Rename{"install.log.5", "log.5"}), std::string());
-            QCOMPARE(directory.execute(storage::Append{"log.5", "def"}), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Rename{"install.log.5", "log.5"})), std::string());
+            QCOMPARE(test::messageOf(directory.execute(storage::Append{"log.5", "def"})), std::string());
         }
         QCOMPARE(spaceOf(folder.filePath("data/version-2/log.5")).size, 6);
     }
@@ -325,8 +326,8 @@ private slots:
         QCOMPARE(::statvfs(qPrintable(folder.path()), &before), 0);
         const std::uint64_t third = before.f_bavail * before.f_frsize / 3;
         DataDirectory directory = opened(folder.filePath("data").toStdString(), {}, third);
-        QCOMPARE(directory.execute(storage::Create{"log.1"}), std::string());
-        QCOMPARE(directory.execute(storage::Append{"log.1", "abc"}), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.1"})), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Append{"log.1", "abc"})), std::string());
         QVERIFY(spaceOf(folder.filePath("data/version-2/log.1")).onDisk < static_cast<std::int64_t>(third / 2));
     }
 
@@ -334,8 +335,8 @@ private slots:
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         DataDirectory directory = opened(data, data + "/.");
-        QCOMPARE(directory.execute(storage::Create{"log.1"}), std::string());
-        QCOMPARE(directory.execute(storage::Create{"snapshot.0"}), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.1"})), std::string());
+        QCOMPARE(test::messageOf(directory.execute(storage::Create{"snapshot.0"})), std::string());
         QCOMPARE(namesIn(directory), (std::set<std::string>{"log.1", "snapshot.0"}));
     }
 
@@ -374,7 +375,7 @@ private slots:
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         DataDirectory directory = opened(data);
-        QCOMPARE(directory.execute(storage::Append{"log.7", "x"}),
+        QCOMPARE(test::messageOf(directory.execute(storage::Append{"log.7", "x"})),
                  data + "/version-2/log.7: No such file or directory");
         QVERIFY(!DataDirectory::open("/proc/nowhere", {}, true).ok());
     }

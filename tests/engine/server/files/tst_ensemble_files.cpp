@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "engine/server/files/ensemble_files.h"
+#include "tests/support/results.h"
 
 namespace tst_ensemble_files {
 
@@ -40,11 +41,11 @@ private slots:
         const zab::EnsemblePtr one =
             zab::parseEnsemble("server.1=a:1:2:participant\nserver.2=b:1:2:participant\nversion=0");
         const zab::EnsemblePtr two = zab::parseEnsemble("server.1=a:1:2:participant;a:3\nversion=10000000a");
-        QCOMPARE(saveEnsemble(parsed(), NodeId{1}, {one, two}), std::string());
+        QCOMPARE(test::messageOf(saveEnsemble(parsed(), NodeId{1}, {one, two})), std::string());
         QCOMPARE(textOf(m_file + ".dynamic.next"), two->text);
         QCOMPARE(textOf(m_file), first);  // a proposed configuration does not change zoo.cfg
 
-        QCOMPARE(saveEnsemble(parsed(), NodeId{1}, {two, nullptr}), std::string());
+        QCOMPARE(test::messageOf(saveEnsemble(parsed(), NodeId{1}, {two, nullptr})), std::string());
         QVERIFY(!std::filesystem::exists(m_file + ".dynamic.next"));
         QCOMPARE(textOf(m_file + ".bak"), first);
         QCOMPARE(textOf(m_file + ".dynamic.10000000a"), std::string("server.1=a:1:2:participant;a:3\n"));
@@ -56,7 +57,7 @@ private slots:
         QCOMPARE(again.ensemble.text(), two->text);
 
         const zab::EnsemblePtr three = zab::parseEnsemble("server.1=a:1:2:participant;a:4\nversion=10000000b");
-        QCOMPARE(saveEnsemble(again, NodeId{1}, {three, nullptr}), std::string());
+        QCOMPARE(test::messageOf(saveEnsemble(again, NodeId{1}, {three, nullptr})), std::string());
         QCOMPARE(parsed().ensemble.text(), three->text);
         QCOMPARE(textOf(m_file + ".bak"), first);
     }
@@ -66,11 +67,11 @@ private slots:
         write("dataDir=/d\nclientPort=2181\nserver.1=a:1:2\n");
         const zab::EnsemblePtr one =
             zab::parseEnsemble("server.1=a:1:2:participant\nserver.2=b:1:2:participant;b:3\nversion=10000000c");
-        QCOMPARE(saveEnsemble(parsed(), NodeId{1}, {one, nullptr}), std::string());
+        QCOMPARE(test::messageOf(saveEnsemble(parsed(), NodeId{1}, {one, nullptr})), std::string());
         QVERIFY(textOf(m_file).starts_with("dataDir=/d\nclientPort=2181\ndynamicConfigFile="));
         write("dataDir=/d\nclientPort=2181\nserver.1=a:1:2\n");
         std::filesystem::remove(m_file + ".dynamic.10000000c");
-        QCOMPARE(saveEnsemble(parsed(), NodeId{2}, {one, nullptr}), std::string());
+        QCOMPARE(test::messageOf(saveEnsemble(parsed(), NodeId{2}, {one, nullptr})), std::string());
         QVERIFY(textOf(m_file).starts_with("dataDir=/d\ndynamicConfigFile="));
     }
 
@@ -78,7 +79,8 @@ private slots:
         config::ZooConfig nowhere;
         nowhere.filePath = m_folder.path().toStdString() + "/none/zoo.cfg";
         const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant\nversion=5");
-        QVERIFY(saveEnsemble(nowhere, NodeId{1}, {one, nullptr}).find("/none/zoo.cfg.dynamic.5") != std::string::npos);
+        QVERIFY(test::messageOf(saveEnsemble(nowhere, NodeId{1}, {one, nullptr})).find("/none/zoo.cfg.dynamic.5") !=
+                std::string::npos);
     }
 
     /// In a container, a server often cannot replace its zoo.cfg.
@@ -88,7 +90,7 @@ private slots:
         write(settings + "server.1=a:1:2\n");
         const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant;a:3\nversion=10000000d");
         QVERIFY(!loadEnsembleFallback(parsed()));
-        QCOMPARE(saveEnsembleFallback(parsed(), *one), std::string());
+        QCOMPARE(test::messageOf(saveEnsembleFallback(parsed(), *one)), std::string());
         QCOMPARE(loadEnsembleFallback(parsed())->text, one->text);
         write("# more\n" + settings + "server.1=a:1:2\n");
         QVERIFY(loadEnsembleFallback(parsed()));
@@ -107,12 +109,12 @@ private slots:
         QCOMPARE(::getrlimit(RLIMIT_FSIZE, &before), 0);
         const rlimit full{2000, before.rlim_max};
         QCOMPARE(::setrlimit(RLIMIT_FSIZE, &full), 0);
-        const std::string problem = saveEnsemble(parsed(), NodeId{1}, {one, nullptr});
+        const std::string problem = test::messageOf(saveEnsemble(parsed(), NodeId{1}, {one, nullptr}));
         QCOMPARE(::setrlimit(RLIMIT_FSIZE, &before), 0);
         std::signal(SIGXFSZ, limited);
         QVERIFY(!problem.empty());
         QCOMPARE(textOf(m_file), first);
-        QCOMPARE(saveEnsemble(parsed(), NodeId{1}, {one, nullptr}), std::string());
+        QCOMPARE(test::messageOf(saveEnsemble(parsed(), NodeId{1}, {one, nullptr})), std::string());
         QCOMPARE(textOf(m_file + ".bak"), first);
     }
 

@@ -9,6 +9,7 @@
 #include "engine/server/files/start_state.h"
 #include "engine/server/files/whole_file.h"
 #include "engine/zookeeper/codec/snapshot.h"
+#include "tests/support/results.h"
 
 namespace tst_start_state {
 
@@ -46,7 +47,7 @@ public:
         auto recovered = recoverStateFromDisk(config(), files, {});
         if (!recovered) return recovered.error();
         storage::RecoveryResult found = std::move(recovered).value();
-        QS_CHECK(prepareDiskForWriting(config(), files, found).empty());
+        QS_CHECK(test::messageOf(prepareDiskForWriting(config(), files, found)).empty());
         return zab::Core(makeReplicaConfig(config(), NodeId{1}, 0, 0, trace::TraceLevel::Off).peer, found.state);
     }
     bool keepsConfiguredMembers() const {
@@ -72,8 +73,8 @@ private slots:
                 const Member member;
                 if (hasRunBefore) {
                     const zab::EnsembleChanged first{ensembleOn("ours", "100000000"), nullptr};
-                    QCOMPARE(saveEnsemble(member.config(), NodeId{1}, first), std::string());
-                    QCOMPARE(saveConfigVersions(member.config(), first), std::string());
+                    QCOMPARE(test::messageOf(saveEnsemble(member.config(), NodeId{1}, first)), std::string());
+                    QCOMPARE(test::messageOf(saveConfigVersions(member.config(), first)), std::string());
                 }
                 member.writeSnapshot(ensembleOn("production", version));
                 QVERIFY2(member.keepsConfiguredMembers(), version);
@@ -86,7 +87,8 @@ private slots:
     void recoversOwnProposedConfigurationUnlessDirectoryWasCopied() {
         const Member member;
         const zab::EnsemblePtr proposed = ensembleOn("next", "300000005");
-        QCOMPARE(saveConfigVersions(member.config(), {ensembleOn("ours", "0"), proposed}), std::string());
+        QCOMPARE(test::messageOf(saveConfigVersions(member.config(), {ensembleOn("ours", "0"), proposed})),
+                 std::string());
         member.writeSnapshot(proposed);
         QCOMPARE(member.start()->proposedEnsemble()->text, proposed->text);
         QCOMPARE(member.start()->proposedEnsemble()->text, proposed->text);

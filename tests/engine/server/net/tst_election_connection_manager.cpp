@@ -6,6 +6,7 @@
 
 #include "engine/server/net/election_connection_manager.h"
 #include "engine/server/net/socket_transport.h"
+#include "tests/support/results.h"
 
 namespace tst_election_connection_manager {
 
@@ -86,8 +87,8 @@ private slots:
         const config::ZooConfig config = twoServers(loop);
         Voter observer(loop, NodeId{1}, config);
         Voter voter(loop, NodeId{2}, config);
-        QVERIFY(observer.links->listen().empty());
-        QVERIFY(voter.links->listen().empty());
+        QVERIFY(test::messageOf(observer.links->listen()).empty());
+        QVERIFY(test::messageOf(voter.links->listen()).empty());
         observer.links->send(NodeId{2}, {});
         const QDeadlineTimer deadline(5'000);
         while (observer.received == 0 && !deadline.hasExpired())
@@ -106,13 +107,13 @@ private slots:
             return condition();
         };
         Voter large(loop, NodeId{2}, config);
-        QVERIFY(large.links->listen().empty());
+        QVERIFY(test::messageOf(large.links->listen()).empty());
         const auto before = std::make_shared<const zab::Ensemble>(config.ensemble);
         const auto after = std::make_shared<const zab::Ensemble>(before->withVersion(7));
         {
             asio::io_context first;  // destroying it closes the connection
             Voter small(first, NodeId{1}, config);
-            QVERIFY(small.links->listen().empty());
+            QVERIFY(test::messageOf(small.links->listen()).empty());
             zab::Notification vote = Voter::settled();
             vote.ensemble = before;
             large.links->send(NodeId{1}, vote);
@@ -122,7 +123,7 @@ private slots:
         large.links->updateEnsemble(after);
         asio::io_context second;
         Voter restarted(second, NodeId{1}, config);
-        QVERIFY(restarted.links->listen().empty());
+        QVERIFY(test::messageOf(restarted.links->listen()).empty());
         restarted.links->send(NodeId{2}, Voter::settled());
         QVERIFY(until(second, [&] { return restarted.received > 0; }));
         QCOMPARE(restarted.lastConfig, after->text);
@@ -140,8 +141,8 @@ private slots:
             const config::ZooConfig config = twoServers(loop);
             Voter small(loop, NodeId{1}, config);
             Voter large(loop, NodeId{2}, config);
-            QVERIFY(small.links->listen().empty());
-            QVERIFY(large.links->listen().empty());
+            QVERIFY(test::messageOf(small.links->listen()).empty());
+            QVERIFY(test::messageOf(large.links->listen()).empty());
             zab::Notification looking;
             looking.vote.leader = NodeId{2};
             large.links->send(NodeId{1}, looking);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/server/net/stream.h"
+#include "tests/support/results.h"
 
 namespace tst_stream {
 
@@ -157,8 +158,8 @@ private slots:
         std::vector<StreamPtr> received;
         std::unique_ptr<Listener> listener;
         const tcp::endpoint at(asio::ip::make_address(any.toStdString()), port);
-        QCOMPARE(Listener::open(
-                     loop, at, [&](const StreamPtr& stream) { received.push_back(stream); }, listener),
+        QCOMPARE(qs::test::messageOf(Listener::open(
+                     loop, at, [&](const StreamPtr& stream) { received.push_back(stream); }, listener)),
                  std::string());
         std::vector<std::string> addresses;
         for (const char* from : {"127.0.0.1", "::1"}) {

@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "engine/server/process/disk_thread.h"
+#include "tests/support/results.h"
 
 namespace tst_disk_thread {
 
@@ -30,7 +31,8 @@ storage::RecoveryResult recovered(DataDirectory& directory) {
     auto found = storage::recover(directory, storage::HistoryLimit{});
     if (!found) qFatal("%s", found.error().message().c_str());
     for (const storage::FileStep& step : found->repairSteps)
-        if (const std::string problem = directory.execute(step.op); !problem.empty()) qFatal("%s", problem.c_str());
+        if (const std::string problem = test::messageOf(directory.execute(step.op)); !problem.empty())
+            qFatal("%s", problem.c_str());
     return std::move(found).value();
 }
 

@@ -1,0 +1,13 @@
+// Helps to compare the Result of an operation.
+#pragma once
+
+#include "engine/base/result.h"
+
+namespace qs::test {
+
+/// Returns the error message, or an empty string on success, so that a failed comparison prints the message.
+inline std::string messageOf(const Result<void>& result) {
+    return result.ok() ? std::string() : result.error().message();
+}
+
+}  // namespace qs::test
