@@ -439,23 +439,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>EnsembleOverview</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n client(s)</source>
-        <translation>
-            <numerusform>%n client</numerusform>
-            <numerusform>%n clients</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>EventLogModel</name>
     <message numerus="yes">
         <source>%1 (and %n more)</source>
@@ -611,6 +594,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n more in the Messages panel</numerusform>
             <numerusform>%n more in the Messages panel</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MultiPaxosPresenter</name>
+    <message numerus="yes">
+        <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>
+        <translation>
+            <numerusform>Its %n open proposal may still be chosen, or be overruled.</numerusform>
+            <numerusform>Its %n open proposals may still be chosen, or be overruled.</numerusform>
         </translation>
     </message>
 </context>
@@ -871,20 +864,6 @@ The current branch is kept, with everything that the clients have done.</numerus
             <numerusform>%n slots, from %1</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>
-        <translation>
-            <numerusform>Its %n open proposal may still be chosen, or be overruled.</numerusform>
-            <numerusform>Its %n open proposals may still be chosen, or be overruled.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
-        <translation>
-            <numerusform>Its %n uncommitted write may be committed later or discarded.</numerusform>
-            <numerusform>Its %n uncommitted writes may be committed later or discarded.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>StartEntryModel</name>
@@ -1036,6 +1015,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n more</numerusform>
             <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ZabPresenter</name>
+    <message numerus="yes">
+        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
+        <translation>
+            <numerusform>Its %n uncommitted write may be committed later or discarded.</numerusform>
+            <numerusform>Its %n uncommitted writes may be committed later or discarded.</numerusform>
         </translation>
     </message>
 </context>

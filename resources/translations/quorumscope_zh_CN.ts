@@ -1921,10 +1921,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>节点 %1 响应了对 %2 的读取。</translation>
     </message>
     <message>
-        <source>Multi-Paxos is safe however late a message arrives.</source>
-        <translation>无论消息多晚到达，Multi-Paxos 都是安全的。</translation>
-    </message>
-    <message>
         <source>Messages can pass again.</source>
         <translation>消息又可以通过了。</translation>
     </message>
@@ -2023,6 +2019,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>A session and its ephemeral znodes survive a reconnect. Most clients restore watches.</source>
         <translation>重连后会话及其临时节点依然有效。大多数客户端会恢复 Watch。</translation>
+    </message>
+    <message>
+        <source>%1 is safe however late a message arrives.</source>
+        <translation>无论消息多晚到达，%1 都是安全的。</translation>
     </message>
 </context>
 <context>
@@ -6081,14 +6081,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>让 Leader 崩溃(&amp;L)</translation>
     </message>
     <message>
-        <source>Crash leader at next &amp;ACK</source>
-        <translation>收到下一个 ACK 时让 Leader 崩溃(&amp;A)</translation>
-    </message>
-    <message>
-        <source>W&amp;ithhold the best candidate&apos;s votes</source>
-        <translation>暂扣最佳候选节点的选票(&amp;I)</translation>
-    </message>
-    <message>
         <source>F&amp;reeze leader</source>
         <translation>冻结 Leader(&amp;R)</translation>
     </message>
@@ -6163,14 +6155,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Caption for the audience:</source>
         <translation>向观众显示的字幕：</translation>
-    </message>
-    <message>
-        <source>Crash leader at next &amp;ACCEPTED</source>
-        <translation>收到下一个 ACCEPTED 时让 Leader 崩溃(&amp;A)</translation>
-    </message>
-    <message>
-        <source>W&amp;ithhold the best candidate&apos;s pre-votes</source>
-        <translation>暂扣最佳候选节点的预投票(&amp;I)</translation>
     </message>
     <message>
         <source>The servers of %1 will stop and their clients will be disconnected. The data will be kept.</source>
@@ -6419,29 +6403,6 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
-    <name>EnsembleOverview</name>
-    <message>
-        <source>Ensemble</source>
-        <translation>集群</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>还有 %n 个</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n client(s)</source>
-        <translation>
-            <numerusform>%n 个客户端</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>EventList</name>
     <message>
         <source>Filter events (Ctrl+F)</source>
@@ -6503,6 +6464,29 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>%1 (inferred)</source>
         <translation>%1（推断）</translation>
+    </message>
+</context>
+<context>
+    <name>EventualPresenter</name>
+    <message>
+        <source>Node %1 serves clients without a leader.</source>
+        <translation>节点 %1 没有 Leader，直接为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>timestamp</source>
+        <translation>时间戳</translation>
+    </message>
+    <message>
+        <source>written via</source>
+        <translation>写入节点</translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>leaderless</source>
+        <translation>无需 Leader</translation>
     </message>
 </context>
 <context>
@@ -8420,10 +8404,6 @@ token (czxid) %4</source>
         <translation>事务日志</translation>
     </message>
     <message>
-        <source>Commit point</source>
-        <translation>提交点</translation>
-    </message>
-    <message>
         <source>Show or hide each node&apos;s writes</source>
         <translation>显示或隐藏各节点的写入</translation>
     </message>
@@ -8713,6 +8693,95 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>MultiPaxosPresenter</name>
+    <message>
+        <source>ballot %1</source>
+        <translation>提案编号 %1</translation>
+    </message>
+    <message>
+        <source>Last accepted slot: %1. Last executed slot: %2.</source>
+        <translation>最后接受的槽位：%1。最后执行的槽位：%2。</translation>
+    </message>
+    <message>
+        <source>slot %1</source>
+        <translation>槽位 %1</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>executed</source>
+        <translation>已执行</translation>
+    </message>
+    <message>
+        <source>slot %1 chosen</source>
+        <translation>槽位 %1 已选定</translation>
+    </message>
+    <message>
+        <source>slot %1 proposed</source>
+        <translation>槽位 %1 已提议</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>node %1 leads, ballot %2</source>
+        <translation>节点 %1 为 Leader，提案编号 %2</translation>
+    </message>
+    <message>
+        <source>Crash leader at next &amp;ACCEPTED</source>
+        <translation>收到下一个 ACCEPTED 时让 Leader 崩溃(&amp;A)</translation>
+    </message>
+    <message>
+        <source>W&amp;ithhold the best candidate&apos;s pre-votes</source>
+        <translation>暂扣最佳候选节点的预投票(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Only the leader accepts the write. After the next election, click Heal to see its slot replaced.</source>
+        <translation>只有 Leader 接受了这次写入。下一次选举后单击“恢复”，即可看到它的槽位被取代。</translation>
+    </message>
+    <message>
+        <source>Node %1 will accept writes once it has recovered the open slots.</source>
+        <translation>节点 %1 恢复完未决槽位后即可接受写入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>
+        <translation>
+            <numerusform>该节点有 %n 个未决的提案，之后可能被选定，也可能被取代。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node %1 is looking for a leader.</source>
+        <translation>节点 %1 正在寻找 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 is the leader of ballot %2.</source>
+        <translation>节点 %1 是提案编号 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 follows the leader of ballot %2.</source>
+        <translation>节点 %1 跟随提案编号 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 collects promises for ballot %2.</source>
+        <translation>节点 %1 正在为提案编号 %2 收集承诺。</translation>
+    </message>
+    <message>
+        <source>Node %1 has promised ballot %2.</source>
+        <translation>节点 %1 已对提案编号 %2 作出承诺。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1/%2 票</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes, %3 required</source>
+        <translation>%1/%2 票，需要 %3 票</translation>
+    </message>
+</context>
+<context>
     <name>NamesScene</name>
     <message>
         <source>The parent was deleted. If it is recreated, numbering restarts at 0</source>
@@ -8963,41 +9032,6 @@ token (czxid) %4</source>
     <message>
         <source>inferred</source>
         <translation>推断</translation>
-    </message>
-</context>
-<context>
-    <name>NodeCardText</name>
-    <message>
-        <source>last zxid</source>
-        <translation>最新 zxid</translation>
-    </message>
-    <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>timestamp</source>
-        <translation>时间戳</translation>
-    </message>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>written via</source>
-        <translation>写入节点</translation>
-    </message>
-    <message>
-        <source>slot %1</source>
-        <translation>槽位 %1</translation>
-    </message>
-    <message>
-        <source>accepted</source>
-        <translation>已接受</translation>
-    </message>
-    <message>
-        <source>executed</source>
-        <translation>已执行</translation>
     </message>
 </context>
 <context>
@@ -9885,6 +9919,73 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>PaxosPresenter</name>
+    <message>
+        <source>A client requested the value %1.</source>
+        <translation>客户端请求的值为 %1。</translation>
+    </message>
+    <message>
+        <source>No client has requested a value.</source>
+        <translation>尚无客户端提交待提议的值。</translation>
+    </message>
+    <message>
+        <source>Proposing %1 in ballot %2.</source>
+        <translation>正在提议值 %1（提案编号 %2）。</translation>
+    </message>
+    <message>
+        <source>Collecting promises for ballot %1.</source>
+        <translation>正在收集接受者的承诺（提案编号 %1）。</translation>
+    </message>
+    <message>
+        <source>The accepted value is unreadable.</source>
+        <translation>无法读取已接受的值。</translation>
+    </message>
+    <message>
+        <source>Accepted %1 in ballot %2.</source>
+        <translation>已接受值 %1（提案编号 %2）。</translation>
+    </message>
+    <message>
+        <source>No value accepted.</source>
+        <translation>尚未接受任何值。</translation>
+    </message>
+    <message>
+        <source>Learned that %1 was chosen.</source>
+        <translation>已获知 %1 被选定。</translation>
+    </message>
+    <message>
+        <source>Has not learned the chosen value yet.</source>
+        <translation>尚未获知选定的值。</translation>
+    </message>
+    <message>
+        <source>ballot %1</source>
+        <translation>提案编号 %1</translation>
+    </message>
+    <message>
+        <source>no ballot yet</source>
+        <translation>尚无提案</translation>
+    </message>
+    <message>
+        <source>No promise made yet.</source>
+        <translation>尚未作出承诺。</translation>
+    </message>
+    <message>
+        <source>No promise is stored on disk.</source>
+        <translation>磁盘上没有承诺记录。</translation>
+    </message>
+    <message>
+        <source>The promise to reject ballots below %1 is stored on disk.</source>
+        <translation>磁盘上保存着承诺：拒绝编号小于 %1 的提案。</translation>
+    </message>
+    <message>
+        <source>Promising to reject ballots below %1. The reply is sent once the promise is on disk.</source>
+        <translation>正在将“拒绝编号小于 %1 的提案”这一承诺写入磁盘，落盘后才会响应。</translation>
+    </message>
+    <message>
+        <source>Promised to reject ballots below %1.</source>
+        <translation>已承诺拒绝编号小于 %1 的提案。</translation>
+    </message>
+</context>
+<context>
     <name>PaxosScene</name>
     <message>
         <source>Proposers</source>
@@ -9967,62 +10068,6 @@ token (czxid) %4</source>
     <message>
         <source>No ballots yet. Vote tallies will appear here.</source>
         <translation>尚未发起提案。各提案的计票结果将显示在此处。</translation>
-    </message>
-    <message>
-        <source>A client requested the value %1.</source>
-        <translation>客户端请求的值为 %1。</translation>
-    </message>
-    <message>
-        <source>No client has requested a value.</source>
-        <translation>尚无客户端提交待提议的值。</translation>
-    </message>
-    <message>
-        <source>Proposing %1 in ballot %2.</source>
-        <translation>正在提议值 %1（提案编号 %2）。</translation>
-    </message>
-    <message>
-        <source>Collecting promises for ballot %1.</source>
-        <translation>正在收集接受者的承诺（提案编号 %1）。</translation>
-    </message>
-    <message>
-        <source>No promise is stored on disk.</source>
-        <translation>磁盘上没有承诺记录。</translation>
-    </message>
-    <message>
-        <source>No promise made yet.</source>
-        <translation>尚未作出承诺。</translation>
-    </message>
-    <message>
-        <source>The promise to reject ballots below %1 is stored on disk.</source>
-        <translation>磁盘上保存着承诺：拒绝编号小于 %1 的提案。</translation>
-    </message>
-    <message>
-        <source>Promising to reject ballots below %1. The reply is sent once the promise is on disk.</source>
-        <translation>正在将“拒绝编号小于 %1 的提案”这一承诺写入磁盘，落盘后才会响应。</translation>
-    </message>
-    <message>
-        <source>Promised to reject ballots below %1.</source>
-        <translation>已承诺拒绝编号小于 %1 的提案。</translation>
-    </message>
-    <message>
-        <source>The accepted value is unreadable.</source>
-        <translation>无法读取已接受的值。</translation>
-    </message>
-    <message>
-        <source>Accepted %1 in ballot %2.</source>
-        <translation>已接受值 %1（提案编号 %2）。</translation>
-    </message>
-    <message>
-        <source>No value accepted.</source>
-        <translation>尚未接受任何值。</translation>
-    </message>
-    <message>
-        <source>Learned that %1 was chosen.</source>
-        <translation>已获知 %1 被选定。</translation>
-    </message>
-    <message>
-        <source>Has not learned the chosen value yet.</source>
-        <translation>尚未获知选定的值。</translation>
     </message>
     <message>
         <source>Ballot %1</source>
@@ -13196,10 +13241,6 @@ token (czxid) %4</source>
 <context>
     <name>RemoteTopology</name>
     <message>
-        <source>Topology</source>
-        <translation>拓扑</translation>
-    </message>
-    <message>
         <source>address</source>
         <translation>地址</translation>
     </message>
@@ -15265,18 +15306,6 @@ token (czxid) %4</source>
         <source>It does not know which of its stored votes were chosen, so it must ask first.</source>
         <translation>它不知道已保存的投票中哪些已被选定，因此必须先询问。</translation>
     </message>
-    <message numerus="yes">
-        <source>Its %n open proposal(s) may still be chosen, or be overruled.</source>
-        <translation>
-            <numerusform>该节点有 %n 个未决的提案，之后可能被选定，也可能被取代。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
-        <translation>
-            <numerusform>该节点有 %n 个未提交的写入，之后可能被提交，也可能被丢弃。</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>StartContentBuilder</name>
@@ -15485,10 +15514,6 @@ token (czxid) %4</source>
         <translation>Leader（节点 %1）只能与 %2通信，写入无法提交。</translation>
     </message>
     <message>
-        <source>Node %1 is elected and will accept writes once a quorum syncs.</source>
-        <translation>节点 %1 已当选，与多数派完成同步后即可接受写入。</translation>
-    </message>
-    <message>
         <source>Node %1 is the leader and accepts writes.</source>
         <translation>节点 %1 是 Leader，可以接受写入。</translation>
     </message>
@@ -15549,10 +15574,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 of %2 nodes (quorum is %3)</source>
         <translation>%1 个节点（共 %2 个，多数派需 %3 个）</translation>
-    </message>
-    <message>
-        <source>Node %1 will accept writes once it has recovered the open slots.</source>
-        <translation>节点 %1 恢复完未决槽位后即可接受写入。</translation>
     </message>
 </context>
 <context>
@@ -15976,30 +15997,6 @@ token (czxid) %4</source>
         <translation>无响应</translation>
     </message>
     <message>
-        <source>ballot %1</source>
-        <translation>提案编号 %1</translation>
-    </message>
-    <message>
-        <source>no ballot yet</source>
-        <translation>尚无提案</translation>
-    </message>
-    <message>
-        <source>leaderless</source>
-        <translation>无需 Leader</translation>
-    </message>
-    <message>
-        <source>node %1 leads, epoch %2</source>
-        <translation>Leader 为节点 %1，epoch %2</translation>
-    </message>
-    <message>
-        <source>no leader</source>
-        <translation>无 Leader</translation>
-    </message>
-    <message>
-        <source>node %1 leads, ballot %2</source>
-        <translation>节点 %1 为 Leader，提案编号 %2</translation>
-    </message>
-    <message>
         <source>%1 stopped</source>
         <translation>%1 停止</translation>
     </message>
@@ -16137,10 +16134,6 @@ token (czxid) %4</source>
     <message>
         <source>Slow down</source>
         <translation>减速</translation>
-    </message>
-    <message>
-        <source>Topology</source>
-        <translation>拓扑</translation>
     </message>
     <message>
         <source>Nodes and links. Press Left or Right to select a node, and Up or Down to select one of its links.</source>
@@ -16333,38 +16326,6 @@ token (czxid) %4</source>
 <context>
     <name>TopologyText</name>
     <message>
-        <source>discovery</source>
-        <translation>协商新 epoch</translation>
-    </message>
-    <message>
-        <source>syncing</source>
-        <translation>正在同步</translation>
-    </message>
-    <message>
-        <source>epoch %1</source>
-        <translation>epoch %1</translation>
-    </message>
-    <message>
-        <source>votes for %1</source>
-        <translation>投给 %1</translation>
-    </message>
-    <message>
-        <source>close session</source>
-        <translation>关闭会话</translation>
-    </message>
-    <message>
-        <source>%1 committed</source>
-        <translation>%1 已提交</translation>
-    </message>
-    <message>
-        <source>%1 proposed</source>
-        <translation>%1 已提议</translation>
-    </message>
-    <message>
-        <source>%1 of %2 ACKs</source>
-        <translation>已收到 %1/%2 个 ACK</translation>
-    </message>
-    <message>
         <source>-%1 ms</source>
         <translation>-%1 ms</translation>
     </message>
@@ -16443,50 +16404,6 @@ token (czxid) %4</source>
     <message>
         <source>Node %1 is frozen. It processes nothing, and the other nodes are not notified.</source>
         <translation>节点 %1 已冻结，不再处理任何事件，其他节点也不会收到通知。</translation>
-    </message>
-    <message>
-        <source>Node %1 is the leader in epoch %2. Its last zxid is %3.</source>
-        <translation>节点 %1 是 epoch %2 的 Leader，最新 zxid 为 %3。</translation>
-    </message>
-    <message>
-        <source>Node %1 is following node %2 in epoch %3. Its last zxid is %4.</source>
-        <translation>节点 %1 是节点 %2 的 Follower（epoch %3），最新 zxid 为 %4。</translation>
-    </message>
-    <message>
-        <source>Node %1 is LOOKING in election round %2 and is voting for node %3 (last zxid %4).</source>
-        <translation>节点 %1 处于 LOOKING 状态（第 %2 轮选举），投票给节点 %3（最新 zxid 为 %4）。</translation>
-    </message>
-    <message>
-        <source>Node %1 is looking for a leader.</source>
-        <translation>节点 %1 正在寻找 Leader。</translation>
-    </message>
-    <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>The log is empty.</source>
-        <translation>事务日志为空。</translation>
-    </message>
-    <message>
-        <source>On disk: %1</source>
-        <translation>磁盘上的事务：%1</translation>
-    </message>
-    <message>
-        <source>Log: %1 (all applied)</source>
-        <translation>事务日志：%1（均已应用）</translation>
-    </message>
-    <message>
-        <source>Log: %1 (applied up to %2)</source>
-        <translation>事务日志：%1（已应用至 %2）</translation>
-    </message>
-    <message>
-        <source>Votes for node %1 (last zxid %2): %3 (quorum)</source>
-        <translation>投票给节点 %1（最新 zxid 为 %2）的节点：%3（已形成多数派）</translation>
-    </message>
-    <message>
-        <source>Votes for node %1 (last zxid %2): %3 (no quorum)</source>
-        <translation>投票给节点 %1（最新 zxid 为 %2）的节点：%3（未形成多数派）</translation>
     </message>
     <message>
         <source>Data tree digest: %1</source>
@@ -16605,16 +16522,8 @@ token (czxid) %4</source>
         <translation>时刻 %1：</translation>
     </message>
     <message>
-        <source>%1 of %2 ACKs, %3 required</source>
-        <translation>ACK：%1/%2，需要 %3 个</translation>
-    </message>
-    <message>
         <source>No quorum yet. The proposal can still be discarded.</source>
         <translation>尚未达到多数派，该提案仍可能被丢弃。</translation>
-    </message>
-    <message>
-        <source>%1 ACKs, only %2 on disk</source>
-        <translation>%1 个 ACK，仅 %2 个已落盘</translation>
     </message>
     <message>
         <source>This side has a quorum but no active leader yet. Clients wait until a leader is elected and has synchronized its followers.</source>
@@ -16633,56 +16542,15 @@ token (czxid) %4</source>
         <translation>放弃当前的提案编号</translation>
     </message>
     <message>
-        <source>ballot %1</source>
-        <translation>提案编号 %1</translation>
-    </message>
-    <message>
-        <source>slot %1 chosen</source>
-        <translation>槽位 %1 已选定</translation>
-    </message>
-    <message>
-        <source>slot %1 proposed</source>
-        <translation>槽位 %1 已提议</translation>
-    </message>
-    <message>
-        <source>%1 of %2 votes</source>
-        <translation>%1/%2 票</translation>
-    </message>
-    <message>
-        <source>%1 of %2 votes, %3 required</source>
-        <translation>%1/%2 票，需要 %3 票</translation>
-    </message>
-    <message>
-        <source>Node %1 is the leader of ballot %2.</source>
-        <translation>节点 %1 是提案编号 %2 的 Leader。</translation>
-    </message>
-    <message>
-        <source>Node %1 follows the leader of ballot %2.</source>
-        <translation>节点 %1 跟随提案编号 %2 的 Leader。</translation>
-    </message>
-    <message>
-        <source>Node %1 collects promises for ballot %2.</source>
-        <translation>节点 %1 正在为提案编号 %2 收集承诺。</translation>
-    </message>
-    <message>
-        <source>Node %1 has promised ballot %2.</source>
-        <translation>节点 %1 已对提案编号 %2 作出承诺。</translation>
-    </message>
-    <message>
-        <source>Last accepted slot: %1. Last executed slot: %2.</source>
-        <translation>最后接受的槽位：%1。最后执行的槽位：%2。</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1/%2</translation>
-    </message>
-    <message>
-        <source>old: %1, new: %2</source>
-        <translation>旧：%1，新：%2</translation>
-    </message>
-    <message>
         <source>This state is inferred from the server&apos;s network traffic.</source>
         <translation>此状态根据服务器的网络流量推断。</translation>
+    </message>
+</context>
+<context>
+    <name>TopologyView</name>
+    <message>
+        <source>Topology</source>
+        <translation>拓扑</translation>
     </message>
 </context>
 <context>
@@ -18594,14 +18462,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>Isolate the leader during a &amp;write</source>
         <translation>在写入过程中隔离 Leader(&amp;W)</translation>
     </message>
-    <message>
-        <source>Only the leader logs the write. After the next election, click Heal to see it truncated.</source>
-        <translation>只有 Leader 将该写入记入日志。下一次选举后，单击“恢复”即可看到它被截断。</translation>
-    </message>
-    <message>
-        <source>Only the leader accepts the write. After the next election, click Heal to see its slot replaced.</source>
-        <translation>只有 Leader 接受了这次写入。下一次选举后单击“恢复”，即可看到它的槽位被取代。</translation>
-    </message>
 </context>
 <context>
     <name>ZabLogContent</name>
@@ -18688,6 +18548,143 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Node %1 does not have this transaction.</source>
         <translation>节点 %1 上没有该事务。</translation>
+    </message>
+    <message>
+        <source>Commit point</source>
+        <translation>提交点</translation>
+    </message>
+</context>
+<context>
+    <name>ZabPresenter</name>
+    <message>
+        <source>votes for %1</source>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>discovery</source>
+        <translation>协商新 epoch</translation>
+    </message>
+    <message>
+        <source>syncing</source>
+        <translation>正在同步</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>epoch %1</translation>
+    </message>
+    <message>
+        <source>last zxid</source>
+        <translation>最新 zxid</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>node %1 leads, epoch %2</source>
+        <translation>Leader 为节点 %1，epoch %2</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>Crash leader at next &amp;ACK</source>
+        <translation>收到下一个 ACK 时让 Leader 崩溃(&amp;A)</translation>
+    </message>
+    <message>
+        <source>W&amp;ithhold the best candidate&apos;s votes</source>
+        <translation>暂扣最佳候选节点的选票(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Only the leader logs the write. After the next election, click Heal to see it truncated.</source>
+        <translation>只有 Leader 将该写入记入日志。下一次选举后，单击“恢复”即可看到它被截断。</translation>
+    </message>
+    <message>
+        <source>Node %1 is elected and will accept writes once a quorum syncs.</source>
+        <translation>节点 %1 已当选，与多数派完成同步后即可接受写入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
+        <translation>
+            <numerusform>该节点有 %n 个未提交的写入，之后可能被提交，也可能被丢弃。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>Node %1 is the leader in epoch %2. Its last zxid is %3.</source>
+        <translation>节点 %1 是 epoch %2 的 Leader，最新 zxid 为 %3。</translation>
+    </message>
+    <message>
+        <source>Node %1 is following node %2 in epoch %3. Its last zxid is %4.</source>
+        <translation>节点 %1 是节点 %2 的 Follower（epoch %3），最新 zxid 为 %4。</translation>
+    </message>
+    <message>
+        <source>Node %1 is looking for a leader.</source>
+        <translation>节点 %1 正在寻找 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 is LOOKING in election round %2 and is voting for node %3 (last zxid %4).</source>
+        <translation>节点 %1 处于 LOOKING 状态（第 %2 轮选举），投票给节点 %3（最新 zxid 为 %4）。</translation>
+    </message>
+    <message>
+        <source>Votes for node %1 (last zxid %2): %3 (quorum)</source>
+        <translation>投票给节点 %1（最新 zxid 为 %2）的节点：%3（已形成多数派）</translation>
+    </message>
+    <message>
+        <source>Votes for node %1 (last zxid %2): %3 (no quorum)</source>
+        <translation>投票给节点 %1（最新 zxid 为 %2）的节点：%3（未形成多数派）</translation>
+    </message>
+    <message>
+        <source>The log is empty.</source>
+        <translation>事务日志为空。</translation>
+    </message>
+    <message>
+        <source>On disk: %1</source>
+        <translation>磁盘上的事务：%1</translation>
+    </message>
+    <message>
+        <source>Log: %1 (all applied)</source>
+        <translation>事务日志：%1（均已应用）</translation>
+    </message>
+    <message>
+        <source>Log: %1 (applied up to %2)</source>
+        <translation>事务日志：%1（已应用至 %2）</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2</translation>
+    </message>
+    <message>
+        <source>old: %1, new: %2</source>
+        <translation>旧：%1，新：%2</translation>
+    </message>
+    <message>
+        <source>%1 ACKs, only %2 on disk</source>
+        <translation>%1 个 ACK，仅 %2 个已落盘</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ACKs</source>
+        <translation>已收到 %1/%2 个 ACK</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ACKs, %3 required</source>
+        <translation>ACK：%1/%2，需要 %3 个</translation>
+    </message>
+    <message>
+        <source>%1 committed</source>
+        <translation>%1 已提交</translation>
+    </message>
+    <message>
+        <source>%1 proposed</source>
+        <translation>%1 已提议</translation>
+    </message>
+    <message>
+        <source>close session</source>
+        <translation>关闭会话</translation>
     </message>
 </context>
 <context>

@@ -10,6 +10,7 @@ import core
 import files
 import formatted
 import layers
+import protocols
 import terms
 import translations
 
@@ -37,6 +38,25 @@ class Tree(unittest.TestCase):
         self.assertEqual(len(findings), 1, findings)
         for part in parts:
             self.assertIn(part, findings[0])
+
+
+class Protocols(Tree):
+    def findings(self, path, text, allowed=()):
+        return protocols.check(self.tree(**{path: text}), set(allowed))
+
+    def test_each_kind_of_test_is_found(self):
+        for text in ("p == Protocol::Zab", "qs::Protocol::Zab != p", "case Protocol::Paxos:", "state.slotLog()"):
+            self.assert_one_finding(self.findings("app/model/a.cpp", "\n" + text), "app/model/a.cpp:2: ")
+
+    def test_choosing_a_protocol_is_not_a_test(self):
+        self.assertEqual(self.findings("app/model/a.cpp", "p = Protocol::Zab;  // p == Protocol::Zab"), [])
+
+    def test_presenters_and_listed_files_may_test(self):
+        self.assertEqual(self.findings("app/model/text/raft_presenter.cpp", "p == Protocol::Zab"), [])
+        self.assertEqual(self.findings("app/model/a.cpp", "p == Protocol::Zab", ["app/model/a.cpp"]), [])
+
+    def test_the_list_must_shrink(self):
+        self.assert_one_finding(self.findings("app/model/a.cpp", "", ["app/model/a.cpp"]), "no longer tests")
 
 
 class Layers(Tree):
