@@ -45,7 +45,7 @@ bool PaxosRules::isQuorum(const NodeSet& nodes) const {
 }
 
 std::string PaxosRules::nameOf(NodeId node) const {
-    if (!proposers.intersect(acceptors).empty() || !allNodes().contains(node)) return toString(node);
+    if (!node || !proposers.intersect(acceptors).empty() || !allNodes().contains(node)) return toString(node);
     for (const auto& [letter, role] :
          {std::pair('P', &proposers), std::pair('A', &acceptors), std::pair('L', &learners)}) {
         if (!role->contains(node)) continue;
