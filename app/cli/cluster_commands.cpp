@@ -221,7 +221,7 @@ private:
     Result<RecordingPtr> receiveHistory() const {
         const auto set = m_cluster.servers();
         if (!set) return set.error();
-        if (const auto daemon = DaemonConnection::open(m_cluster); !daemon) return daemon.error();
+        QS_TRY(DaemonConnection::open(m_cluster));
         const VirtualTime end = monotonicNow();
         DaemonBackend backend({m_cluster, *set});
         QEventLoop loop;

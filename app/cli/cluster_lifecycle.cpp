@@ -56,7 +56,7 @@ Result<ServersReport> ClusterLifecycle::report() {
 }
 
 Result<void> ClusterLifecycle::execute(const command::Command& command) {
-    if (const auto now = report(); !now) return now.error();
+    QS_TRY(report());
     const auto result = m_daemon->execute(daemon_protocol::Request{QString::fromStdString(command::format(command))});
     return result ? Result<void>() : result.error();
 }

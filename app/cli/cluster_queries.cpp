@@ -11,6 +11,7 @@
 #include "app/backend/cluster/cluster_log.h"
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/cli/diagnostic.h"
+#include "app/model/store/text.h"
 #include "engine/base/phrases.h"
 #include "engine/base/printable.h"
 #include "engine/server/control/apache_installation.h"
@@ -40,10 +41,6 @@ void printTable(const QList<QStringList>& rows) {
     }
 }
 
-QString latin1(std::string_view text) {
-    return QString::fromLatin1(text.data(), static_cast<qsizetype>(text.size()));
-}
-
 QString stateName(Cluster::State state) {
     return state == Cluster::State::Running   ? u"running"_s
            : state == Cluster::State::Stopped ? u"stopped"_s
@@ -62,7 +59,7 @@ QString stateName(const ServerStatus& server) {
 }
 
 QString roleName(const ServerStatus& server) {
-    return latin1(trace::toString(server.role)).toLower();
+    return fromLatin1(trace::toString(server.role)).toLower();
 }
 
 QString zxidText(const ServerStatus& server, Protocol protocol) {
@@ -79,7 +76,7 @@ QJsonObject summaryJson(const ClusterStatus& status) {
     QJsonObject out{{u"name"_s, status.name}, {u"state"_s, stateName(status.state)}};
     if (status.error) out.insert(u"error"_s, QString::fromStdString(status.error->message()));
     if (status.report.servers.isEmpty()) return out;
-    out.insert(u"protocol"_s, latin1(toString(status.report.protocol)));
+    out.insert(u"protocol"_s, fromLatin1(toString(status.report.protocol)));
     out.insert(u"implementation"_s, status.isApache ? u"apache"_s : u"quorumscope"_s);
     out.insert(u"serverCount"_s, status.report.servers.size());
     out.insert(u"address"_s, status.report.address());
@@ -106,7 +103,7 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     const ServersReport& report = status.report;
     QList<QStringList> summary{{u"Cluster:"_s, status.name},
                                {u"State:"_s, stateText(status)},
-                               {u"Protocol:"_s, latin1(toString(report.protocol))},
+                               {u"Protocol:"_s, fromLatin1(toString(report.protocol))},
                                {u"Address:"_s, report.address()},
                                {u"Directory:"_s, cluster.directory()}};
     const auto add = [&summary](const QString& label, const QStringList& values) {
@@ -115,7 +112,7 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     if (const auto set = cluster.servers()) {
         if (set->isApache()) {
             const auto found = control::findApacheInstallation(set->apacheHome.toStdString());
-            add(u"Servers:"_s, {found ? u"Apache ZooKeeper %1 in %2"_s.arg(latin1(found->version), set->apacheHome)
+            add(u"Servers:"_s, {found ? u"Apache ZooKeeper %1 in %2"_s.arg(fromLatin1(found->version), set->apacheHome)
                                       : QString::fromStdString(found.error().message())});
         }
         add(u"Config:"_s, set->ownsData ? QStringList{cluster.directory() + u"/*/zoo.cfg"_s} : set->configPaths());
@@ -172,7 +169,7 @@ int printClusterList(bool asJson) {
         if (status.error) {
             rows.last() << u"-"_s << u"-"_s << QString::fromStdString(status.error->message());
         } else {
-            rows.last() << latin1(toString(status.report.protocol)) << QString::number(status.report.servers.size())
+            rows.last() << fromLatin1(toString(status.report.protocol)) << QString::number(status.report.servers.size())
                         << status.report.address();
         }
     }

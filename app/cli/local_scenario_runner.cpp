@@ -271,7 +271,7 @@ bool LocalScenarioRunner::isReady() const {
 /// the following steps must not miss.
 VirtualTime LocalScenarioRunner::consumableUpTo() const {
     const bool waitsForName = m_isPlaying && !m_onStarted && m_next < m_scenario.steps.size() &&
-                              scenario::isOneOf<scenario::WaitForClient>(m_scenario.steps[m_next].action);
+                              isOneOf<scenario::WaitForClient>(m_scenario.steps[m_next].action);
     return waitsForName ? m_receivedUpTo - MaxNamingDelay : VirtualTime::never();
 }
 
@@ -391,7 +391,7 @@ void LocalScenarioRunner::runSteps() {
     }
     while (m_next < m_scenario.steps.size()) {
         const scenario::StepAction& action = m_scenario.steps[m_next].action;
-        if (scenario::isOneOf<scenario::RunCommand>(action) && isArming()) return;
+        if (isOneOf<scenario::RunCommand>(action) && isArming()) return;
         if (!std::exchange(m_started, true)) {
             m_stepStart = m_now;
             m_timesDone = 0;

@@ -172,7 +172,7 @@ private:
 
     /// Reads the subtree at the command's path, which must exist.
     Result<tree::Tree> readExistingTree(bool needsContent) {
-        if (const auto exists = send(requestFor(command::ClientVerb::Exists)); !exists) return exists.error();
+        QS_TRY(send(requestFor(command::ClientVerb::Exists)));
         auto out = readTree({m_path, {}, needsContent, needsContent});
         if (out && !out->find(m_path)) return Error{m_path, "another client has deleted the znode"};
         return out;

@@ -81,9 +81,7 @@ void RemoteClient::sendRequest(const client::Request& request, QObject* context,
 void RemoteClient::signIn(const QString& user, const QString& password, QObject* context,
                           std::function<void(const QString&)> done) {
     if (isRefused()) signOut();
-    client::Request request;
-    request.verb = client::Verb::Auth;
-    request.data = (user + u':' + password).toStdString();
+    const client::Request request{.verb = client::Verb::Auth, .data = (user + u':' + password).toStdString()};
     sendRequest(request, context,
                 [this, credentials = request.data, done = std::move(done)](const client::Response& response) {
                     // A connection loss is not an error here, because the client resends its credentials on every

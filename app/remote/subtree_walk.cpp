@@ -148,11 +148,8 @@ void SubtreeWalk::sendNextRequests() {
 
 /// Calls `done` unless the znode no longer exists or the walk has stopped.
 void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done) {
-    client::Request request;
-    request.verb = verb;
-    request.path = path;
     ++m_inFlight;
-    m_client.sendRequest(request, this, [this, path, done = std::move(done)](client::Response& response) {
+    m_client.sendRequest({verb, path}, this, [this, path, done = std::move(done)](client::Response& response) {
         --m_inFlight;
         if (m_isStopped) return;
         const QString problem = failureReason(response);

@@ -7,6 +7,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -143,11 +144,9 @@ void BranchController::request(const Change& change) {
                                    nullptr, clientCount),
                                 QMessageBox::Cancel, &m_window);
     box->setObjectName(u"disconnectClients"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
     connect(box->addButton(tr("&Disconnect and continue"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
             [this, change] { start(change); });
-    box->setDefaultButton(QMessageBox::Cancel);
-    box->open();
+    openConfirmation(box);
 }
 
 void BranchController::start(const Change& change) {

@@ -6,6 +6,7 @@
 #include <QVBoxLayout>
 
 #include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/ui/widgets/wrapped_label.h"
 
@@ -39,9 +40,7 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
         });
         column->addWidget(button);
     }
-    auto* cancel = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
-    QObject::connect(cancel, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    column->addWidget(cancel);
+    column->addWidget(makeDialogButtons(dialog));
     dialog->open();
 }
 

@@ -10,6 +10,7 @@
 #include <QTextTable>
 #include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/window_placement.h"
 
 namespace qs::app {
@@ -41,9 +42,7 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(new QTextBro
     contents->setAutoDefault(false);
     back->setAutoDefault(false);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
-    auto* column = new QVBoxLayout(this);
-    column->addWidget(m_page, 1);
-    column->addWidget(buttons);
+    vbox(this, {{m_page, 1}, buttons});
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(contents, &QPushButton::clicked, m_page, &QTextBrowser::home);
     connect(back, &QPushButton::clicked, m_page, &QTextBrowser::backward);

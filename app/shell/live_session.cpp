@@ -222,10 +222,9 @@ void LiveSession::connectBackendSignals() {
     });
     connect(&backend.scenarioSignals, &ScenarioSignals::scenarioInterrupted, this,
             [this] { emit m_live.noticePosted(MainWindow::tr("The scenario has ended. You are in control now.")); });
-    connect(&backend, &Backend::rateMeasured, this, [this](double records, double realTime) {
+    connect(&backend, &Backend::rateMeasured, this, [this](double records) {
         SpeedStatus now = m_live.speed();
         now.recordsPerSecond = records;
-        now.measuredSpeed = realTime;
         m_live.setSpeed(now);
     });
     connect(&backend.serverSignals, &ServerSignals::clusterRestarted, this, [this] {

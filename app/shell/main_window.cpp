@@ -176,7 +176,7 @@ WindowFrame* MainWindow::makeFrame() {
 void MainWindow::addWorkspaces() {
     m_frame->setCornerWidget(new BackendButton(m_info, m_run, *m_files));
     const auto makeStart = [this] {
-        StartPage* page = makeStartPage(*m_files, nullptr);
+        StartPage* page = makeStartPage(*m_files);
         connect(page, &StartPage::comparisonRequested, this, [this] { m_frame->open(u"compare"_s); });
         connect(page, &StartPage::clustersRequested, this, [this] { m_frame->open(u"clusters"_s); });
         return page;

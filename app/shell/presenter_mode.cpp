@@ -22,8 +22,6 @@ PresenterMode::PresenterMode(QMainWindow& window, WindowFrame& frame)
     connect(&m_frame, &WindowFrame::exitPresenterModeRequested, this, [this] { setPresenting(false); });
 }
 
-PresenterMode::~PresenterMode() = default;
-
 void PresenterMode::setPresenting(bool on) {
     if (on == m_on) return;
     m_on = on;

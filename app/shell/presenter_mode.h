@@ -27,7 +27,6 @@ public:
     };
 
     PresenterMode(QMainWindow& window, WindowFrame& frame);
-    ~PresenterMode() override;
 
     void addShortcut(const Shortcut& key) { m_keys.append(key); }
     const QList<Shortcut>& shortcuts() const { return m_keys; }

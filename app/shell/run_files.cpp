@@ -15,6 +15,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/shell/branch_dialog.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/second_click.h"
 #include "app/workspaces/clusters/cluster_process.h"
@@ -366,16 +367,14 @@ void RunFiles::Confirmation::ask(const QString& title, const QString& text, cons
     auto* box = new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Cancel, &owner.m_window);
     dialog = box;
     box->setObjectName(objectName);
-    box->setAttribute(Qt::WA_DeleteOnClose);
     QPushButton* confirm = box->addButton(button, QMessageBox::DestructiveRole);
-    box->setDefaultButton(QMessageBox::Cancel);
     connect(box, &QDialog::finished, &owner, [this, box, confirm] {
         dialog.clear();
         ignoreSecondClick();
         const auto action = std::exchange(confirmed, {});
         if (box->clickedButton() == confirm) action();
     });
-    box->open();
+    openConfirmation(box);
 }
 
 QString RunFiles::defaultFileName() const {

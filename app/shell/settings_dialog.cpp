@@ -11,6 +11,7 @@
 #include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/disconnect_children.h"
 
 namespace qs::app {
@@ -25,14 +26,11 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
       m_language(language),
       m_themes(makeComboBox(ThemeManager::availableThemes(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeComboBox(LanguageManager::availableLanguages(), u"settingsLanguage"_s, tr("Language"))),
-      m_motion(new QCheckBox(tr("Reduced &motion"), this)),
-      m_ask(new QCheckBox(tr("&Ask before stopping a local cluster"), this)),
-      m_port(new QSpinBox(this)) {
+      m_motion(named(new QCheckBox(tr("Reduced &motion"), this), u"settingsMotion"_s)),
+      m_ask(named(new QCheckBox(tr("&Ask before stopping a local cluster"), this), u"settingsAsk"_s)),
+      m_port(named(new QSpinBox(this), u"settingsPort"_s)) {
     setWindowTitle(tr("Settings"));
-    m_motion->setObjectName(u"settingsMotion"_s);
     m_motion->setToolTip(tr("Show messages without movement or pulsing"));
-    m_ask->setObjectName(u"settingsAsk"_s);
-    m_port->setObjectName(u"settingsPort"_s);
     m_port->setRange(1, std::numeric_limits<quint16>::max());
     m_port->setAccessibleName(tr("First client port"));
     m_port->setToolTip(

@@ -8,6 +8,7 @@
 #include <QVBoxLayout>
 
 #include "app/shell/presenter_mode.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/ui/widgets/window_placement.h"
@@ -24,9 +25,7 @@ ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
     scroll->setFocusPolicy(Qt::StrongFocus);  // Accept keyboard focus so that the arrow keys scroll the list.
     scroll->setFocus();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    auto* column = new QVBoxLayout(this);
-    column->addWidget(scroll, 1);
-    column->addWidget(buttons);
+    vbox(this, {{scroll, 1}, buttons});
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     const int em = fontMetrics().height();
     resize(QSize(em * 34, em * 36).boundedTo(maxSizeOnScreen(*this)));
@@ -97,8 +96,7 @@ void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys)
     grid->setColumnStretch(1, 1);
     for (const auto& [key, meaning] : keys) {
         const int row = grid->rowCount();
-        auto* what = new Label(meaning, this);
-        what->setWordWrap(true);
+        Label* what = wrappingLabel(meaning, this);
         grid->addWidget(new Label(key, this), row, 0, Qt::AlignTop);
         grid->addWidget(what, row, 1);
     }

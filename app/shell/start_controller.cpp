@@ -73,8 +73,8 @@ LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& make
     return {list, open, makeView, lockWorkspace};
 }
 
-StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
-    auto* page = new StartPage(StartContentBuilder::content(files.recentFiles()), parent);
+StartPage* makeStartPage(RunFiles& files) {
+    auto* page = new StartPage(StartContentBuilder::content(files.recentFiles()));
     QObject::connect(page, &StartPage::scenarioSelected, &files, [&files](const QString& file) {
         const auto scenario = readScenario(file);
         const int pages = scenario ? static_cast<int>(lessonPages(*scenario).size()) : 0;

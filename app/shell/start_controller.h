@@ -9,7 +9,7 @@ class RunFiles;
 class StartPage;
 
 /// Requires: `files` outlives the page.
-StartPage* makeStartPage(RunFiles& files, QWidget* parent);
+StartPage* makeStartPage(RunFiles& files);
 /// Returns the built-in lessons and the callbacks that the Learn tab needs. `makeView` creates the widget that displays
 /// the run. `lockWorkspace` is passed through to LearnHooks.
 LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lockWorkspace);

@@ -15,7 +15,7 @@ void ThemeManager::setTheme(const QString& name) {
     const ColorScheme chosen = name == u"dark" ? ColorScheme::Dark : ColorScheme::Light;
     m_theme = themeFor(m_name == u"system" ? m_system : chosen);
     applyTheme(m_theme);
-    emit themeChanged(m_theme);
+    emit themeChanged();
 }
 
 QList<std::pair<QString, QString>> ThemeManager::availableThemes() {

@@ -26,7 +26,7 @@ public:
     void addActionsTo(QMenu& menu);
 
 signals:
-    void themeChanged(const qs::app::Theme& theme);
+    void themeChanged();
 
 private:
     const ColorScheme m_system;

@@ -141,11 +141,10 @@ void WindowMenus::addViewMenu() {
     QAction* sequence =
         menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+T"_s), this, &WindowMenus::toggleSequenceDiagram);
     sequence->setCheckable(true);
-    sequence->setChecked(m_targets.viewState.isSequenceDiagramShown());
-    connect(&m_targets.viewState, &ViewState::mainViewChanged, sequence,
-            [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); });
-    connect(sequence, &QAction::triggered, this,
-            [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); });
+    const auto updateCheck = [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); };
+    updateCheck();
+    connect(&m_targets.viewState, &ViewState::mainViewChanged, sequence, updateCheck);
+    connect(sequence, &QAction::triggered, this, updateCheck);
     connect(m_targets.frame.findChild<TimeBand*>(), &TimeBand::diagramRequested, this,
             &WindowMenus::toggleSequenceDiagram);
     QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this, [this] {

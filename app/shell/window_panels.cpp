@@ -174,27 +174,23 @@ QList<Panel> WindowPanels::describePanels() {
                          [this] { return makeCharts(); }},
                         {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),
                          [this] { return makeInvariants(); }, violated}};
+    const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &Panel::name); };
     // These panels are tables with five columns. The Messages panel of Paxos is a list.
     constexpr int TableExtraWidth = 240;
-    for (Panel& panel : panels)
-        if (panel.name == u"events"_s || (panel.name == u"inbox"_s && !hasRoles())) panel.extraWidth = TableExtraWidth;
+    findPanel(u"events"_s)->extraWidth = TableExtraWidth;
+    if (!hasRoles()) findPanel(u"inbox"_s)->extraWidth = TableExtraWidth;
     if (hasRoles()) {
-        const std::map<QString, QString> reasons{
-            {u"znodes"_s, tr("Paxos chooses a single value and has no znodes.")},
-            {u"clients"_s, tr("Paxos has no client connections. Click Propose to send a value to a proposer.")}};
-        for (Panel& panel : panels) {
-            if (const auto found = reasons.find(panel.name); found != reasons.end())
-                panel.disabledReason = found->second;
-        }
-        const auto events = std::ranges::find(panels, u"events"_s, &Panel::name);
+        findPanel(u"znodes"_s)->disabledReason = tr("Paxos chooses a single value and has no znodes.");
+        findPanel(u"clients"_s)->disabledReason =
+            tr("Paxos has no client connections. Click Propose to send a value to a proposer.");
+        const auto events = findPanel(u"events"_s);
         panels.insert(events, {u"ballots"_s, tr("Ballots"), Icon::TransactionLog,
                                tr("What each acceptor has promised and accepted"),
                                [this] { return bindTheme(new BallotGrid(m_index, m_state), m_live); }});
     }
     if (m_index.liveState().isLeaderless()) {
-        for (Panel& panel : panels)
-            if (panel.name == u"znodes"_s)
-                panel.disabledReason = tr("In an AP store, each node has its own data. Use a client to read the data.");
+        findPanel(u"znodes"_s)->disabledReason =
+            tr("In an AP store, each node has its own data. Use a client to read the data.");
     }
     if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,

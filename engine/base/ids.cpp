@@ -1,21 +1,11 @@
 #include "engine/base/ids.h"
 
 #include <bit>
-#include <charconv>
 
 #include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 
 namespace qs {
-
-namespace {
-
-template <class T>
-bool parseWhole(std::string_view text, T& out, int base = 10) {
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out, base);
-    return error == std::errc{} && end == text.data() + text.size() && !text.empty();
-}
-
-}  // namespace
 
 int NodeSet::size() const {
     int out = 0;
@@ -71,23 +61,23 @@ std::string toHex(Zxid z) {
 }
 
 std::optional<SessionId> parseSessionId(std::string_view text) {
-    std::uint64_t value = 0;
-    if (text.substr(0, 2) != "0x" || !parseWhole(text.substr(2), value, 16) || value == 0) return std::nullopt;
-    return SessionId{static_cast<std::int64_t>(value)};
+    if (!text.starts_with("0x")) return std::nullopt;
+    const auto value = parseInteger<std::uint64_t>(text.substr(2), 16);
+    if (!value || *value == 0) return std::nullopt;
+    return SessionId{static_cast<std::int64_t>(*value)};
 }
 
 std::optional<Zxid> parseZxid(std::string_view text) {
     if (text.substr(0, 2) == "0x") {
-        std::uint64_t value = 0;
-        if (!parseWhole(text.substr(2), value, 16)) return std::nullopt;
-        return Zxid{value};
+        const auto value = parseInteger<std::uint64_t>(text.substr(2), 16);
+        return value ? std::optional(Zxid{*value}) : std::nullopt;
     }
     const auto colon = text.find(':');
     if (colon == std::string_view::npos) return std::nullopt;
-    std::uint32_t epoch = 0;
-    std::uint32_t counter = 0;
-    if (!parseWhole(text.substr(0, colon), epoch) || !parseWhole(text.substr(colon + 1), counter)) return std::nullopt;
-    return Zxid::of(Epoch{epoch}, counter);
+    const auto epoch = parseInteger<std::uint32_t>(text.substr(0, colon));
+    const auto counter = parseInteger<std::uint32_t>(text.substr(colon + 1));
+    if (!epoch || !counter) return std::nullopt;
+    return Zxid::of(Epoch{*epoch}, *counter);
 }
 
 }  // namespace qs

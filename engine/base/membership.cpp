@@ -35,11 +35,8 @@ bool Membership::isQuorum(NodeSet acks) const {
 bool Membership::isMinimalQuorum(NodeSet acks) const {
     const NodeSet counted = acks.intersect(voters);
     if (!isQuorum(counted)) return false;
-    for (const NodeId n : counted.nodes()) {
-        NodeSet without = counted;
-        without.erase(n);
-        if (isQuorum(without)) return false;
-    }
+    for (const NodeId n : counted.nodes())
+        if (isQuorum(counted.without(NodeSet::of(n)))) return false;
     return true;
 }
 

@@ -1,5 +1,6 @@
 #include "engine/base/mutant.h"
 
+#include <algorithm>
 #include <string>
 
 namespace qs {
@@ -184,17 +185,10 @@ const std::vector<Mutant>& mutants() {
 }
 
 bool activateMutant(std::string_view name) {
-    if (name.empty()) {
-        active().clear();
-        return true;
-    }
-    for (const auto& m : mutants()) {
-        if (m.name == name) {
-            active() = name;
-            return true;
-        }
-    }
-    return false;
+    const auto hasName = [name](const Mutant& mutant) { return mutant.name == name; };
+    if (!name.empty() && std::ranges::none_of(mutants(), hasName)) return false;
+    active() = name;
+    return true;
 }
 
 bool isMutantActive(std::string_view name) {

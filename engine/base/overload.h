@@ -3,6 +3,7 @@
 #pragma once
 
 #include <concepts>
+#include <variant>
 
 namespace qs {
 
@@ -16,5 +17,11 @@ overload(Fs...) -> overload<Fs...>;  // Clang 14 needs this deduction guide.
 /// Lets one overload of a visitor handle several alternatives without being a catch-all.
 template <class T, class... Alternatives>
 concept OneOf = (std::same_as<T, Alternatives> || ...);
+
+/// Returns true if `variant` holds one of the alternatives.
+template <class... Alternatives, class Variant>
+bool isOneOf(const Variant& variant) {
+    return (std::holds_alternative<Alternatives>(variant) || ...);
+}
 
 }  // namespace qs

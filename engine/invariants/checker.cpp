@@ -109,17 +109,6 @@ void addPaxosCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
     out.push_back(makeSoleProposerProgressChecker(settings));
 }
 
-void addStoreCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
-    out.push_back(makeLastWriterWinsChecker());
-    out.push_back(makeConvergenceChecker(settings));
-    out.push_back(makeNoResurrectionChecker());
-    out.push_back(makeDurableWritesChecker());
-    out.push_back(makeLatestLocalReadChecker());
-    if (settings.storeRules.isAlwaysAvailable()) out.push_back(makeAvailabilityChecker(settings));
-    out.push_back(makeReadWriteQuorumsChecker(settings));
-    out.push_back(makeNoLostUpdatesChecker(settings));
-}
-
 void addServiceCheckers(const CommittedTreePtr& tree, trace::Evidence state, Checkers& out) {
     out.push_back(makeLinearizableWritesChecker(tree));
     out.push_back(makeSingleSystemImageChecker());
@@ -155,7 +144,8 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
             addPaxosCheckers(settings, out);
             return out;  // Paxos has no ZooKeeper clients.
         case Protocol::Eventual:
-            addStoreCheckers(settings, out);
+            addStoreVersionCheckers(settings, out);
+            addStoreResponseCheckers(settings, out);
             return out;  // The AP store does not provide ZooKeeper's guarantees.
     }
     addServiceCheckers(shared.tree, settings.coverage.state, out);

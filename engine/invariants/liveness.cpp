@@ -1,7 +1,10 @@
+#include <fmt/ranges.h>
+
 #include <deque>
 #include <map>
 #include <vector>
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/healthy_core.h"
 #include "engine/invariants/history_tree.h"
@@ -164,12 +167,7 @@ private:
         return leader;
     }
 
-    std::string coreText() const {
-        std::string out;
-        for (const NodeId n : m_core.nodes())
-            out += (out.empty() ? "" : ",") + toString(n);
-        return out;
-    }
+    std::string coreText() const { return fmt::format("{}", fmt::join(m_core.nodes(), ",")); }
 
     void verify(const trace::Record& r, const trace::Tables& tables) {
         if (m_core.empty() || !canKeepLeader()) {

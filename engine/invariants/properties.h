@@ -135,21 +135,15 @@ std::vector<std::unique_ptr<Checker>> makeMultiPaxosCheckers(const trace::Ensemb
 // --- The AP store --------------------------------------------------------------------------------------------------
 
 /// a server serves the newest znode version that it has received, and acknowledges only durable versions.
-std::unique_ptr<Checker> makeLastWriterWinsChecker();
 /// once faults stop, all servers converge in bounded time.
-std::unique_ptr<Checker> makeConvergenceChecker(const trace::EnsembleSettings& settings);
 /// a deleted znode reappears only through a later write.
-std::unique_ptr<Checker> makeNoResurrectionChecker();
+void addStoreVersionCheckers(const trace::EnsembleSettings& settings, std::vector<std::unique_ptr<Checker>>& out);
 /// an acknowledged write is on disk and survives a restart.
-std::unique_ptr<Checker> makeDurableWritesChecker();
 /// a read returns the newest version on its server's disk.
-std::unique_ptr<Checker> makeLatestLocalReadChecker();
-/// a running server responds to each request in bounded time, even if it is partitioned. Requires
+/// a running server responds to each request in bounded time, even if it is partitioned. Added only if
 /// StoreRules::isAlwaysAvailable().
-std::unique_ptr<Checker> makeAvailabilityChecker(const trace::EnsembleSettings& settings);
 /// reads and writes involve as many servers as the store's read and write quorums require.
-std::unique_ptr<Checker> makeReadWriteQuorumsChecker(const trace::EnsembleSettings& settings);
 /// with siblings enabled, a version is retained until a client that has read it overwrites it.
-std::unique_ptr<Checker> makeNoLostUpdatesChecker(const trace::EnsembleSettings& settings);
+void addStoreResponseCheckers(const trace::EnsembleSettings& settings, std::vector<std::unique_ptr<Checker>>& out);
 
 }  // namespace qs::invariants

@@ -1,3 +1,4 @@
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
@@ -49,9 +50,7 @@ private:
         for (const NodeId n : membership.voters.nodes())
             if (m_disks->contains(n, txn, tables)) durable.insert(n);
         if (membership.isQuorum(durable)) return;
-        std::string where;
-        for (const NodeId n : durable.nodes())
-            where += (where.empty() ? "" : ",") + toString(n);
+        const std::string where = fmt::format("{}", fmt::join(durable.nodes(), ","));
         const Zxid zxid = tables.zxid(txn);
         const std::string what = txnName(txn, tables);
         const int voters = membership.voters.size();

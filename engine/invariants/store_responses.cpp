@@ -365,20 +365,12 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeDurableWritesChecker() {
-    return makeChecker<DurableWrites>();
-}
-std::unique_ptr<Checker> makeLatestLocalReadChecker() {
-    return makeChecker<LatestLocalRead>();
-}
-std::unique_ptr<Checker> makeAvailabilityChecker(const trace::EnsembleSettings& settings) {
-    return makeChecker<Availability>(settings);
-}
-std::unique_ptr<Checker> makeNoLostUpdatesChecker(const trace::EnsembleSettings& settings) {
-    return makeChecker<NoLostUpdates>(settings);
-}
-std::unique_ptr<Checker> makeReadWriteQuorumsChecker(const trace::EnsembleSettings& settings) {
-    return makeChecker<ReadWriteQuorums>(settings);
+void addStoreResponseCheckers(const trace::EnsembleSettings& settings, std::vector<std::unique_ptr<Checker>>& out) {
+    out.push_back(makeChecker<DurableWrites>());
+    out.push_back(makeChecker<LatestLocalRead>());
+    if (settings.storeRules.isAlwaysAvailable()) out.push_back(makeChecker<Availability>(settings));
+    out.push_back(makeChecker<ReadWriteQuorums>(settings));
+    out.push_back(makeChecker<NoLostUpdates>(settings));
 }
 
 }  // namespace qs::invariants

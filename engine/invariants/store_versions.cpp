@@ -141,14 +141,10 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeLastWriterWinsChecker() {
-    return makeChecker<LastWriterWins>();
-}
-std::unique_ptr<Checker> makeNoResurrectionChecker() {
-    return makeChecker<NoResurrection>();
-}
-std::unique_ptr<Checker> makeConvergenceChecker(const trace::EnsembleSettings& settings) {
-    return makeChecker<Convergence>(settings);
+void addStoreVersionCheckers(const trace::EnsembleSettings& settings, std::vector<std::unique_ptr<Checker>>& out) {
+    out.push_back(makeChecker<LastWriterWins>());
+    out.push_back(makeChecker<Convergence>(settings));
+    out.push_back(makeChecker<NoResurrection>());
 }
 
 }  // namespace qs::invariants

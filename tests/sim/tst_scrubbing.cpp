@@ -21,7 +21,7 @@ class TstScrubbing : public QObject {
     Q_OBJECT
 
     static QString seen(const TraceIndex& index) {
-        return test::summaryOf(index.shownState()) + writeAvailabilityText(index.shownState(), index.membership());
+        return test::summaryOf(index.shownState()) + writeAvailabilityText(index.shownState());
     }
 
 private slots:

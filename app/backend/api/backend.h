@@ -143,8 +143,8 @@ signals:
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     /// `leader` is the established leader, or null if no leader is serving.
     void leaderChanged(qs::NodeId leader);
-    /// Emitted up to twice a second. `measuredSpeed` is in virtual seconds per real second.
-    void rateMeasured(double recordsPerSecond, double measuredSpeed);
+    /// Emitted up to twice a second.
+    void rateMeasured(double recordsPerSecond);
     /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is a
     /// one-line message, which may suggest the next free port range.
     void startFailed(const qs::Text& text);

@@ -17,7 +17,6 @@
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
-#include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
 #include "engine/server/control/apache_installation.h"
@@ -39,7 +38,7 @@ constexpr QLatin1String IncompleteKey("incompleteServer");
 const QString TemporaryFiles = u".quorumscope-*"_s;
 
 Result<QJsonObject> readMarker(const QString& directory) {
-    const auto text = io::readFile((directory + MarkerName).toStdString(), io::MaxConfigBytes);
+    const auto text = readConfigFile(directory + MarkerName);
     if (!text) return text.error();
     const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
@@ -259,7 +258,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
         if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
             return fileError(m_directory, tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
                                              "backslashes; set QUORUMSCOPE_HOME to such a directory"));
-        if (const auto found = control::findApacheInstallation(apacheHome.toStdString()); !found) return found.error();
+        QS_TRY(control::findApacheInstallation(apacheHome.toStdString()));
     }
     const auto ports = choosePorts(plan);
     if (!ports) return ports.error();
@@ -365,7 +364,7 @@ Result<bool> Cluster::configure(const ConfigChange& change) const {
 }
 
 void Cluster::finishInterruptedChange() const {
-    const auto text = io::readFile((m_directory + PendingChangeName).toStdString(), io::MaxConfigBytes);
+    const auto text = readConfigFile(m_directory + PendingChangeName);
     if (!text) return;
     const QJsonObject pending = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     // If this fails and the files differ, inspectServerSet() reports the servers that are in the minority.
@@ -428,7 +427,7 @@ void Cluster::interruptCommand() const {
 }
 
 qint64 Cluster::owner() const {
-    const auto text = io::readFile((m_directory + OwnerName).toStdString(), io::MaxConfigBytes);
+    const auto text = readConfigFile(m_directory + OwnerName);
     return text ? QByteArray::fromStdString(*text).toLongLong() : 0;
 }
 

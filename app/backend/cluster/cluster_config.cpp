@@ -11,9 +11,7 @@
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
-#include "engine/base/io/read_file.h"
 #include "engine/zookeeper/config/properties.h"
-#include "engine/zookeeper/config/zoo_config.h"
 
 namespace qs::app {
 
@@ -72,21 +70,35 @@ Result<void> checkEdit(const QString& before, const QString& after, bool isApach
     if (isApache) return {};  // The warnings describe quorumscope-replica.
     for (const config::ConfigWarning& warning : edited->warnings)
         if (!old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0)
-            return Error{{},
-                         ClusterConfig::tr("the setting was not saved: %1")
-                             .arg(QString::fromStdString(warning.text))
-                             .toStdString()};
+            return plainError(
+                ClusterConfig::tr("the setting was not saved: %1").arg(QString::fromStdString(warning.text)));
     return {};
 }
 
-Result<QString> applyChange(const QString& text, const ConfigChange& change, int serverIndex, bool isApache,
-                            const config::ConfigFileReader& read) {
+/// Returns an error if the server could not restart with the edited configuration.
+Result<void> checkRestart(const ServerSet& set, const ServerEntry& server, const QString& text,
+                          const config::ConfigFileReader& read) {
+    const auto edited = config::parseZooConfig(text.toStdString(), {}, read);
+    if (!edited) return edited.error();
+    if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
+        return fileError(server.configPath, ClusterConfig::tr("this server has missed a membership change; start it "
+                                                              "before you disable reconfiguration"));
+    for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
+        if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;
+        if (const PortBlockResult block = probePortBlock(address->port, 1); block.busyPort != 0)
+            return Error{{}, portInUseText(block, 1)};
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache,
+                             const config::ConfigFileReader& read) {
     static const QRegularExpression assignment(uR"(^([\w.-]+)=([^\n\r]*)\z)"_s);
     const auto fixedKeyError = [](const QString& key) {
-        return Error{{},
-                     ClusterConfig::tr("%1 cannot be set this way, because it defines the cluster's layout")
-                         .arg(key)
-                         .toStdString()};
+        return plainError(
+            ClusterConfig::tr("%1 cannot be set this way, because it defines the cluster's layout").arg(key));
     };
     QStringList settings = change.settings;
     // Set the ports explicitly, because all servers would otherwise use the same default port.
@@ -121,47 +133,21 @@ Result<QString> applyChange(const QString& text, const ConfigChange& change, int
     return out;
 }
 
-/// Returns an error if the server could not restart with the edited configuration.
-Result<void> checkRestart(const ServerSet& set, const ServerEntry& server, const QString& text,
-                          const config::ConfigFileReader& read) {
-    const auto edited = config::parseZooConfig(text.toStdString(), {}, read);
-    if (!edited) return edited.error();
-    if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
-        return fileError(server.configPath, ClusterConfig::tr("this server has missed a membership change; start it "
-                                                              "before you disable reconfiguration"));
-    for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
-        if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;
-        if (const PortBlockResult block = probePortBlock(address->port, 1); block.busyPort != 0)
-            return Error{{}, portInUseText(block, 1)};
-    }
-    return {};
-}
-
-Result<std::string> readServerConfig(const QString& path) {
-    return io::readFile(path.toStdString(), io::MaxConfigBytes);
-}
-
-}  // namespace
-
-Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache) {
-    return applyChange(text, change, serverIndex, isApache, {});
-}
-
 Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
     const auto read = [&set](const std::string& path) {
-        return readServerConfig(QDir(set.directory).filePath(QString::fromStdString(path)));
+        return readConfigFile(QDir(set.directory).filePath(QString::fromStdString(path)));
     };
     std::map<QString, std::string> texts;
     int index = 0;
     for (const auto& [id, server] : set.servers) {
-        const auto before = readServerConfig(server.configPath);
+        const auto before = readConfigFile(server.configPath);
         if (!before) return before.error();
         // Latin-1 preserves the bytes of a file in any encoding.
         const QString text = QString::fromLatin1(QByteArrayView(*before));
         ConfigChange bytes = change;
         for (QString& setting : bytes.settings)
             setting = QString::fromLatin1(setting.toUtf8());
-        const auto after = applyChange(text, bytes, index++, set.isApache(), read);
+        const auto after = editedConfig(text, bytes, index++, set.isApache(), read);
         if (!after) return server.problem ? Error{server.configPath.toStdString(), after.error().text} : after.error();
         if (*after == text) continue;
         QS_TRY(checkRestart(set, server, *after, read));
@@ -181,7 +167,7 @@ Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change) {
 }
 
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server) {
-    const auto bytes = readServerConfig(templatePath);
+    const auto bytes = readConfigFile(templatePath);
     if (!bytes) return bytes.error();
     // Latin-1 preserves the bytes of a file in any encoding.
     QString out = QString::fromLatin1(QByteArrayView(config::withoutServerList(*bytes)));
@@ -200,7 +186,7 @@ Result<void> updateServerList(const ServerSet& set, NodeId server) {
     const config::ServerList& list = set.newestList;
     if (!list.servers.contains(server) || set.servers.at(server).listVersion >= list.version) return {};
     const QString path = set.servers.at(server).configPath;
-    const auto bytes = readServerConfig(path);
+    const auto bytes = readConfigFile(path);
     if (!bytes) return bytes.error();
     const QString listPath = path + u".dynamic."_s + QString::number(list.version, 16);
     QS_TRY(saveFile(listPath, list.lines()));
@@ -211,7 +197,7 @@ Result<void> updateServerList(const ServerSet& set, NodeId server) {
 Result<QList<ConfigEntry>> readConfigEntries(const ServerSet& set) {
     std::map<QString, QList<ConfigEntry>> byKey;
     for (const auto& [id, server] : set.servers) {
-        const auto text = readServerConfig(server.configPath);
+        const auto text = readConfigFile(server.configPath);
         if (!text) return text.error();
         for (const config::Property& each : config::readProperties(*text))
             byKey[bareKey(each.key)].append({bareKey(each.key), QString::fromStdString(each.value), id});

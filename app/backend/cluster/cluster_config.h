@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "app/backend/local/server_set.h"
+#include "engine/zookeeper/config/zoo_config.h"
 
 namespace qs::app {
 
@@ -16,8 +17,10 @@ struct ConfigChange {
 
 /// Returns the text of a zoo.cfg file after the change. `serverIndex` is added to the HTTP ports, so that each server
 /// gets its own. Fails if a setting is invalid or would be ignored, or if it concerns the members, client ports, data
-/// directories or protocol. For Apache ZooKeeper, a key that quorumscope-replica does not know is valid.
-Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache = false);
+/// directories or protocol. For Apache ZooKeeper, a key that quorumscope-replica does not know is valid. `read`
+/// reads the dynamic configuration file.
+Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache = false,
+                             const config::ConfigFileReader& read = {});
 /// Applies the change to the files of all servers. No file is replaced unless all of them have been written, and every
 /// server that could start before still can. Returns whether any file has changed.
 Result<bool> changeConfig(const ServerSet& set, const ConfigChange& change);

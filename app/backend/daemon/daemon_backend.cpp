@@ -206,7 +206,7 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
             [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
             [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
-            [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond, 1.0), true; },
+            [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond), true; },
             [this](const daemon_protocol::UsageReport& m) { return emit serverSignals.usageMeasured(m.usage), true; },
             [this](const daemon_protocol::ReadTracing& m) {
                 return emit serverSignals.readTracingChanged(m.isOn), true;

@@ -46,7 +46,7 @@ void DaemonServer::forwardSignals(const Backend* from) {
         broadcast(m_readTracing);
     });
     connect(from, &Backend::rateMeasured, this,
-            [this](double records, double) { broadcast(daemon_protocol::RecordRate{records}); });
+            [this](double records) { broadcast(daemon_protocol::RecordRate{records}); });
     connect(&from->serverSignals, &ServerSignals::usageMeasured, this,
             [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
     connect(from, &Backend::messageLogged, this,

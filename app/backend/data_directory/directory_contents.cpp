@@ -96,10 +96,8 @@ Result<void> DirectoryContents::search(const QString& path) {
                  {std::pair(&snapshotDirectory, &storage::isSnapshotName), {&logDirectory, &storage::isLogName}}) {
                 if (!hasFile(directory, isMatch)) continue;
                 if (!found->isEmpty() && QDir(*found) != directory)
-                    return Error{{},
-                                 tr("%1 and %2 hold the files of different servers. Open one of them.")
-                                     .arg(*found, each)
-                                     .toStdString()};
+                    return plainError(
+                        tr("%1 and %2 hold the files of different servers. Open one of them.").arg(*found, each));
                 *found = each;
                 isFound = true;
             }

@@ -70,7 +70,7 @@ void LocalTraceSource::measureRate(std::size_t records) {
     m_rateRecords += records;
     const VirtualTime elapsed = monotonicNow() - m_rateSince;
     if (elapsed < Interval) return;
-    emit rateMeasured(static_cast<double>(m_rateRecords) * 1e6 / static_cast<double>(elapsed.us), 1.0);
+    emit rateMeasured(static_cast<double>(m_rateRecords) * 1e6 / static_cast<double>(elapsed.us));
     m_rateSince = monotonicNow();
     m_rateRecords = 0;
 }

@@ -49,7 +49,7 @@ public:
     void publish(VirtualTime upTo);
 
 signals:
-    void rateMeasured(double recordsPerSecond, double measuredSpeed);
+    void rateMeasured(double recordsPerSecond);
     void messageLogged(const qs::Text& line);
 
 private:

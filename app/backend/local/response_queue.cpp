@@ -24,10 +24,7 @@ void ResponseQueue::acknowledge(NodeId process, std::uint64_t count) {
 }
 
 void ResponseQueue::stopWaitingFor(NodeId process) {
-    m_expectedAcks.erase(process);
-    for (PendingResponse& each : m_pending)
-        each.awaited.erase(process);
-    deliverReady();
+    acknowledge(process, UINT64_MAX);
 }
 
 void ResponseQueue::deliverReady() {

@@ -28,10 +28,6 @@ constexpr int MaxDepth = 3;
 /// Maximum number of directories to search for configuration files. The user may choose a very large directory tree.
 constexpr int MaxDirectories = 300;
 
-Result<std::string> readConfigFile(const QString& path) {
-    return io::readFile(path.toStdString(), io::MaxConfigBytes);
-}
-
 /// Returns true if the file is a ZooKeeper server configuration: a properties file that sets a data directory and a
 /// port. Documentation that quotes these settings is not a properties file.
 bool isZooConfig(const QFileInfo& file) {
@@ -293,6 +289,10 @@ Result<void> checkRelativeDataDirectories(const QString& directory, const QStrin
 
 Error fileError(const QString& path, const QString& what) {
     return {path.toStdString(), what.toStdString()};
+}
+
+Result<std::string> readConfigFile(const QString& path) {
+    return io::readFile(path.toStdString(), io::MaxConfigBytes);
 }
 
 std::set<quint16> ServerEntry::usedPorts() const {

@@ -88,6 +88,8 @@ struct ServerSet {
 
 /// Returns an error about `path`.
 Error fileError(const QString& path, const QString& what);
+/// Reads a file of at most io::MaxConfigBytes.
+Result<std::string> readConfigFile(const QString& path);
 /// Returns the server configurations in `directory` or up to three levels below it. They are recognized by their
 /// content, except that any zoo*.cfg file counts. Samples and backup files are left out. Searches at most 300
 /// directories.

@@ -7,7 +7,6 @@
 #include "app/backend/net/listen_address.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
-#include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/config/properties.h"
@@ -203,7 +202,7 @@ ServersReport ServerSupervisor::report() const {
 }
 
 std::map<std::string, std::string> ServerSupervisor::readConfig(NodeId server) const {
-    const auto text = io::readFile(m_set.servers.at(server).configPath.toStdString(), io::MaxConfigBytes);
+    const auto text = readConfigFile(m_set.servers.at(server).configPath);
     std::map<std::string, std::string> out;
     for (const config::Property& each : config::readProperties(config::withoutServerList(text ? *text : "", true)))
         if (each.key != "peerType") out[each.key] = each.value;
@@ -282,18 +281,18 @@ Result<void> ServerSupervisor::wipe(NodeId server) const {
 
 void ServerSupervisor::freeze(NodeId server) {
     m_servers.at(server).process->freeze();
-    recordFrozen(server);
+    recordFrozen(server, true);
 }
 
-void ServerSupervisor::recordFrozen(NodeId server) {
-    m_responses.stopWaitingFor(server);
-    m_trace.write(server, {trace::FaultChanged{FaultKind::Frozen, true, server}});
+void ServerSupervisor::recordFrozen(NodeId server, bool isFrozen) {
+    if (isFrozen) m_responses.stopWaitingFor(server);
+    m_trace.write(server, {trace::FaultChanged{FaultKind::Frozen, isFrozen, server}});
 }
 
 void ServerSupervisor::thaw(NodeId server) {
     m_servers.at(server).isStoppedExternally = false;
     m_servers.at(server).process->thaw();
-    m_trace.write(server, {trace::FaultChanged{FaultKind::Frozen, false, server}});
+    recordFrozen(server, false);
 }
 
 /// Leaves out the servers that freeze() has stopped, because that signal takes effect only after a while.
@@ -303,8 +302,7 @@ void ServerSupervisor::detectStopSignals() {
         const bool isStopped = ProcessCounters::read(s.process->pid()).value_or(ProcessCounters{}).isStopped;
         if (std::exchange(s.isStoppedExternally, isStopped) == isStopped) continue;
         s.process->setFrozen(isStopped);
-        isStopped ? recordFrozen(server)
-                  : void(m_trace.write(server, {trace::FaultChanged{FaultKind::Frozen, false, server}}));
+        recordFrozen(server, isStopped);
     }
 }
 

@@ -98,7 +98,7 @@ private:
 
     void createServer(NodeId server);
     void recordAdded(NodeId server, bool isObserver);
-    void recordFrozen(NodeId server);
+    void recordFrozen(NodeId server, bool isFrozen);
     /// Fails if the addresses of a member are unknown.
     Result<config::ServerList> serverListOf(const Membership& members);
     /// Returns the settings in the server's configuration file, without the addresses, which the server rewrites.

@@ -1,18 +1,10 @@
 #include "app/backend/local/unsupported_commands.h"
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/protocol_keywords.h"
 
 namespace qs::app {
-
-namespace {
-
-template <class... Kinds>
-bool isOneOf(const command::Command& command) {
-    return (std::holds_alternative<Kinds>(command) || ...);
-}
-
-}  // namespace
 
 Text localUnsupportedReason(const command::Command& given, const trace::Coverage& coverage) {
     using namespace command;

@@ -57,7 +57,6 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
         client.requestCount = fields.value("recved").toLongLong();
         client.lastOperation = QString::fromUtf8(fields.value("lop"));
         client.meanLatencyMs = fields.value("avglat").toDouble();
-        client.connectedAtMs = fields.value("est").toLongLong();
         out.append(client);
     });
     return out;
@@ -92,7 +91,7 @@ QList<ListedWatch> parseWatches(const QByteArray& response) {
         if (value.startsWith('/')) {
             watch.path = QString::fromUtf8(value);
         } else {
-            watch.session = SessionId{static_cast<std::int64_t>(value.toULongLong(nullptr, 16))};
+            watch.session = sessionOf(value);
         }
         if (isIndented && watch.session && !watch.path.isEmpty()) out.append(watch);
     }
@@ -113,7 +112,6 @@ std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& js
             client.requestCount = each["packets_received"_L1].toInteger();
             client.lastOperation = each["last_operation"_L1].toString();
             client.meanLatencyMs = each["avg_latency"_L1].toDouble();
-            client.connectedAtMs = each["established"_L1].toInteger();
             out.append(client);
         }
     }

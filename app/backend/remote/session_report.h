@@ -21,7 +21,6 @@ struct ConnectedClient {
     qint64 requestCount = 0;   ///< requests received on this connection
     QString lastOperation;     ///< as the server abbreviates it: "SETD", "PING"
     double meanLatencyMs = 0;  ///< mean request latency on this connection
-    qint64 connectedAtMs = 0;  ///< when the connection was established, in Unix milliseconds on the server's clock
 };
 /// The ephemeral znode paths of each session that owns any.
 using EphemeralsBySession = std::map<SessionId, QStringList>;

@@ -11,7 +11,7 @@ namespace qs::app {
 SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
     const std::size_t records = m_pending.records.size();
     const std::size_t violations = m_pending.violations.size();
-    append(m_pending, m_run.takeBatch());
+    trace::append(m_pending, m_run.takeBatch());
     if (!m_backend.thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
         if ((m_run.failure() || m_run.isInterrupted()) && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
         if (const auto report = m_run.takeReport()) emit m_backend.scenarioSignals.scenarioEnded(*report);
@@ -66,10 +66,7 @@ void SimulatorReporter::reportRate(qint64 nowUs) {
     constexpr qint64 IntervalUs = 500'000;
     if (nowUs - m_rateSinceUs < IntervalUs) return;
     const double seconds = static_cast<double>(nowUs - std::exchange(m_rateSinceUs, nowUs)) / 1e6;
-    const VirtualTime now = m_run.simulator().now();
-    const VirtualTime passed = now - std::exchange(m_rateSince, now);
-    emit m_backend.rateMeasured(static_cast<double>(std::exchange(m_rateRecords, 0)) / seconds,
-                                static_cast<double>(passed.us) / 1e6 / seconds);
+    emit m_backend.rateMeasured(static_cast<double>(std::exchange(m_rateRecords, 0)) / seconds);
 }
 
 void SimulatorReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs) {

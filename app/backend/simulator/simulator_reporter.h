@@ -58,7 +58,6 @@ private:
     qint64 m_lastLongWaitUs = 0;  ///< real time at which an external client's request was last overdue, or 0
     // The current rate measurement: its start in real and virtual time, and the number of records since then.
     qint64 m_rateSinceUs = 0;
-    VirtualTime m_rateSince;
     std::uint64_t m_rateRecords = 0;
 };
 

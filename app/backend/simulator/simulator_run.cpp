@@ -5,15 +5,16 @@
 #include <iterator>
 #include <utility>
 
+#include "engine/base/overload.h"
+
 namespace qs::app {
 
 namespace {
 
 /// Returns true for client commands, as opposed to commands that affect nodes, links or timers.
 bool isClientCommand(const command::Command& command) {
-    const auto isOne = [&]<class... Of>() { return (std::holds_alternative<Of>(command) || ...); };
-    return isOne.operator()<command::StartClient, command::ClientRequest, command::ClientAction, command::NameClient,
-                            command::RunRecipe, command::Propose>();
+    return isOneOf<command::StartClient, command::ClientRequest, command::ClientAction, command::NameClient,
+                   command::RunRecipe, command::Propose>(command);
 }
 
 bool isInterruptionRequested() {
@@ -21,19 +22,6 @@ bool isInterruptionRequested() {
 }
 
 }  // namespace
-
-void append(trace::Batch& to, trace::Batch from) {
-    const auto move = [](auto& source, auto& target) {
-        target.insert(target.end(), std::make_move_iterator(source.begin()), std::make_move_iterator(source.end()));
-    };
-    to.endTime = from.endTime;
-    move(from.records, to.records);
-    move(from.texts, to.texts);
-    move(from.txns, to.txns);
-    move(from.violations, to.violations);
-    move(from.narrations, to.narrations);
-    if (!from.checkerStatuses.empty()) to.checkerStatuses = std::move(from.checkerStatuses);
-}
 
 ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
     ConnectionId last;

@@ -131,7 +131,5 @@ private:
 
 /// Returns the highest external connection ID in the scenario's commands, or a null ID if there is none.
 ConnectionId lastExternalConnection(const scenario::Scenario& scenario);
-/// Appends `from` to `to`. `from` must immediately follow `to` in the trace.
-void append(trace::Batch& to, trace::Batch from);
 
 }  // namespace qs::app

@@ -158,12 +158,12 @@ QString lifetimeText(const SessionLifetime& lifetime) {
 
 QString sessionName(SessionId session, const RequestTracker& requests) {
     const QString name = shortSessionName(session, requests);
-    return name == toText(session) ? name : QStringLiteral("%1 (%2)").arg(name, toText(session));
+    return name == toQString(session) ? name : QStringLiteral("%1 (%2)").arg(name, toQString(session));
 }
 
 QString shortSessionName(SessionId session, const RequestTracker& requests) {
     const QString name = clientName(session, requests);
-    return name.isEmpty() ? toText(session) : name;
+    return name.isEmpty() ? toQString(session) : name;
 }
 
 QString clientName(SessionId session, const RequestTracker& requests) {
@@ -175,7 +175,7 @@ QString clientName(SessionId session, const RequestTracker& requests) {
 
 QString clientListName(SessionId session, const RequestTracker& requests) {
     const std::string& name = requests.clientNameOf(session);
-    return name.empty() ? toText(session) : clientListName(name);
+    return name.empty() ? toQString(session) : clientListName(name);
 }
 
 QString capitalizedClientName(const std::string& client) {

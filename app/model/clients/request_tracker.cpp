@@ -107,19 +107,14 @@ const std::string& RequestTracker::clientNameOf(SessionId session) const {
 
 std::string RequestTracker::currentName(std::string client, std::uint64_t seq) const {
     for (const ClientRename& each : m_renamings)
-        if (each.hasSession && each.seq > seq && each.oldName == client) client = each.newName;
+        if (each.seq > seq && each.oldName == client) client = each.newName;
     return client;
 }
 
 std::string RequestTracker::nameAt(std::string client, std::uint64_t seq) const {
     for (auto each = m_renamings.rbegin(); each != m_renamings.rend() && each->seq > seq; ++each)
-        if (each->hasSession && each->newName == client) client = each->oldName;
+        if (each->newName == client) client = each->oldName;
     return client;
-}
-
-const ClientRename* RequestTracker::renameAt(std::uint64_t seq) const {
-    const auto it = std::ranges::lower_bound(m_renamings, seq, {}, &ClientRename::seq);
-    return it != m_renamings.end() && it->seq == seq ? &*it : nullptr;
 }
 
 void RequestTracker::apply(const trace::Record& record) {
@@ -262,14 +257,15 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
 /// that a client gets when it connects does not count as a rename.
 void RequestTracker::onNamed(const trace::Record& record, const command::NameClient& named) {
     const ConnectionSpan* span = m_index->connection(named.connection);
-    const bool hasSession = span && span->session && span->closedAt.isNever();
-    const std::string before =
-        hasSession ? externalName(span->session) : std::exchange(m_connectionNames[named.connection], named.name);
-    if (hasSession) nameExternal(span->session, named.name);
+    if (!span || !span->session || !span->closedAt.isNever()) {
+        m_connectionNames[named.connection] = named.name;
+        return;
+    }
+    const std::string before = externalName(span->session);
+    nameExternal(span->session, named.name);
     if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::ExternalClient)
         return;
-    m_renamings.push_back({record.seq, before, named.name, hasSession});
-    if (!hasSession) return;
+    m_renamings.push_back({record.seq, before, named.name});
     for (auto& [session, name] : m_externalNames)
         if (name == before || programNameOf(name) == before)
             renameExternal(session, named.name + name.substr(before.size()));

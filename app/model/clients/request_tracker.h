@@ -38,13 +38,12 @@ struct BuiltInClient {
     std::vector<LostSession> lostSessions = {};
 };
 
-/// A `name` command that renamed an external client.
+/// A `name` command that renamed an external client. Views do not show the names of clients without a session, so their
+/// renames are omitted.
 struct ClientRename {
     std::uint64_t seq = 0;  ///< Sequence number of the rename command's trace record.
     std::string oldName;
     std::string newName;
-    /// Whether the client had a session when it was renamed. Views do not show the names of clients without a session.
-    bool hasSession = true;
 };
 
 /// Returns the command verb for an opcode, or nullopt for calls that a client makes on its own, such as setWatches.
@@ -88,8 +87,6 @@ public:
     std::string nameAt(std::string client, std::uint64_t seq) const;
     /// Returns the number of times that a client has been renamed.
     std::size_t renameCount() const { return m_renamings.size(); }
-    /// Returns the rename performed by record `seq`, or nullptr.
-    const ClientRename* renameAt(std::uint64_t seq) const;
 
 private:
     struct TrackedRequest {

@@ -36,8 +36,7 @@ bool followsReconfiguration(const trace::Record& r, const RecordStore& records) 
     return false;
 }
 
-}  // namespace
-
+/// Returns why a replica entered LOOKING. `r` is the RoleChanged record, and `before` is the replica's state before it.
 StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, const RecordStore& records) {
     const trace::Record* cause = records.contains(r.cause) ? &records.at(r.cause) : nullptr;
     const auto closesLeaderConnection = [&](const trace::Record& earlier) {
@@ -75,15 +74,6 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
     }
     return isImmediate || before.isServing ? StepDownReason::Unknown : StepDownReason::ConnectionRefused;
 }
-
-NodeSet reachableVoters(NodeId node, const ClusterState& state, const std::set<Link>& cuts) {
-    NodeSet out;
-    for (const NodeId id : state.runningVoters().nodes())
-        if (id == node || (!cuts.contains({node, id}) && !cuts.contains({id, node}))) out.insert(id);
-    return out;
-}
-
-namespace {
 
 /// Returns the details of a Paxos step. For ValueChosen, sets `rival` to a proposer whose client requested a different
 /// value, if there is one.
@@ -248,7 +238,7 @@ private:
     std::optional<Caption> slotProposed(const trace::SlotProposed& e) const {
         const std::string& label = m_context.records.tables().text(e.label);
         if (label == "createSession" || label == "resumeSession" || label == "sync") return none();
-        const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cutLinks());
+        const NodeSet linked = reachableVoters(m_r.node, m_before);
         const bool hasQuorum = m_before.membership().isQuorum(linked);
         std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
         out->nodes = linked;
@@ -294,8 +284,7 @@ private:
     std::optional<Caption> expired(CaptionKind kind, SessionId session, std::uint64_t cause) const {
         std::optional<Caption> out = forSession(kind, session);
         out->isSessionExpired = true;
-        const bool isForced =
-            m_context.records.contains(cause) && trace::as<trace::CommandIssued>(m_context.records.at(cause));
+        const bool isForced = trace::as<trace::CommandIssued>(m_context.records.at(cause)) != nullptr;
         if (isForced) out->expiryCause = ExpiryCause::Forced;
         const SessionState* sessionState = m_context.clients.session(session);
         if (!sessionState) return out;
@@ -366,7 +355,6 @@ private:
 
     /// Returns the user command that directly caused the record, or nullptr.
     const trace::CommandIssued* userCommand() const {
-        if (!m_context.records.contains(m_r.cause)) return nullptr;
         const auto* issued = trace::as<trace::CommandIssued>(m_context.records.at(m_r.cause));
         return issued && issued->source == trace::CommandSource::User ? issued : nullptr;
     }
@@ -417,7 +405,7 @@ private:
 
     std::optional<Caption> abandoned() const {
         std::optional<Caption> out = make(CaptionKind::RequestAbandoned);
-        out->nodes = reachableVoters(m_r.node, m_before, m_before.cutLinks());
+        out->nodes = reachableVoters(m_r.node, m_before);
         return out;
     }
 
@@ -470,8 +458,7 @@ private:
         } else {
             cuts.erase({e.from, e.to});
         }
-        std::optional<Caption> out = make(cut ? CaptionKind::LinksCut : CaptionKind::LinksHealed);
-        out->links = {{e.from, e.to}};
+        std::optional<Caption> out = onLink(cut ? CaptionKind::LinksCut : CaptionKind::LinksHealed, {e.from, e.to});
         // For LinksHealed, `hasQuorum` means that all links are healed.
         out->hasQuorum = cuts.empty();
         return out;
@@ -537,21 +524,14 @@ private:
 
     std::optional<Caption> sync(const trace::SyncChosen& e) const {
         std::optional<Caption> out = make(CaptionKind::SyncChosen);
-        out->nodes = NodeSet{};
-        out->nodes.insert(e.learner);
+        out->nodes = NodeSet::of(e.learner);
         return out;
     }
 
-    /// Returns whether the transaction only records a failed request.
-    bool isErrorTxn(trace::TxnRef txn) const {
-        const tree::TxnBody& body = m_context.records.tables().txn(txn)->body;
-        const auto* multi = std::get_if<tree::MultiTxn>(&body);
-        return std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->hasFailed());
-    }
-
     std::optional<Caption> proposed(const trace::Proposed& e) const {
-        if (opensSession(e.txn, m_context.records.tables()) || isErrorTxn(e.txn) || isReconfig(e.txn)) return none();
-        const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cutLinks());
+        const trace::Tables& tables = m_context.records.tables();
+        if (opensSession(e.txn, tables) || isErrorTxn(e.txn, tables) || isReconfig(e.txn)) return none();
+        const NodeSet linked = reachableVoters(m_r.node, m_before);
         const bool hasQuorum = m_before.membership().isQuorum(linked);
         if (hasQuorum && isFromRecipe(e.txn)) return none();
         std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
@@ -597,6 +577,14 @@ private:
 };
 
 }  // namespace
+
+NodeSet reachableVoters(NodeId node, const ClusterState& state) {
+    const std::set<Link>& cuts = state.cutLinks();
+    NodeSet out;
+    for (const NodeId id : state.runningVoters().nodes())
+        if (id == node || (!cuts.contains({node, id}) && !cuts.contains({id, node}))) out.insert(id);
+    return out;
+}
 
 std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& context) {
     return CaptionBuilder(r, context).build();

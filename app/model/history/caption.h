@@ -171,10 +171,8 @@ struct CaptionContext {
 
 /// Returns the caption for a record, or nullopt if the record is not notable.
 std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& context);
-/// Returns why a replica entered LOOKING. `r` is the RoleChanged record, and `before` is the replica's state before it.
-StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, const RecordStore& records);
 
 /// Returns the running voters that can communicate with `node` in both directions, including `node` itself.
-NodeSet reachableVoters(NodeId node, const ClusterState& state, const std::set<Link>& cuts);
+NodeSet reachableVoters(NodeId node, const ClusterState& state);
 
 }  // namespace qs::app

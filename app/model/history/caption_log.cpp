@@ -288,7 +288,7 @@ std::optional<Cursor> CaptionLog::previousCaptionCursor(std::uint64_t seq) const
 }
 
 std::optional<Cursor> CaptionLog::nextCaptionCursor(std::uint64_t seq) const {
-    const auto caption = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
+    const auto caption = firstAfter(m_captions, seq);
     const auto narration = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::precedingSeq);
     std::uint64_t next = std::numeric_limits<std::uint64_t>::max();
     if (caption != m_captions.end()) next = caption->record.seq;

@@ -23,7 +23,6 @@ struct SpeedStatus {
     double currentSpeed = 1;      ///< Virtual seconds per real second, or 0 while paused.
     Text reason;                  ///< The backend's explanation for this speed.
     double recordsPerSecond = 0;  ///< Trace records per real second.
-    double measuredSpeed = 0;     ///< Measured virtual seconds per real second.
     bool operator==(const SpeedStatus&) const = default;
 };
 

@@ -9,6 +9,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/run/event_log_model.h"
 #include "app/model/store/view_state.h"
+#include "engine/base/overload.h"
 
 namespace qs::app {
 
@@ -77,11 +78,11 @@ private:
             return !m_isReplay && given && index.tables().text(issued->text) != m_automaticCommand;
         }
         const auto* proposed = trace::as<trace::Proposed>(record);
-        const auto* chosen = traitsOf(index.settings().protocol).hasRequestLog ? trace::as<trace::Committed>(record) : nullptr;
+        const auto* chosen =
+            traitsOf(index.settings().protocol).hasRequestLog ? trace::as<trace::Committed>(record) : nullptr;
         if (!proposed && !chosen) return false;
         const tree::Txn& txn = *index.tables().txn(proposed ? proposed->txn : chosen->txn);
-        const bool ofSession = std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||
-                               std::holds_alternative<tree::CloseSessionTxn>(txn.body);
+        const bool ofSession = isOneOf<tree::CreateSessionTxn, tree::CloseSessionTxn>(txn.body);
         const ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
         return span && span->isExternal && span->id > m_lastReplayedConnection;
     }

@@ -12,6 +12,12 @@ bool opensSession(trace::TxnRef txn, const trace::Tables& tables) {
     return txn && std::holds_alternative<tree::CreateSessionTxn>(tables.txn(txn)->body);
 }
 
+bool isErrorTxn(trace::TxnRef txn, const trace::Tables& tables) {
+    const tree::TxnBody& body = tables.txn(txn)->body;
+    const auto* multi = std::get_if<tree::MultiTxn>(&body);
+    return std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->hasFailed());
+}
+
 double InFlightMessage::progressAt(VirtualTime now) const {
     if (isBlocked || endAt <= startAt) return startFraction;
     const double done = static_cast<double>((now - startAt).us) / static_cast<double>((endAt - startAt).us);
@@ -68,9 +74,8 @@ void ClusterState::changeMembership(const trace::Record& r) {
                                                                            : Removed;
     }
     if (!r.node || existing.contains(r.node) || m_nodes.erase(r.node) == 0) return;
-    const auto touchesIt = [&](const auto& link) { return link.first == r.node || link.second == r.node; };
     std::erase_if(m_inFlightMessages,
-                  [&](const auto& each) { return touchesIt(std::pair(each.second.from, each.second.message.to)); });
+                  [&](const auto& each) { return each.second.from == r.node || each.second.message.to == r.node; });
     std::erase_if(m_clients, [&](const auto& each) { return each.second.node == r.node; });
 }
 
@@ -79,6 +84,15 @@ NodeSet ClusterState::runningVoters() const {
     for (const auto& [id, node] : m_nodes)
         if (node.isVoter && node.isAlive && !node.isFrozen) out.insert(id);
     return out;
+}
+
+NodeId ClusterState::leader() const {
+    const NodeState* best = nullptr;
+    for (const auto& [id, node] : m_nodes) {
+        if (!node.isServing || node.role != trace::Role::Leading) continue;
+        if (!best || node.term > best->term) best = &node;
+    }
+    return best ? best->id : NodeId{};
 }
 
 int ClusterState::uncommittedProposalCount(NodeId leader) const {
@@ -140,7 +154,7 @@ void ClusterState::onMessageReceived(NodeState& node, const trace::Record& r, co
     const auto it = m_inFlightMessages.find(e.sent);
     if (it == m_inFlightMessages.end()) return;
     if (const trace::SentVote* vote = it->second.message.vote())
-        node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->epoch, vote->round};
+        node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->round};
     if (it->second.message.ballot()) m_paxos.onMessageReceived(node.id, e.from, it->second.message);
     if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, it->second.message);
     if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, it->second.message.zxid());
@@ -241,7 +255,7 @@ void ClusterState::apply(const trace::Record& r) {
                    },
                    [&](const trace::Committed& e) {
                        // A request log has no transaction before the commit.
- if (traitsOf(m_protocol).hasRequestLog) noteWrite(e.txn);
+                       if (traitsOf(m_protocol).hasRequestLog) noteWrite(e.txn);
                        m_zab.apply(r, node, tables, *m_histories);
                    },
                    [&](const trace::VersionStored& e) {

@@ -48,10 +48,10 @@ struct NodeState : trace::LogPosition {
     // store, is treated as a follower.
     trace::Role role = trace::Role::Down;
     trace::Phase phase = trace::Phase::None;
-    NodeId leader;           ///< The node itself if it is leading or a candidate, or null if it has no leader.
-    std::uint32_t term = 0;  ///< The number of that leader's term: an epoch, or the round of a ballot.
+    NodeId leader;            ///< The node itself if it is leading or a candidate, or null if it has no leader.
+    std::uint32_t term = 0;   ///< The number of that leader's term: an epoch, or the round of a ballot.
     bool isReadOnly = false;  ///< Whether the node is serving reads without a leader.
-    ZabNodeState zab;  ///< The ZAB state. It keeps its default value if the node runs another protocol.
+    ZabNodeState zab;         ///< The ZAB state. It keeps its default value if the node runs another protocol.
     /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
     PersistentMap<std::string, std::vector<StoredVersion>> versions;
     std::map<trace::TimerKind, TimerState> timers;
@@ -96,6 +96,8 @@ struct ClientConnectionState {
 
 /// Returns whether the transaction creates a session. Session creation is implicit, so it is not reported as a write.
 bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
+/// Returns whether the transaction only records a failed request.
+bool isErrorTxn(trace::TxnRef txn, const trace::Tables& tables);
 
 class ClusterState final : public Projection {
 public:
@@ -147,8 +149,8 @@ public:
     const RecipeTracker& recipes() const { return m_recipes; }
     /// Returns the voters that are neither dead nor frozen.
     NodeSet runningVoters() const;
-    /// Returns the serving leader. See leaderOf().
-    NodeId leader() const { return leaderOf(m_nodes); }
+    /// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
+    NodeId leader() const;
 
 private:
     void changeMembership(const trace::Record& r);

@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "engine/base/overload.h"
+
 namespace qs::app {
 
 namespace {
 
 /// Returns the command that directly caused the record, or null.
 const trace::CommandIssued* commandBehind(const trace::Record& r, const RecordStore& records) {
-    return records.contains(r.cause) ? trace::as<trace::CommandIssued>(records.at(r.cause)) : nullptr;
+    return trace::as<trace::CommandIssued>(records.at(r.cause));
 }
 
 }  // namespace
@@ -24,8 +26,7 @@ std::optional<command::Command> connectionResetOf(const trace::Record& r, const 
     const std::string& text = tables.text(issued->text);
     if (!text.starts_with("reset client ") && !text.ends_with(" close")) return std::nullopt;  // Faster than parsing.
     const auto parsed = command::parse(text);
-    const bool resets = parsed && (std::holds_alternative<command::ResetClient>(*parsed) ||
-                                   std::holds_alternative<command::CloseClientConnection>(*parsed));
+    const bool resets = parsed && isOneOf<command::ResetClient, command::CloseClientConnection>(*parsed);
     return resets ? std::optional(*parsed) : std::nullopt;
 }
 

@@ -29,15 +29,6 @@ void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, D
 
 }  // namespace
 
-NodeId leaderOf(const std::map<NodeId, NodeState>& nodes) {
-    const NodeState* best = nullptr;
-    for (const auto& [id, node] : nodes) {
-        if (!node.isServing || node.role != trace::Role::Leading) continue;
-        if (!best || node.term > best->term) best = &node;
-    }
-    return best ? best->id : NodeId{};
-}
-
 // --- Proposals -----------------------------------------------------------------------------------------------------
 
 ProposalState* ZabState::proposal(trace::TxnRef txn) {
@@ -162,7 +153,7 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [](const trace::ServingStopped&) {},
                    [&](const trace::RoleChanged& e) { changeRole(node, e); },
                    [&](const trace::VoteChanged& e) {
-                       node.zab.vote = {e.voteFor, e.zxid, e.peerEpoch, e.round};
+                       node.zab.vote = {e.voteFor, e.zxid, e.round};
                    },
                    [](const trace::EpochProposed&) {},
                    [](const trace::EpochEstablished&) {},

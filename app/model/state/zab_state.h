@@ -16,7 +16,6 @@ struct NodeState;
 struct VoteState {
     NodeId leader;
     Zxid zxid;
-    Epoch peerEpoch;
     std::uint32_t round = 0;
 };
 
@@ -78,8 +77,5 @@ private:
     std::deque<ProposalState> m_proposals;
     std::map<NodeId, int> m_undecided;  ///< The number of uncommitted proposals, by leader.
 };
-
-/// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
-NodeId leaderOf(const std::map<NodeId, NodeState>& nodes);
 
 }  // namespace qs::app

@@ -8,6 +8,7 @@
 #include <array>
 
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
@@ -30,24 +31,17 @@ struct ZnodeText {
 
 QString zxidLink(Zxid zxid) {
     if (zxid == Zxid{}) return ZnodeText::tr("the initial tree");
-    return ZnodeText::tr("zxid %1").arg(htmlLink(u"zxid"_s, toText(zxid)));
+    return ZnodeText::tr("zxid %1").arg(htmlLink(u"zxid"_s, toQString(zxid)));
 }
 
 QString sessionLink(SessionId session) {
-    return htmlLink(u"session"_s, toText(session));
+    return htmlLink(u"session"_s, toQString(session));
 }
 
 }  // namespace
 
-QString toText(Zxid zxid) {
-    return QString::fromStdString(toString(zxid));
-}
-QString toText(SessionId session) {
-    return QString::fromStdString(toString(session));
-}
-
 QString longZxidText(Zxid zxid) {
-    return QStringLiteral("%1 (%2)").arg(toText(zxid), toQString(toHex(zxid)));
+    return QStringLiteral("%1 (%2)").arg(toQString(zxid), toQString(toHex(zxid)));
 }
 
 QString timestampText(std::int64_t ms, bool asEpoch) {

@@ -25,8 +25,6 @@ QString toHexText(const std::string& bytes);
 /// Parses hex digits, ignoring spaces, tabs and newlines. Returns nullopt if the text is not valid hex.
 std::optional<std::string> fromHexText(const QString& text);
 
-QString toText(Zxid zxid);          ///< Formats a zxid as epoch and counter, such as "2:17".
-QString toText(SessionId session);  ///< Formats a session ID in hex, such as "0x100001640c40000".
 /// Formats a zxid in our notation and in that of ZooKeeper's tools, such as "1:5 (0x100000005)".
 QString longZxidText(Zxid zxid);
 /// Formats a timestamp from the leader's clock, in milliseconds since 1970. A value of 0 means before the first

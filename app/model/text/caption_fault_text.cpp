@@ -82,7 +82,8 @@ private:
     bool needsOrder() const { return presenterOf(m_index).hasOrderedLinks(); }
     QString orderingNote() const {
         return needsOrder() ? tr("A connection guarantees message order, but not delivery time.")
-                            : tr("%1 is safe however late a message arrives.").arg(fromLatin1(traitsOf(m_index.settings().protocol).name));
+                            : tr("%1 is safe however late a message arrives.")
+                                  .arg(fromLatin1(traitsOf(m_index.settings().protocol).name));
     }
     QString deliveryNote() const {
         return needsOrder() ? tr("Queued messages arrive in order unless their connection was closed.")
@@ -131,7 +132,8 @@ private:
         if (how == trace::ExitKind::Shutdown) title = tr("Node %1 was shut down");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
         if (m_c.previousRole == Role::Leading && m_c.uncommittedProposalCount > 0)
-            what = leaderPresenterOf(m_index.settings().protocol).uncommittedProposalsText(m_c.uncommittedProposalCount);
+            what =
+                leaderPresenterOf(m_index.settings().protocol).uncommittedProposalsText(m_c.uncommittedProposalCount);
         if (m_c.pendingWriteCount > 0)
             what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWriteCount);
         return {title.arg(node()), what, status()};
@@ -214,8 +216,7 @@ private:
     CaptionText linksCut() const {
         const NodeSet side = minoritySide();
         if (side.empty()) {
-            const auto reach =
-                isLeaderless() ? std::nullopt : connectivitySummaryOf(m_index.shownState(), m_index.membership());
+            const auto reach = isLeaderless() ? std::nullopt : connectivitySummaryOf(m_index.shownState());
             if (reach) return {reach->title, reach->quorumSummary, status()};
             return {tr("%n link(s) cut", nullptr, linkCount()), tr("Messages on %1 are blocked.").arg(linkText()),
                     status()};

@@ -250,10 +250,7 @@ private:
     }
 
     CaptionText learned(const trace::ValueLearned& e) const {
-        const auto& records = m_index.records();
-        const auto* cause = records.contains(m_c.record.cause)
-                                ? trace::as<trace::MessageReceived>(records.at(m_c.record.cause))
-                                : nullptr;
+        const auto* cause = trace::as<trace::MessageReceived>(m_index.records().at(m_c.record.cause));
         const QString title = single() ? tr("%1 learns that %2 is chosen") : tr("%1 learn that %2 is chosen");
         const QString what = cause && cause->kind == MessageKind::Accepted
                                  ? tr("A quorum reported accepting the value in ballot %1.").arg(toQString(e.ballot))

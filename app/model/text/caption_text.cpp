@@ -124,8 +124,7 @@ private:
             case StepDownReason::LeaderTimeout:
                 return (single() ? tr("It received nothing from node %1 for %2 s.")
                                  : tr("They received nothing from node %1 for %2 s."))
-                    .arg(otherNode(),
-                         seconds(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
+                    .arg(otherNode(), seconds(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
             case StepDownReason::ConnectionLost:
                 return tr("The connection to the leader, node %1, was closed.").arg(otherNode());
             case StepDownReason::SyncTimeout:
@@ -156,7 +155,9 @@ private:
         if (m_c.reason == StepDownReason::Reconfigured) what = tr("The new configuration does not include it.");
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
-                m_c.uncommittedProposalCount == 0 ? status() : leaderPresenterOf(m_index.settings().protocol).uncommittedProposalsText(m_c.uncommittedProposalCount)};
+                m_c.uncommittedProposalCount == 0 ? status()
+                                                  : leaderPresenterOf(m_index.settings().protocol)
+                                                        .uncommittedProposalsText(m_c.uncommittedProposalCount)};
     }
 
     CaptionText votesChanged() const {
@@ -370,7 +371,7 @@ private:
     /// Returns the name of the session's client for the start of a sentence.
     QString client(SessionId session) const {
         QString name = clientName(session, m_requests);
-        if (name.isEmpty()) return tr("Client %1").arg(toText(session));
+        if (name.isEmpty()) return tr("Client %1").arg(toQString(session));
         if (name.startsWith(QLatin1String("client "))) name[0] = QLatin1Char('C');
         return name;
     }

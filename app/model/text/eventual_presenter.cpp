@@ -22,34 +22,33 @@ public:
 
     /// Shows the timestamp of the newest version, because timestamps decide conflicts under last-writer-wins.
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
-    NodeCardData out;
-    out.fields[0] = {tr("timestamp"), NoFieldValue};
-    out.fields[1] = {tr("written via"), NoFieldValue};
-    out.path = TxnText::elidedPath(path);
-    const std::vector<StoredVersion>* versions = node.versions.find(path);
-    if (!versions) return out;
-    const tree::Txn* newest = nullptr;
-    QStringList values;
-    for (const StoredVersion& version : *versions) {
-        const tree::Txn& txn = *index.tables().txn(version.txn);
-        if (!newest || txn.timeMs >= newest->timeMs) newest = &txn;
-        if (!std::holds_alternative<tree::DeleteTxn>(txn.body)) values << TxnText::describeData(tree::dataOf(txn.body));
-    }
-    // The epoch field of a version's zxid holds the server that accepted the write.
-    out.fields[1].value = tr("node %1").arg(newest->zxid.epoch().value);
-    out.fields[0].value = TxnText::timestampText(*newest);
-    out.value = values.join(u" | ");
-    out.isValueNew = index.now() - versions->back().storedAt < NewValueDuration;
-    return out;
+        NodeCardData out;
+        out.fields[0] = {tr("timestamp"), NoFieldValue};
+        out.fields[1] = {tr("written via"), NoFieldValue};
+        out.path = TxnText::elidedPath(path);
+        const std::vector<StoredVersion>* versions = node.versions.find(path);
+        if (!versions) return out;
+        const tree::Txn* newest = nullptr;
+        QStringList values;
+        for (const StoredVersion& version : *versions) {
+            const tree::Txn& txn = *index.tables().txn(version.txn);
+            if (!newest || txn.timeMs >= newest->timeMs) newest = &txn;
+            if (!std::holds_alternative<tree::DeleteTxn>(txn.body))
+                values << TxnText::describeData(tree::dataOf(txn.body));
+        }
+        // The epoch field of a version's zxid holds the server that accepted the write.
+        out.fields[1].value = tr("node %1").arg(newest->zxid.epoch().value);
+        out.fields[0].value = TxnText::timestampText(*newest);
+        out.value = values.join(u" | ");
+        out.isValueNew = index.now() - versions->back().storedAt < NewValueDuration;
+        return out;
     }
 
     std::optional<ProposalItem> tallyOf(NodeSet, bool, const TraceIndex&) const override { return std::nullopt; }
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return true; }
     std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const override { return std::nullopt; }
-    QString statusText(const TraceIndex& index) const override {
-        return writeAvailabilityText(index.shownState(), index.membership());
-    }
+    QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
     QString termLabel(NodeId, std::uint32_t) const override { return tr("leaderless"); }
     SequencePhases sequencePhases() const override {
         return {SequencePhase::None, SequencePhase::None, SequencePhase::None};

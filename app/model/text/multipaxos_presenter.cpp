@@ -22,19 +22,19 @@ public:
         const SlotNodeState& log = index.shownState().slotLog()->node(n.id);
         QStringList out;
         if (n.isAlive && !n.isFrozen) out << describeRole(n);
-        return out << tr("Last accepted slot: %1. Last executed slot: %2.").arg(log.lastAcceptedSlot).arg(log.lastExecutedSlot);
+        return out << tr("Last accepted slot: %1. Last executed slot: %2.")
+                          .arg(log.lastAcceptedSlot)
+                          .arg(log.lastExecutedSlot);
     }
 
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
-    const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
-    const auto slotText = [](std::uint64_t slot) {
-        return slot == 0 ? NoFieldValue : tr("slot %1").arg(slot);
-    };
-    NodeCardData out;
-    out.fields[0] = {tr("accepted"), slotText(log.lastAcceptedSlot)};
-    out.fields[1] = {tr("executed"), slotText(log.lastExecutedSlot), true};
-    addZnodeValue(out, node, path, index);
-    return out;
+        const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
+        const auto slotText = [](std::uint64_t slot) { return slot == 0 ? NoFieldValue : tr("slot %1").arg(slot); };
+        NodeCardData out;
+        out.fields[0] = {tr("accepted"), slotText(log.lastAcceptedSlot)};
+        out.fields[1] = {tr("executed"), slotText(log.lastExecutedSlot), true};
+        addZnodeValue(out, node, path, index);
+        return out;
     }
 
     /// Shows the first open slot of the newest leader, or else its last chosen slot.
@@ -64,9 +64,7 @@ public:
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
         return slotCaptionText(caption, index);
     }
-    QString statusText(const TraceIndex& index) const override {
-        return writeAvailabilityText(index.shownState(), index.membership());
-    }
+    QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
     QString termLabel(NodeId leader, std::uint32_t term) const override {
         if (!leader) return tr("no leader");
         return tr("node %1 leads, ballot %2").arg(toQString(leader), toQString(Ballot::of(term, leader)));
@@ -85,7 +83,9 @@ public:
     QString uncommittedProposalsText(int count) const override {
         return tr("Its %n open proposal(s) may still be chosen, or be overruled.", nullptr, count);
     }
-    VirtualTime leaderTimeout(const TimeLimits& limits) const override { return VirtualTime{limits.syncTimeout().us / 2}; }
+    VirtualTime leaderTimeout(const TimeLimits& limits) const override {
+        return VirtualTime{limits.syncTimeout().us / 2};
+    }
 
 private:
     static QString describeRole(const NodeState& n) {
@@ -93,13 +93,14 @@ private:
         const QString pattern = n.role == trace::Role::Leading   ? tr("Node %1 is the leader of ballot %2.")
                                 : n.role != trace::Role::Looking ? tr("Node %1 follows the leader of ballot %2.")
                                 : n.leader == n.id               ? tr("Node %1 collects promises for ballot %2.")
-                                                                     : tr("Node %1 has promised ballot %2.");
+                                                                 : tr("Node %1 has promised ballot %2.");
         return pattern.arg(toQString(n.id), toQString(ballotOf(n)));
     }
 
     static QString voteCountLabel(int votes, const Membership& membership) {
         const int voters = membership.voters.size();
-        if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 votes").arg(votes).arg(voters);
+        if (!membership.weights.empty() || !membership.groups.empty())
+            return tr("%1 of %2 votes").arg(votes).arg(voters);
         return tr("%1 of %2 votes, %3 required").arg(votes).arg(voters).arg(voters / 2 + 1);
     }
 };

@@ -42,8 +42,8 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
 
 /// Returns the sides of the ensemble. If only crashed or frozen nodes bridge the sides, those nodes form a separate
 /// group.
-std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& membership) {
-    const std::vector<NodeId> all = membership.allMembers().nodes();
+std::vector<NodeSet> sidesOf(const ClusterState& state) {
+    const std::vector<NodeId> all = state.membership().allMembers().nodes();
     std::vector<NodeSet> sides = sidesOf(state.cutLinks(), all);
     if (!sides.empty()) return sides;
     std::vector<NodeId> running;
@@ -63,7 +63,7 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
 
 /// Returns whether a quorum follows a serving leader on this side. For an AP store, returns whether enough servers are
 /// running for a write.
-bool canWrite(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
+bool canWrite(const PartitionSide& side, const ClusterState& state) {
     if (state.isLeaderless()) return side.runningVoters.size() >= state.storeRules().writeQuorum;
     for (const NodeId leader : side.runningVoters.nodes()) {
         const NodeState& view = state.node(leader);
@@ -71,19 +71,19 @@ bool canWrite(const PartitionSide& side, const ClusterState& state, const Member
         NodeSet followers;
         for (const NodeId node : side.runningVoters.nodes())
             if (state.node(node).leader == leader) followers.insert(node);
-        if (membership.isQuorum(followers)) return true;
+        if (state.membership().isQuorum(followers)) return true;
     }
     return false;
 }
 
-SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
-    if (canWrite(side, state, membership)) return SideStatus::HasQuorum;
+SideStatus stateOf(const PartitionSide& side, const ClusterState& state) {
+    if (canWrite(side, state)) return SideStatus::HasQuorum;
     if (state.isLeaderless())
         return side.runningVoters.empty()                                   ? SideStatus::NoQuorum
                : side.runningVoters.size() >= state.storeRules().readQuorum ? SideStatus::ReadOnly
                                                                             : SideStatus::CannotAcknowledge;
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isServing; };
-    if (membership.isQuorum(side.runningVoters)) {
+    if (state.membership().isQuorum(side.runningVoters)) {
         // A Multi-Paxos node keeps its clients while it looks for a leader.
         const bool noticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
             return !isServing(node) || state.node(node).role == trace::Role::Looking;
@@ -111,14 +111,14 @@ std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
     });
 }
 
-QString connectivityTitle(const ClusterState& state, const Membership& membership) {
+QString connectivityTitle(const ClusterState& state) {
     const std::set<Link>& cuts = state.cutLinks();
     const auto [from, to] = *cuts.begin();
     if (cuts.size() == 1) return PartitionText::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
     if (cuts.size() == 2 && cuts.contains({to, from}))
         return PartitionText::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
     NodeSet fullyConnected;
-    for (const NodeId node : membership.allMembers().nodes())
+    for (const NodeId node : state.membership().allMembers().nodes())
         if (isRunning(state.node(node))) fullyConnected.insert(node);
     for (const auto& [a, b] : cuts) {
         fullyConnected.erase(a);
@@ -137,8 +137,7 @@ QString storeAvailability(const ClusterState& state) {
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
-        if (reachableVoters(node, state, state.cutLinks()).size() >= std::max(rules.readQuorum, rules.writeQuorum))
-            able.insert(node);
+        if (reachableVoters(node, state).size() >= std::max(rules.readQuorum, rules.writeQuorum)) able.insert(node);
     if (able.empty()) return PartitionText::tr("No node can reach enough peers to respond.");
     if (able == running) return PartitionText::tr("Every node can still reach enough peers to respond.");
     return PartitionText::tr("Only these nodes can reach enough peers to respond: %1.").arg(nodeListPhrase(able));
@@ -146,20 +145,19 @@ QString storeAvailability(const ClusterState& state) {
 
 }  // namespace
 
-std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& state, const Membership& membership) {
+std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& state) {
     const std::set<Link>& cuts = state.cutLinks();
-    if (cuts.empty() || !sidesOf(state, membership).empty()) return std::nullopt;
-    if (state.isLeaderless())
-        return ConnectivitySummary{connectivityTitle(state, membership), storeAvailability(state)};
+    if (cuts.empty() || !sidesOf(state).empty()) return std::nullopt;
+    if (state.isLeaderless()) return ConnectivitySummary{connectivityTitle(state), storeAvailability(state)};
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId voter : running.nodes())
-        if (membership.isQuorum(reachableVoters(voter, state, cuts))) able.insert(voter);
-    ConnectivitySummary out{connectivityTitle(state, membership), {}};
+        if (state.membership().isQuorum(reachableVoters(voter, state))) able.insert(voter);
+    ConnectivitySummary out{connectivityTitle(state), {}};
     if (able.empty()) {
         out.quorumSummary = PartitionText::tr("No node can reach a quorum, so none can lead.");
     } else if (able == running) {
-        out.quorumSummary = membership.observers.empty()
+        out.quorumSummary = state.membership().observers.empty()
                                 ? PartitionText::tr("Every node can still reach a quorum and could lead.")
                                 : PartitionText::tr("Every voter can still reach a quorum and could lead.");
     } else {
@@ -170,13 +168,13 @@ std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& sta
     return out;
 }
 
-std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership) {
+std::vector<PartitionSide> partitionSides(const ClusterState& state) {
     std::vector<PartitionSide> sides;
     // Paxos nodes are arranged by role, so they are not grouped into sides.
     if (!state.paxos().rules().allNodes().empty()) return sides;
-    for (const NodeSet& sideNodes : sidesOf(state, membership)) {
+    for (const NodeSet& sideNodes : sidesOf(state)) {
         PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
-        side.status = stateOf(side, state, membership);
+        side.status = stateOf(side, state);
         side.isLeaderless = state.isLeaderless();
         side.hasElectedLeader = std::ranges::any_of(side.runningVoters.nodes(), [&state](NodeId id) {
             return state.node(id).role == trace::Role::Leading && !state.node(id).isServing;

@@ -32,7 +32,7 @@ struct PartitionSide {
 /// Returns the sides of the network partition, largest first. Nodes can communicate within a side but not across sides.
 /// Crashed and frozen nodes that belong to no side form a final group. The result is empty if no link is cut or the
 /// ensemble runs Paxos. It is also empty for a partial or one-way partition.
-std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership);
+std::vector<PartitionSide> partitionSides(const ClusterState& state);
 
 /// Returns the side's share of the votes, such as "3 of 5". By default it counts voters. With weights, it sums the
 /// weights. With groups, it counts the groups in which the side has a majority.
@@ -50,6 +50,6 @@ struct ConnectivitySummary {
 };
 /// Describes a partial or one-way partition. Returns nullopt if no link is cut or if the cut links split the nodes into
 /// disjoint sides.
-std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& state, const Membership& membership);
+std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& state);
 
 }  // namespace qs::app

@@ -95,9 +95,7 @@ QString nodesPhrase(NodeSet nodes, const trace::Tables& tables) {
 }
 
 QString nodePhrase(NodeId node, const trace::Tables& tables) {
-    NodeSet only;
-    only.insert(node);
-    return nodesPhrase(only, tables);
+    return nodesPhrase(NodeSet::of(node), tables);
 }
 
 QString nodeAlternativesPhrase(NodeSet nodes, const trace::Tables& tables) {
@@ -111,7 +109,8 @@ PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables) 
 Ballot effectivePromise(const ClusterState& state, NodeId acceptor) {
     const PaxosNodeState& node = state.paxos().node(acceptor);
     if (state.node(acceptor).isAlive) return node.minAcceptableBallot();
-    return state.paxos().rules().variant == ProtocolVariant::VolatilePromises ? node.acceptedBallot : node.promisedBallot;
+    return state.paxos().rules().variant == ProtocolVariant::VolatilePromises ? node.acceptedBallot
+                                                                              : node.promisedBallot;
 }
 
 }  // namespace qs::app

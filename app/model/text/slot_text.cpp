@@ -42,7 +42,7 @@ public:
 
 private:
     QString node() const { return toQString(m_c.node); }
-    QString status() const { return writeAvailabilityText(m_index.shownState(), m_index.membership()); }
+    QString status() const { return writeAvailabilityText(m_index.shownState()); }
     int voterCount() const { return m_index.membership().voters.size(); }
 
     CaptionText step() const {
@@ -116,9 +116,7 @@ private:
     std::optional<CaptionText> chosen() const {
         const auto& e = m_c.event<trace::Committed>();
         const tree::TxnBody& body = m_index.tables().txn(e.txn)->body;
-        const auto* multi = std::get_if<tree::MultiTxn>(&body);
-        const bool hasFailed = std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->hasFailed());
-        if (hasFailed && m_c.recordCount == 1) return std::nullopt;
+        if (isErrorTxn(e.txn, m_index.tables()) && m_c.recordCount == 1) return std::nullopt;
         // The votes that arrived after the decision are included, as in the tally.
         NodeSet acceptors = m_c.nodes;
         if (const SlotProposal* proposal = m_log.voteOf(m_c.node, e.zxid.value))

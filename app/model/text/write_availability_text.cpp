@@ -13,8 +13,7 @@ namespace {
 class StatusFormatter {
     Q_DECLARE_TR_FUNCTIONS(StatusSentence)
 public:
-    StatusFormatter(const ClusterState& state, const Membership& membership)
-        : m_state(state), m_membership(membership) {}
+    explicit StatusFormatter(const ClusterState& state) : m_state(state), m_membership(state.membership()) {}
 
     QString text() const {
         if (m_state.isLeaderless()) return leaderlessStoreText();
@@ -23,7 +22,7 @@ public:
         if (m_state.node(leader).isFrozen && !m_membership.isQuorum(m_state.runningVoters())) return noLeaderText();
         if (m_state.node(leader).isFrozen)
             return tr("The leader, node %1, is frozen. Writes stall until it is replaced.").arg(leader.value);
-        const NodeSet linked = reachableVoters(leader, m_state, m_state.cutLinks());
+        const NodeSet linked = reachableVoters(leader, m_state);
         if (!m_membership.isQuorum(linked) && linked.size() == 1)
             return tr("The leader, node %1, is isolated. Writes cannot commit.").arg(leader.value);
         if (!m_membership.isQuorum(linked))
@@ -60,7 +59,7 @@ private:
         NodeId elected;                   // the prospective leader, which is not serving yet
         for (const NodeId id : running.nodes()) {
             const NodeState& node = m_state.node(id);
-            const bool reaches = m_membership.isQuorum(reachableVoters(id, m_state, m_state.cutLinks()));
+            const bool reaches = m_membership.isQuorum(reachableVoters(id, m_state));
             hasConnectedQuorum = hasConnectedQuorum || reaches;
             if (reaches && node.role == trace::Role::Leading) elected = id;
         }
@@ -90,8 +89,8 @@ private:
 
 }  // namespace
 
-QString writeAvailabilityText(const ClusterState& state, const Membership& membership) {
-    return StatusFormatter(state, membership).text();
+QString writeAvailabilityText(const ClusterState& state) {
+    return StatusFormatter(state).text();
 }
 
 QString minorityVotersText(NodeSet nodes, const Membership& membership) {

@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-QString writeAvailabilityText(const ClusterState& state, const Membership& membership);
+QString writeAvailabilityText(const ClusterState& state);
 
 /// Describes a minority of the voters, such as "2 of 5 nodes (quorum is 3)". The quorum size is omitted if weights or
 /// groups are configured.

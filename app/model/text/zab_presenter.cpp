@@ -28,17 +28,15 @@ public:
     }
 
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
-    const trace::Tables& tables = index.tables();
-    NodeCardData out;
-    // A snapshot from the leader is in the data tree before it is on disk.
-    out.fields[0] = {tr("last zxid"),
-                     toQString(std::max(tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid))};
-    out.fields[1] = {tr("committed"),
-                     node.lastCommittedTxn ? toQString(tables.zxid(node.lastCommittedTxn)) : NoFieldValue,
-                     true};
-    // A restarted node applies its log only after it has joined a leader.
-    if (node.lastAppliedZxid >= tables.zxid(node.lastCommittedTxn)) addZnodeValue(out, node, path, index);
-    return out;
+        const trace::Tables& tables = index.tables();
+        NodeCardData out;
+        // A snapshot from the leader is in the data tree before it is on disk.
+        out.fields[0] = {tr("last zxid"), toQString(std::max(tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid))};
+        out.fields[1] = {tr("committed"),
+                         node.lastCommittedTxn ? toQString(tables.zxid(node.lastCommittedTxn)) : NoFieldValue, true};
+        // A restarted node applies its log only after it has joined a leader.
+        if (node.lastAppliedZxid >= tables.zxid(node.lastCommittedTxn)) addZnodeValue(out, node, path, index);
+        return out;
     }
 
     /// Shows the oldest uncommitted proposal of the newest leader, or else its last proposal.
@@ -53,24 +51,20 @@ public:
     }
 
     bool hasLostWrite(Zxid zxid, const TraceIndex& index) const override {
-    constexpr int MaxLookback = 2000;  // number of transactions to search
-    const NodeId leader = index.shownState().leader();
-    if (!leader || !index.node(leader).isServing ||
-        index.node(leader).term <= zxid.epoch().value)
-        return false;
-    const trace::Tables& tables = index.tables();
-    trace::TxnRef at = index.node(leader).lastAppliedTxn;
-    for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at))
-        if (++i > MaxLookback) return false;
-    return tables.zxid(at) != zxid;
+        constexpr int MaxLookback = 2000;  // number of transactions to search
+        const NodeId leader = index.shownState().leader();
+        if (!leader || !index.node(leader).isServing || index.node(leader).term <= zxid.epoch().value) return false;
+        const trace::Tables& tables = index.tables();
+        trace::TxnRef at = index.node(leader).lastAppliedTxn;
+        for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at))
+            if (++i > MaxLookback) return false;
+        return tables.zxid(at) != zxid;
     }
 
     bool hasOrderedLinks() const override { return true; }
     /// The captions that only ZAB's events cause are in caption_text.cpp.
     std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const override { return std::nullopt; }
-    QString statusText(const TraceIndex& index) const override {
-        return writeAvailabilityText(index.shownState(), index.membership());
-    }
+    QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
     QString termLabel(NodeId leader, std::uint32_t term) const override {
         return leader ? tr("node %1 leads, epoch %2").arg(leader.value).arg(term) : tr("no leader");
     }
@@ -98,7 +92,8 @@ private:
         const QString epoch = QString::number(n.term);
         if (n.role == trace::Role::Down) return tr("Node %1").arg(id);
         if (n.role == trace::Role::Leading)
-            return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.").arg(id, epoch, toQString(n.lastLoggedZxid));
+            return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.")
+                .arg(id, epoch, toQString(n.lastLoggedZxid));
         if (n.role != trace::Role::Looking)
             return tr("Node %1 is following node %2 in epoch %3. Its last zxid is %4.")
                 .arg(id, toQString(n.leader), epoch, toQString(n.lastLoggedZxid));
@@ -108,68 +103,68 @@ private:
             .arg(id, QString::number(vote.round), toQString(vote.leader), toQString(vote.zxid));
     }
 
-/// Lists the LOOKING node's own vote and the votes it has received in its current election round, one line per
-/// candidate.
-static QStringList describeVotes(const NodeState& n, const Membership& membership) {
-    if (!n.isAlive || n.role != trace::Role::Looking || !n.zab.vote.leader) return {};
-    std::map<std::pair<NodeId, Zxid>, NodeSet> voters;
-    voters[{n.zab.vote.leader, n.zab.vote.zxid}].insert(n.id);
-    for (const auto& [peer, vote] : n.zab.peerVotes)
-        if (peer != n.id && vote.leader && vote.round == n.zab.vote.round)
-            voters[{vote.leader, vote.zxid}].insert(peer);
-    QStringList out;
-    for (const auto& [candidate, who] : voters) {
-        const QString line = membership.isQuorum(who) ? tr("Votes for node %1 (last zxid %2): %3 (quorum)")
-                                                      : tr("Votes for node %1 (last zxid %2): %3 (no quorum)");
-        out << line.arg(candidate.first.value).arg(toQString(candidate.second), nodeListText(who));
+    /// Lists the LOOKING node's own vote and the votes it has received in its current election round, one line per
+    /// candidate.
+    static QStringList describeVotes(const NodeState& n, const Membership& membership) {
+        if (!n.isAlive || n.role != trace::Role::Looking || !n.zab.vote.leader) return {};
+        std::map<std::pair<NodeId, Zxid>, NodeSet> voters;
+        voters[{n.zab.vote.leader, n.zab.vote.zxid}].insert(n.id);
+        for (const auto& [peer, vote] : n.zab.peerVotes)
+            if (peer != n.id && vote.leader && vote.round == n.zab.vote.round)
+                voters[{vote.leader, vote.zxid}].insert(peer);
+        QStringList out;
+        for (const auto& [candidate, who] : voters) {
+            const QString line = membership.isQuorum(who) ? tr("Votes for node %1 (last zxid %2): %3 (quorum)")
+                                                          : tr("Votes for node %1 (last zxid %2): %3 (no quorum)");
+            out << line.arg(candidate.first.value).arg(toQString(candidate.second), nodeListText(who));
+        }
+        return out;
     }
-    return out;
-}
 
-/// Lists the last transactions in the node's log, oldest first, and the last one applied.
-static QString describeLog(const NodeState& n, const trace::Tables& tables) {
-    constexpr qsizetype MaxEntries = 4;
-    QStringList last;
-    trace::TxnRef at = n.lastLoggedTxn;
-    for (; at && last.size() < MaxEntries; at = tables.previous(at))
-        last.prepend(toQString(tables.zxid(at)));
-    if (last.isEmpty()) return tr("The log is empty.");
-    if (at) last.prepend(QStringLiteral("..."));
-    const QString text = last.join(u", ");
-    if (!n.isAlive) return tr("On disk: %1").arg(text);
-    if (n.lastAppliedZxid >= tables.zxid(n.lastLoggedTxn)) return tr("Log: %1 (all applied)").arg(text);
-    return tr("Log: %1 (applied up to %2)").arg(text, toQString(n.lastAppliedZxid));
-}
+    /// Lists the last transactions in the node's log, oldest first, and the last one applied.
+    static QString describeLog(const NodeState& n, const trace::Tables& tables) {
+        constexpr qsizetype MaxEntries = 4;
+        QStringList last;
+        trace::TxnRef at = n.lastLoggedTxn;
+        for (; at && last.size() < MaxEntries; at = tables.previous(at))
+            last.prepend(toQString(tables.zxid(at)));
+        if (last.isEmpty()) return tr("The log is empty.");
+        if (at) last.prepend(QStringLiteral("..."));
+        const QString text = last.join(u", ");
+        if (!n.isAlive) return tr("On disk: %1").arg(text);
+        if (n.lastAppliedZxid >= tables.zxid(n.lastLoggedTxn)) return tr("Log: %1 (all applied)").arg(text);
+        return tr("Log: %1 (applied up to %2)").arg(text, toQString(n.lastAppliedZxid));
+    }
 
     /// Counts the ACKs that the leader has received. More voters may have the proposal on disk, but only ACKs count
     /// toward the commit.
-static QString ackCountLabel(const ProposalState& p, const Membership& membership) {
-    const auto share = [&p](NodeSet of) {
-        return tr("%1 of %2").arg(p.durablyAckedBy().intersect(of).size()).arg(of.size());
-    };
-    if (!p.newVoters.empty()) return tr("old: %1, new: %2").arg(share(p.oldVoters), share(p.newVoters));
-    const int acks = p.durablyAckedBy().intersect(membership.voters).size();
-    const int voters = membership.voters.size();
-    // Only a deliberately broken protocol sends an ACK before its fsync.
-    if (const int received = p.ackedBy.intersect(membership.voters).size();
-        p.isCommitted && received > acks && !membership.isQuorum(p.durablyAckedBy()))
-        return tr("%1 ACKs, only %2 on disk").arg(received).arg(acks);
-    // With weights or groups, a quorum has no fixed size.
-    if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
-    return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
-}
+    static QString ackCountLabel(const ProposalState& p, const Membership& membership) {
+        const auto share = [&p](NodeSet of) {
+            return tr("%1 of %2").arg(p.durablyAckedBy().intersect(of).size()).arg(of.size());
+        };
+        if (!p.newVoters.empty()) return tr("old: %1, new: %2").arg(share(p.oldVoters), share(p.newVoters));
+        const int acks = p.durablyAckedBy().intersect(membership.voters).size();
+        const int voters = membership.voters.size();
+        // Only a deliberately broken protocol sends an ACK before its fsync.
+        if (const int received = p.ackedBy.intersect(membership.voters).size();
+            p.isCommitted && received > acks && !membership.isQuorum(p.durablyAckedBy()))
+            return tr("%1 ACKs, only %2 on disk").arg(received).arg(acks);
+        // With weights or groups, a quorum has no fixed size.
+        if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
+        return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
+    }
 
-static ProposalItem tallyOf(const ProposalState& p, const TraceIndex& index) {
-    const QString title = (p.isCommitted ? tr("%1 committed") : tr("%1 proposed")).arg(toQString(p.zxid));
-    ProposalItem item{
-        p.txn, p.leader,     p.closesSession ? tr("close session") : title, ackCountLabel(p, index.membership()),
-        {},    p.isCommitted};
-    for (const NodeId voter :
-         (p.newVoters.empty() ? index.membership().voters : p.oldVoters.unite(p.newVoters)).nodes())
-        item.voters.push_back({voter, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter),
-                               isUnreachable(voter, p.leader, index)});
-    return item;
-}
+    static ProposalItem tallyOf(const ProposalState& p, const TraceIndex& index) {
+        const QString title = (p.isCommitted ? tr("%1 committed") : tr("%1 proposed")).arg(toQString(p.zxid));
+        ProposalItem item{
+            p.txn, p.leader,     p.closesSession ? tr("close session") : title, ackCountLabel(p, index.membership()),
+            {},    p.isCommitted};
+        for (const NodeId voter :
+             (p.newVoters.empty() ? index.membership().voters : p.oldVoters.unite(p.newVoters)).nodes())
+            item.voters.push_back({voter, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter),
+                                   isUnreachable(voter, p.leader, index)});
+        return item;
+    }
 };
 
 }  // namespace

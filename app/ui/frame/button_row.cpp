@@ -5,6 +5,7 @@
 
 #include "app/ui/frame/control_bar.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/large_button.h"
 
@@ -22,8 +23,7 @@ ButtonRow::ButtonRow(QWidget* parent)
 }
 
 LargeButton* ButtonRow::addLargeButton(Icon icon, const QString& name, const QString& text) {
-    auto* button = new LargeButton(icon, text, this);
-    button->setObjectName(name);
+    auto* button = named(new LargeButton(icon, text, this), name);
     m_row->addWidget(button);
     return button;
 }

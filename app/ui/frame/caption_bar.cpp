@@ -11,6 +11,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/tooltip_refresh.h"
 
 namespace qs::app {
@@ -68,8 +69,7 @@ CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent
     setObjectName(u"sentenceBar"_s);
     setAccessibleName(tr("Caption"));
     m_textArea->setAttribute(Qt::WA_TransparentForMouseEvents);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(BarMargin, 0, BarMargin, 0);
+    auto* row = hbox(this, {BarMargin, 0, BarMargin, 0}, {});
     row->setSpacing(4);
     if (actions.back) row->addWidget(makeStepButton(actions.back, u"sentenceBack"_s));
     if (actions.forward) row->addWidget(makeStepButton(actions.forward, u"sentenceForward"_s));
@@ -84,19 +84,16 @@ CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent
 }
 
 QToolButton* CaptionBar::makeStepButton(QAction* action, const QString& name) {
-    auto* button = new QToolButton(this);
-    button->setObjectName(name);
+    auto* button = makeToolButton(name, {}, {}, this);
     button->setDefaultAction(action);
     button->setToolButtonStyle(Qt::ToolButtonIconOnly);
     button->setAutoRaise(true);
     button->setAccessibleName(action->iconText());
-    button->setFocusPolicy(Qt::TabFocus);
     return button;
 }
 
 QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
-    auto* button = new QPushButton(action->icon(), action->iconText(), this);
-    button->setObjectName(name);
+    auto* button = named(new QPushButton(action->icon(), action->iconText(), this), name);
     button->setFocusPolicy(Qt::TabFocus);
     const auto refresh = [button, action] {
         button->setEnabled(action->isEnabled());

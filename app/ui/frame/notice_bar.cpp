@@ -12,6 +12,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -47,14 +48,12 @@ QString elideToTwoLines(const QString& text, int width) {
 
 }  // namespace
 
-NoticeBar::NoticeBar(QWidget* parent) : QWidget(parent), m_close(new QToolButton(this)) {
+NoticeBar::NoticeBar(QWidget* parent)
+    : QWidget(parent), m_close(makeToolButton(u"noticeClose"_s, {}, tr("Dismiss notice (Esc)"), this)) {
     setObjectName(u"notice"_s);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_close->setObjectName(u"noticeClose"_s);
     m_close->setIcon(lineIcon(Icon::Close));
     m_close->setAutoRaise(true);
-    m_close->setFocusPolicy(Qt::TabFocus);
-    m_close->setToolTip(tr("Dismiss notice (Esc)"));
     m_close->setAccessibleName(tr("Dismiss notice"));
     m_close->hide();
     connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeRequested);

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/ui/frame/panel_frame.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -13,9 +14,7 @@ PanelColumn::PanelColumn(QWidget* parent) : QWidget(parent), m_split(new QSplitt
     setObjectName(QStringLiteral("panelColumn"));
     m_split->setChildrenCollapsible(false);
     m_split->setHandleWidth(1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_split);
+    vbox(this, NoMargins, {m_split});
     hide();
 }
 

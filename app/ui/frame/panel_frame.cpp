@@ -9,6 +9,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/window_placement.h"
 
@@ -23,13 +24,10 @@ constexpr int ButtonSize = 28;
 constexpr QSize WindowSize{640, 520};
 
 QToolButton* headerButton(Icon icon, const QString& name, const QString& tip, QWidget* parent) {
-    auto* button = new QToolButton(parent);
-    button->setObjectName(name);
+    auto* button = makeToolButton(name, {}, tip, parent);
     button->setIcon(lineIcon(icon));
     button->setIconSize({16, 16});
     button->setAutoRaise(true);
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setToolTip(tip);
     button->setAccessibleName(tip);
     return button;
 }
@@ -48,22 +46,13 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     setObjectName(u"panel_"_s + name);
     setWindowTitle(title);
     static_cast<ElidedLabel*>(m_title)->setText(title);
-    auto* row = new QHBoxLayout(m_header);
-    row->setContentsMargins(16, 0, 8, 0);
-    row->setSpacing(0);
-    row->addWidget(m_title, 1);
-    row->addWidget(m_floatButton);
-    row->addWidget(m_closeButton);
+    hbox(m_header, {16, 0, 8, 0}, {{m_title, 1}, m_floatButton, m_closeButton})->setSpacing(0);
     // If the column is too small for the panel, scroll the panel instead of squeezing it.
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidgetResizable(true);
     m_scroll->setWidget(content);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_header);
-    column->addWidget(m_scroll, 1);
+    vbox(this, NoMargins, {m_header, {m_scroll, 1}})->setSpacing(0);
     updateAppearance();
     connect(m_floatButton, &QAbstractButton::clicked, this, &PanelFrame::floatRequested);
     connect(m_closeButton, &QAbstractButton::clicked, this, &PanelFrame::closeRequested);

@@ -9,6 +9,7 @@
 #include "app/ui/frame/notice_bar.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -58,17 +59,15 @@ protected:
 
 TabStrip::TabStrip(QWidget* parent)
     : QWidget(parent),
-      m_tabs(new Tabs(this)),
+      m_tabs(named(new Tabs(this), QStringLiteral("workspaces"))),
       m_row(new QHBoxLayout(this)),
       m_notice(new NoticeBar(this)),
-      m_exitButton(new QPushButton(tr("Exit"), this)) {
-    m_tabs->setObjectName(QStringLiteral("workspaces"));
+      m_exitButton(named(new QPushButton(tr("Exit"), this), QStringLiteral("leaveStage"))) {
     m_tabs->setAccessibleName(tr("Workspaces"));
     m_row->setContentsMargins(TabMargin, 0, TabMargin, 0);
     m_row->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_row->addWidget(m_notice, 1, Qt::AlignVCenter);
     m_row->addWidget(m_exitButton, 0, Qt::AlignVCenter);
-    m_exitButton->setObjectName(QStringLiteral("leaveStage"));
     m_exitButton->setToolTip(tr("Exit presenter mode (Esc)"));
     m_exitButton->setFocusPolicy(Qt::TabFocus);
     m_exitButton->hide();

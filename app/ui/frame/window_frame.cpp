@@ -10,6 +10,7 @@
 #include "app/ui/frame/notice_bar.h"
 #include "app/ui/frame/tab_strip.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -31,7 +32,6 @@ QList<QWidget*> inTabOrder(QWidget& area) {
 
 WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent)
     : QWidget(parent),
-      m_column(new QVBoxLayout(this)),
       m_tabs(new TabStrip(this)),
       m_body(new FrameBody(this)),
       m_captionBar(captionBar),
@@ -39,15 +39,8 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
       m_playbackControls(playbackControls),
       m_controlBar(new ControlBar(playbackControls, m_buttonArea, this)),
       m_timeBar(timeBar) {
-    auto* rows = new QVBoxLayout(m_buttonArea);
-    rows->setContentsMargins(0, 0, 0, 0);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(0);
-    m_column->addWidget(m_tabs);
-    m_column->addWidget(m_body, 1);
-    m_column->addWidget(m_captionBar);
-    m_column->addWidget(m_controlBar);
-    m_column->addWidget(m_timeBar);
+    vbox(m_buttonArea, NoMargins, {});
+    vbox(this, NoMargins, {m_tabs, {m_body, 1}, m_captionBar, m_controlBar, m_timeBar})->setSpacing(0);
     connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
     connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabs->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);

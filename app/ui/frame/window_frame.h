@@ -10,8 +10,6 @@
 #include "app/ui/frame/frame_body.h"
 #include "app/ui/frame/workspace.h"
 
-class QVBoxLayout;
-
 namespace qs::app {
 
 class TabStrip;
@@ -66,7 +64,6 @@ private:
     void setBarHeights();
     void updateBarVisibility();
 
-    QVBoxLayout* m_column;
     TabStrip* m_tabs;
     FrameBody* m_body;
     CaptionBar* m_captionBar;

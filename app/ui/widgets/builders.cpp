@@ -2,6 +2,10 @@
 
 #include <QDialog>
 #include <QDialogButtonBox>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QTableView>
 #include <QToolButton>
 
 #include "engine/base/check.h"
@@ -50,6 +54,25 @@ QDialogButtonBox* makeDialogButtons(QDialog* dialog) {
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     return buttons;
+}
+
+void openConfirmation(QMessageBox* box) {
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
+}
+
+void setUpFilterField(QLineEdit& field, const QString& placeholder, const QString& accessibleName) {
+    field.setPlaceholderText(placeholder);
+    field.setAccessibleName(accessibleName.isEmpty() ? placeholder : accessibleName);
+    field.setClearButtonEnabled(true);
+}
+
+void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selectionMode) {
+    table.setShowGrid(false);
+    table.verticalHeader()->hide();
+    table.setTabKeyNavigation(false);
+    table.setSelectionMode(selectionMode);
 }
 
 QHBoxLayout* hbox(std::initializer_list<BoxItem> items) {

@@ -1,6 +1,7 @@
 // Functions that create common widgets and box layouts in one expression.
 #pragma once
 
+#include <QAbstractItemView>
 #include <QBoxLayout>
 #include <initializer_list>
 
@@ -8,6 +9,9 @@
 
 class QDialog;
 class QDialogButtonBox;
+class QLineEdit;
+class QMessageBox;
+class QTableView;
 class QToolButton;
 
 namespace qs::app {
@@ -25,6 +29,12 @@ Label* wrappingLabel(QWidget* parent);
 QToolButton* makeToolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
 /// Creates a button box with a Cancel button, connected to the accept() and reject() slots of `dialog`.
 QDialogButtonBox* makeDialogButtons(QDialog* dialog);
+/// Opens `box` with Cancel as the default button. The box deletes itself when it closes.
+void openConfirmation(QMessageBox* box);
+/// Adds a clear button and a placeholder. The accessible name defaults to the placeholder.
+void setUpFilterField(QLineEdit& field, const QString& placeholder, const QString& accessibleName = {});
+/// Hides the grid and the row numbers. The Tab key leaves the table instead of moving to the next cell.
+void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selectionMode);
 
 /// Empty space in a box layout, as added by QBoxLayout::addStretch().
 struct Spacer {

@@ -31,9 +31,7 @@ SearchField::SearchField(const QString& placeholder, QWidget* parent)
     setFocusProxy(m_lineEdit);
     m_lineEdit->setFrame(false);
     m_lineEdit->setFont(uiFont(FontSize::Button));
-    m_lineEdit->setPlaceholderText(placeholder);
-    m_lineEdit->setAccessibleName(placeholder);
-    m_lineEdit->setClearButtonEnabled(true);
+    setUpFilterField(*m_lineEdit, placeholder);
     m_lineEdit->installEventFilter(this);
     m_shortcutLabel->setFont(uiFont(FontSize::Small));
     m_shortcutLabel->setForegroundRole(QPalette::PlaceholderText);

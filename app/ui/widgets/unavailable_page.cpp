@@ -3,6 +3,7 @@
 #include <QVBoxLayout>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/ui/widgets/wrapped_label.h"
@@ -25,17 +26,12 @@ QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::fu
     explanation->setFont(uiFont(FontSize::Caption));
     explanation->setFixedWidth(scaled(TextWidth));
     explanation->setWrappedText(reason.explanation);
-    auto* another = new PageButton(reason.buttonText, page);
-    another->setObjectName(reason.buttonObjectName);
+    auto* another = named(new PageButton(reason.buttonText, page), reason.buttonObjectName);
     another->setPrimary(true);
     QObject::connect(another, &QAbstractButton::clicked, page, startEnsemble);
-    auto* column = new QVBoxLayout(page);
-    column->setSpacing(scaled(16));
-    column->addStretch(1);
-    for (QWidget* each :
-         {static_cast<QWidget*>(title), static_cast<QWidget*>(explanation), static_cast<QWidget*>(another)})
-        column->addWidget(each, 0, Qt::AlignHCenter);
-    column->addStretch(2);
+    constexpr Qt::Alignment Centered = Qt::AlignHCenter;
+    vbox(page, {Spacer{1}, {title, 0, Centered}, {explanation, 0, Centered}, {another, 0, Centered}, Spacer{2}})
+        ->setSpacing(scaled(16));
     page->setFocusProxy(another);
     return page;
 }

@@ -52,8 +52,7 @@ ExternalClientPanel::ExternalClientPanel(const QString& host, QWidget* parent)
       m_snippet(named(new CodeSnippetBox(this), u"clientLine"_s)),
       m_noClients(named(wrappingLabel(this), u"noClients"_s)),
       m_list(named(new QTreeWidget(this), u"clientList"_s)) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 8, 6, 16);  // leave space for the scroll bar on the right
+    auto* column = vbox(this, {16, 8, 6, 16}, {});  // leave space for the scroll bar on the right
     column->setSpacing(8);
     auto* name = new Label(tr("Connect string"), this);
     name->setForegroundRole(QPalette::PlaceholderText);

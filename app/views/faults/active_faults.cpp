@@ -85,7 +85,7 @@ ActiveFault partitionFault(const std::vector<PartitionSide>& sides, const TraceI
 }
 
 void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
-    const std::vector<PartitionSide> sides = partitionSides(index.shownState(), index.membership());
+    const std::vector<PartitionSide> sides = partitionSides(index.shownState());
     if (!sides.empty()) {
         faults.append(partitionFault(sides, index));
         return;

@@ -10,6 +10,7 @@
 
 #include "app/model/run/manual_delivery.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/run_until_dialog.h"
 #include "engine/base/phrases.h"
@@ -55,16 +56,13 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
       m_live(live),
       m_window(window),
       m_historyPlayer(new HistoryPlayer(index, state, live, this)),
-      m_pause(new PauseAction(this)),
-      m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this)),
-      m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
-      m_untilMenu(new QMenu(tr("Run &until"), &window)),
-      m_speedMenu(new QMenu(tr("Sp&eed"), &window)) {
-    m_pause->setObjectName(u"transportPause"_s);
-    m_stepEvent->setObjectName(u"transportStepEvent"_s);
+      m_pause(named(new PauseAction(this), u"transportPause"_s)),
+      m_stepEvent(named(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this), u"transportStepEvent"_s)),
+      m_stepMessage(named(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this), u"transportStepMessage"_s)),
+      m_untilMenu(named(new QMenu(tr("Run &until"), &window), u"transportUntilMenu"_s)),
+      m_speedMenu(named(new QMenu(tr("Sp&eed"), &window), u"transportPaceMenu"_s)) {
     m_stepEvent->setShortcut(Qt::Key_F10);
     m_stepEvent->setToolTip(tr("Pause, or process the next event if already paused (F10)"));
-    m_stepMessage->setObjectName(u"transportStepMessage"_s);
     m_stepMessage->setIconText(tr("Step"));
     m_stepMessage->setShortcut(Qt::Key_F11);
     m_stepMessage->setToolTip(
@@ -96,7 +94,6 @@ QList<QAction*> PlaybackController::actions() const {
 }
 
 void PlaybackController::makeUntilMenu() {
-    m_untilMenu->setObjectName(u"transportUntilMenu"_s);
     const auto add = [this](const QString& label, const StopCondition& goal) {
         m_untilMenu->addAction(label, this, [this, goal] { runUntil(goal); });
     };
@@ -152,7 +149,6 @@ QAction* PlaybackController::addToggleAction(const QString& title, bool SpeedSet
 }
 
 void PlaybackController::makeSpeedMenu() {
-    m_speedMenu->setObjectName(u"transportPaceMenu"_s);
     addSpeedAction(*m_speedMenu, tr("Slow &motion while messages are in flight"), {false, true, 1});
     m_realTime = addSpeedAction(*m_speedMenu, tr("&Real time"), {false, false, 1});
     addSpeedAction(*m_speedMenu, tr("&Fast (10x)"), {false, false, Fast});

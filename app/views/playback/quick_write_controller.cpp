@@ -12,6 +12,7 @@
 
 #include "app/model/store/text.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/common/client_actions.h"
 
 namespace qs::app {
@@ -249,8 +250,7 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& cli
 }
 
 void QuickWriteController::showWriteDialog(NodeId at) {
-    auto* dialog = new QDialog(&m_window);
-    dialog->setObjectName(u"write"_s);
+    auto* dialog = named(new QDialog(&m_window), u"write"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Write"));
     auto* path = new QLineEdit(fromLatin1(DefaultPath), dialog);

@@ -9,6 +9,7 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -46,26 +47,22 @@ QList<RunUntilEventType> runUntilEventTypes() {
 
 RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     : QDialog(parent),
-      m_goalKind(new QComboBox(this)),
+      m_goalKind(named(new QComboBox(this), u"untilWhat"_s)),
       m_pages(new QStackedWidget(this)),
-      m_timeEdit(new QLineEdit(this)),
-      m_event(new QComboBox(this)),
+      m_timeEdit(named(new QLineEdit(this), u"untilMoment"_s)),
+      m_event(named(new QComboBox(this), u"untilEvent"_s)),
       m_eventNode(makeNodeComboBox(nodes)),
       m_roleNode(makeNodeComboBox(nodes)),
-      m_zxid(new QLineEdit(this)),
-      m_fullSpeed(new QCheckBox(tr("As &fast as possible"), this)),
-      m_errorLabel(new Label(this)),
+      m_zxid(named(new QLineEdit(this), u"untilZxid"_s)),
+      m_fullSpeed(named(new QCheckBox(tr("As &fast as possible"), this), u"untilFlatOut"_s)),
+      m_errorLabel(named(wrappingLabel(this), u"untilProblem"_s)),
       m_run(nullptr),
       m_now(now) {
     setWindowTitle(tr("Run until"));
-    m_goalKind->setObjectName(u"untilWhat"_s);
     m_goalKind->setAccessibleName(tr("Run until"));
     for (const RunUntilEventType& each : runUntilEventTypes())
         m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.eventIndex));
-    m_event->setObjectName(u"untilEvent"_s);
-    m_timeEdit->setObjectName(u"untilMoment"_s);
     m_timeEdit->setText(QString::fromStdString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));
-    m_zxid->setObjectName(u"untilZxid"_s);
     m_zxid->setPlaceholderText(tr("epoch:counter, for example 1:5"));
     const auto page = [this](const QString& title, std::initializer_list<std::pair<QString, QWidget*>> rows) {
         m_goalKind->addItem(title);
@@ -76,23 +73,14 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     page(tr("a transaction is committed"), {{tr("&Zxid"), m_zxid}});
     page(tr("a virtual time is reached"), {{tr("&Time"), m_timeEdit}});
     page(tr("an invariant is violated"), {});
-    m_fullSpeed->setObjectName(u"untilFlatOut"_s);
     m_fullSpeed->setChecked(true);
     m_fullSpeed->setToolTip(tr("If unchecked, the simulation runs at the current speed"));
-    m_errorLabel->setObjectName(u"untilProblem"_s);
-    m_errorLabel->setWordWrap(true);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_run = buttons->addButton(tr("&Run"), QDialogButtonBox::AcceptRole);
-    m_run->setObjectName(u"untilRun"_s);
+    auto* buttons = makeDialogButtons(this);
+    m_run = named(buttons->addButton(tr("&Run"), QDialogButtonBox::AcceptRole), u"untilRun"_s);
     m_run->setDefault(true);
     auto* form = new QFormLayout;
     form->addRow(tr("&Until"), m_goalKind);
-    auto* column = new QVBoxLayout(this);
-    column->addLayout(form);
-    column->addWidget(m_pages);
-    column->addWidget(m_fullSpeed);
-    column->addWidget(m_errorLabel);
-    column->addWidget(buttons);
+    vbox(this, {form, m_pages, m_fullSpeed, m_errorLabel, buttons});
     int widest = 0;  // width of the widest label, used to align the fields of all forms
     const auto labels = findChildren<QLabel*>();
     for (const QLabel* label : labels)
@@ -103,8 +91,6 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     connect(m_goalKind, &QComboBox::currentIndexChanged, this, &RunUntilDialog::refresh);
     connect(m_timeEdit, &QLineEdit::textChanged, this, &RunUntilDialog::refresh);
     connect(m_zxid, &QLineEdit::textChanged, this, &RunUntilDialog::refresh);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     refresh();
 }
 
@@ -127,7 +113,7 @@ QWidget* RunUntilDialog::makePage(std::initializer_list<std::pair<QString, QWidg
     return page;
 }
 
-std::optional<StopCondition> RunUntilDialog::parseGoal() const {
+std::optional<StopCondition> RunUntilDialog::goal() const {
     StopCondition out;
     out.runAtFullSpeed = m_fullSpeed->isChecked();
     const auto nodeOf = [](const QComboBox* box) {
@@ -160,12 +146,8 @@ std::optional<StopCondition> RunUntilDialog::parseGoal() const {
     }
 }
 
-std::optional<StopCondition> RunUntilDialog::goal() const {
-    return parseGoal();
-}
-
 void RunUntilDialog::refresh() {
-    const bool good = parseGoal().has_value();
+    const bool good = goal().has_value();
     m_run->setEnabled(good);
     m_errorLabel->setVisible(!good);
     if (m_goalKind->currentIndex() == 2) m_errorLabel->setText(tr("Enter a zxid as epoch:counter, such as 1:5."));

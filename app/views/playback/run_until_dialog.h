@@ -35,7 +35,6 @@ private:
     QComboBox* makeNodeComboBox(NodeSet nodes);
     QWidget* makePage(std::initializer_list<std::pair<QString, QWidget*>> rows);
     void refresh();
-    std::optional<StopCondition> parseGoal() const;
 
     QComboBox* m_goalKind;
     QStackedWidget* m_pages;

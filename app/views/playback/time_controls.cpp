@@ -10,6 +10,7 @@
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -31,13 +32,11 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
       m_index(index),
       m_live(live),
       m_step(addButton(u"timeStep"_s, playback.stepAction(), 1)),
-      m_speedButton(new QToolButton(this)),
+      m_speedButton(makeToolButton(u"timePace"_s, {}, {}, this)),
       m_speedMenu(playback.speedMenu()) {
-    m_speedButton->setObjectName(u"timePace"_s);
     m_speedButton->setAutoRaise(true);
     m_speedButton->setPopupMode(QToolButton::InstantPopup);
     m_speedButton->setMenu(playback.speedMenu());
-    m_speedButton->setFocusPolicy(Qt::TabFocus);
     m_row->addWidget(m_speedButton);
     TimeControls::updateSizes();
     connect(&m_live, &LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
@@ -53,11 +52,9 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
 }
 
 void TimeControls::addBranchButton(QAction* action) {
-    m_branchButton = new QToolButton(this);
-    m_branchButton->setObjectName(u"timeBranch"_s);
+    m_branchButton = makeToolButton(u"timeBranch"_s, {}, {}, this);
     m_branchButton->setDefaultAction(action);
     m_branchButton->setAutoRaise(true);
-    m_branchButton->setFocusPolicy(Qt::TabFocus);
     m_row->addWidget(m_branchButton);
 }
 

@@ -36,8 +36,7 @@ std::optional<QRectF> findSpace(const QRectF& area, QSizeF size, const std::vect
             qreal cost = QLineF(anchor, box.center()).length();
             if (best && cost >= bestCost) continue;
             const QRectF padded = inflated(box, LayoutGap * scale);
-            if (std::ranges::any_of(obstacles, [&padded](const QRectF& each) { return each.intersects(padded); }))
-                continue;
+            if (overlapsAny(padded, obstacles)) continue;
             cost += penalty(padded);
             if (best && cost >= bestCost) continue;
             best = box;
@@ -62,8 +61,7 @@ std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeId leader
     const std::vector<QRectF> obstacles = nodeObstacles(layout, nodes);
     const auto penalty = [&](const QRectF& box) {
         const QRectF widened = box.adjusted(-overhang, 0, overhang, 0);
-        const auto isNear = [&widened](const QRectF& each) { return each.intersects(widened); };
-        qreal out = std::ranges::any_of(obstacles, isNear) ? WideLabelPenalty : 0;
+        qreal out = overlapsAny(widened, obstacles) ? WideLabelPenalty : 0;
         for (const QLineF& link : links) {
             const QRectF labels(link.center() - QPointF(faultLabels.width(), faultLabels.height()) / 2, faultLabels);
             out += lineIntersectsBox(link, box) ? LinkPenalty : labels.intersects(box) ? FaultLabelPenalty : 0;

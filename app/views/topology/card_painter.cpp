@@ -85,8 +85,7 @@ private:
         const QPointF offset = rect.center() - m_center;
         qreal cost = std::hypot(offset.x(), offset.y());
         if (m_best && cost >= m_cost) return;
-        const auto hits = [&wide](const QRectF& box) { return box.intersects(wide); };
-        if (std::any_of(m_occupied.begin(), m_occupied.end(), hits)) return;
+        if (overlapsAny(wide, m_occupied)) return;
         // Reject the position if the line from the card to its node crosses another node. The card would appear to
         // belong to the wrong node.
         const QLineF connector(m_center, rect.center());
@@ -217,9 +216,8 @@ std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout&
 
 void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& cards, const TopologyLayout& layout,
                 QSizeF canvas, const std::vector<QRectF>& occupied) {
-    std::erase_if(positions, [&](const auto& rect) {
-        return std::none_of(cards.begin(), cards.end(), [&](const auto& card) { return card.node == rect.first; });
-    });
+    std::erase_if(positions,
+                  [&](const auto& rect) { return std::ranges::count(cards, rect.first, &ClientCard::node) == 0; });
     std::vector<QRectF> boxes = occupied;
     for (const auto& [node, rect] : positions)
         boxes.push_back(rect);

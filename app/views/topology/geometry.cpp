@@ -101,6 +101,10 @@ bool lineIntersectsBox(const QLineF& line, const QRectF& box) {
     });
 }
 
+bool overlapsAny(const QRectF& box, const std::vector<QRectF>& others) {
+    return std::ranges::any_of(others, [&box](const QRectF& each) { return each.intersects(box); });
+}
+
 bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box) {
     const qreal r = layout.nodeRadius;
     return std::any_of(layout.nodeCenters.begin(), layout.nodeCenters.end(), [&](const auto& node) {

@@ -6,6 +6,7 @@
 #include <QTransform>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "app/views/topology/topology_layout.h"
 
@@ -49,6 +50,8 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link);
 
 /// Returns true if the segment crosses the box or ends inside it.
 bool lineIntersectsBox(const QLineF& line, const QRectF& box);
+/// Returns true if the box overlaps any of `others`.
+bool overlapsAny(const QRectF& box, const std::vector<QRectF>& others);
 /// Returns true if the box overlaps the circle or card of any node.
 bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box);
 /// Returns the node whose disc or border contains the point, if any.

@@ -8,6 +8,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/style/paint_cache.h"
 #include "app/views/common/message_style.h"
+#include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -41,7 +42,7 @@ QPointF scissorsPosition(const QLineF& line, const std::vector<QRectF>& occupied
     for (const qreal part : {0.5, 0.35, 0.65, 0.78, 0.22}) {
         const QPointF at = line.pointAt(part);
         const QRectF box(at - QPointF(ScissorsRadius, ScissorsRadius), QSizeF(2, 2) * ScissorsRadius);
-        if (std::ranges::none_of(occupied, [&box](const QRectF& each) { return each.intersects(box); })) return at;
+        if (!overlapsAny(box, occupied)) return at;
     }
     return line.center();
 }
@@ -115,8 +116,7 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layou
     const QPointF middle = scissorsPosition(line, occupied);
     if (layout.size.isEmpty()) return preferredFaultBoxes(link, middle, true);
     const auto isFree = [&](const QRectF& box) {
-        return QRectF({}, layout.size).contains(box) && !overlapsAnyNode(layout, box) &&
-               std::ranges::none_of(obstacles, [&box](const QRectF& each) { return each.intersects(box); });
+        return QRectF({}, layout.size).contains(box) && !overlapsAnyNode(layout, box) && !overlapsAny(box, obstacles);
     };
     for (const bool hasText : {true, false}) {
         for (const qreal down : {0, -20, 20, -40, 40}) {

@@ -11,6 +11,7 @@
 #include "app/ui/style/paint_cache.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/common/message_style.h"
+#include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -93,8 +94,7 @@ std::vector<MessageCardLayer::PlacedCard>::const_iterator MessageCardLayer::find
 }
 
 bool MessageCardLayer::isFree(const QRectF& box) const {
-    return findOverlapping(box) == m_cards.end() &&
-           std::ranges::none_of(m_occupied, [&box](const QRectF& text) { return text.intersects(box); });
+    return findOverlapping(box) == m_cards.end() && !overlapsAny(box, m_occupied);
 }
 
 /// Returns the free box on the line that is nearest to `progress` and satisfies the optional predicate `accepts`.
@@ -286,7 +286,7 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
         PlacedCard card{flight->sentSeq, {}, count, isKnown ? was->text : messageLabel(flight->message), false, 0};
         if (!isKnown && count > 1)
             card.text += hasRoles() ? QStringLiteral(" ×%1").arg(count) : QStringLiteral(" +%1").arg(count - 1);
-        const QSizeF size = hasRoles()                               ? sizeOf(card.text, *flight)
+        const QSizeF size = hasRoles()                              ? sizeOf(card.text, *flight)
                             : isKnown && m_pillScale == fontScale() ? was->preferredBox.size()
                                                                     : pillSize(card.text);
         card.preferredBox = hasRoles()

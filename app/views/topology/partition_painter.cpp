@@ -4,6 +4,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/views/topology/card_layout.h"
+#include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -110,8 +111,7 @@ QRectF scissorsBox(const QRectF& gap, qreal scale) {
 void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
     const QRectF scissors = scissorsBox(gap, scale);
     const qreal x = gap.center().x();
-    p.setPen(QPen(theme.mutedText, 2 * scale, Qt::CustomDashLine, Qt::RoundCap));
-    QPen pen = p.pen();
+    QPen pen(theme.mutedText, 2 * scale, Qt::CustomDashLine, Qt::RoundCap);
     pen.setDashPattern({0.1, 3.4});
     p.setPen(pen);
     p.drawLine(QPointF(x, gap.top() + 8), QPointF(x, scissors.top() - 22 * scale));
@@ -157,8 +157,7 @@ QRectF connectivityNoteBox(const TopologyScene& scene, const TopologyLayout& lay
     std::ranges::copy(quorumTallyAreas(scene, layout), std::back_inserter(obstacles));
     for (const QPointF offset : {QPointF(), QPointF(right, 0), QPointF(0, down), QPointF(right, down)}) {
         const QRectF corner = topLeft.translated(offset);
-        if (std::ranges::none_of(obstacles, [&corner](const QRectF& each) { return each.intersects(corner); }))
-            return corner;
+        if (!overlapsAny(corner, obstacles)) return corner;
     }
     return {};
 }

@@ -7,6 +7,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/value_mark.h"
+#include "app/views/topology/geometry.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
 
@@ -32,7 +33,7 @@ public:
     std::vector<QRectF> occupiedBoxes() const {
         std::vector<QRectF> out;
         for (std::size_t i = 0; i < m_scene.nodes.size(); ++i) {
-            out.push_back(shapeOf(m_scene.nodes[i]));
+            out.push_back(nodeRect(m_layout, m_scene.nodes[i].id));
             QPointF at = textAnchor(m_scene.nodes[i]);
             const qreal height = PaxosLineHeight * m_scale;
             for (const PaxosValueLabel& line : textLinesOf(m_scene.nodes[i], m_paxos.nodes[i])) {
@@ -95,20 +96,14 @@ private:
 
     bool isBox(const NodeItem& node) const { return m_layout.nodeBoxSizes.contains(node.id); }
 
-    QRectF shapeOf(const NodeItem& node) const {
-        const qreal side = 2 * m_layout.nodeRadius;
-        const QSizeF size = isBox(node) ? m_layout.nodeBoxSizes.at(node.id) : QSizeF(side, side);
-        return {m_layout.nodeCenters.at(node.id) - QPointF(size.width(), size.height()) / 2, size};
-    }
-
     /// Returns the center of the first line of text below the node.
     QPointF textAnchor(const NodeItem& node) const {
-        const QRectF shape = shapeOf(node);
+        const QRectF shape = nodeRect(m_layout, node.id);
         return {shape.center().x(), shape.bottom() + (PaxosLineHeight / 2 + 4) * m_scale};
     }
 
     void paintNode(const NodeItem& node, const PaxosNodeItem& info) {
-        const QRectF shape = shapeOf(node);
+        const QRectF shape = nodeRect(m_layout, node.id);
         if (isBox(node)) {
             paintBox(node, shape);
             paintVotes(node, info, shape);

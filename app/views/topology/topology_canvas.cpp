@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "app/model/run/manual_delivery.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_text.h"
 
@@ -100,8 +101,7 @@ void TopologyCanvas::addViewActions() {
     m_viewActions << new QAction(this);
     m_viewActions.last()->setSeparator(true);
     const auto addExport = [this](const QString& text, const QString& name, const QString& keys, auto slot) {
-        auto* action = new QAction(text, this);
-        action->setObjectName(name);
+        auto* action = named(new QAction(text, this), name);
         action->setShortcut(keys);
         connect(action, &QAction::triggered, this, slot);
         m_viewActions << action;
@@ -147,8 +147,7 @@ void TopologyCanvas::setOverlayRect(const QRectF& box) {
 }
 
 bool TopologyCanvas::overlapsText(const QRectF& box) const {
-    const QRectF area = camera().toScene(box);
-    return std::ranges::any_of(m_cache.occupiedAreas(), [&area](const QRectF& each) { return each.intersects(area); });
+    return overlapsAny(camera().toScene(box), m_cache.occupiedAreas());
 }
 
 void TopologyCanvas::setSpotlightEnabled(bool on) {

@@ -11,7 +11,6 @@ namespace qs::app {
 
 namespace {
 
-
 NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
     NodeItem item;
     item.id = n.id;
@@ -60,8 +59,7 @@ bool exchangeMessages(const NodeState& a, const NodeState& b) {
     if (a.role == trace::Role::Looking && b.role == trace::Role::Looking) return true;
     // The servers of an eventually consistent (AP) store are followers without a leader.
     if (a.role == trace::Role::Following && !a.leader && !b.leader) return true;
-    return (a.role == trace::Role::Leading && b.leader == a.id) ||
-           (b.role == trace::Role::Leading && a.leader == b.id);
+    return (a.role == trace::Role::Leading && b.leader == a.id) || (b.role == trace::Role::Leading && a.leader == b.id);
 }
 
 bool touches(DirectedLink item, NodeId a, NodeId b) {
@@ -116,7 +114,7 @@ bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules) {
 TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
                          const RequestTracker& requests) {
     TopologyScene s;
-    const std::vector<PartitionSide> sides = partitionSides(index.shownState(), index.membership());
+    const std::vector<PartitionSide> sides = partitionSides(index.shownState());
     for (const PartitionSide& side : sides) {
         const QString share = voteShareText(side, index.membership());
         s.sides.push_back({side.nodes, side.status, partitionSideTitle(side, index.membership()),
@@ -124,7 +122,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     }
     const ProtocolPresenter& presenter = presenterOf(index);
     if (traitsOf(index.settings().protocol).hasRoles) s.paxos = buildPaxosScene(index);
-    if (!s.paxos) s.connectivity = connectivitySummaryOf(index.shownState(), index.membership());
+    if (!s.paxos) s.connectivity = connectivitySummaryOf(index.shownState());
     s.visibleLinks = MessageVisibilityFilter(index, !s.sides.empty());
     if (focus.isKeyboardFocus && !focus.focusedItem.second) s.focusedNode = focus.focusedItem.first;
     if (focus.focusedItem.second) s.focusedLink = focus.focusedItem;

@@ -174,11 +174,9 @@ void ClusterPage::confirmRemove() {
 void ClusterPage::confirm(const QString& title, const QString& text, const QStringList& command) {
     auto* box = new QMessageBox(QMessageBox::Warning, title, text, QMessageBox::Cancel, this);
     box->setObjectName(u"confirmRemoveCluster"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
     connect(box->addButton(tr("&Remove"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
             [this, command] { emit commandRequested(command); });
-    box->setDefaultButton(QMessageBox::Cancel);
-    box->open();
+    openConfirmation(box);
 }
 
 void ClusterPage::reset(const QString& name) {

@@ -24,13 +24,10 @@ ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Action
     int column = 0;
     for (const int width : {32, 104, 96, 56, 68, 76, 96, 68, 76})
         setColumnWidth(column++, scaled(width));
-    verticalHeader()->hide();
     verticalHeader()->setDefaultSectionSize(scaled(38));
-    setShowGrid(false);
+    setUpPlainTable(*this, NoSelection);
     setWordWrap(false);
-    setSelectionMode(NoSelection);
     setEditTriggers(NoEditTriggers);
-    setTabKeyNavigation(false);
     setFocusPolicy(Qt::NoFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
 }

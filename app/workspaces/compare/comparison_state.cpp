@@ -287,7 +287,7 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const TraceInde
     out.plan = system.plan();
     out.registerKey = key;
     out.scene = staticSceneOf(index, key);
-    out.statusText = writeAvailabilityText(index.shownState(), index.membership());
+    out.statusText = writeAvailabilityText(index.shownState());
     std::vector<NodeSet> sides;
     sides.reserve(out.scene.sides.size());
     for (const PartitionSideItem& side : out.scene.sides)

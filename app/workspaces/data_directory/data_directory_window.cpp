@@ -111,7 +111,7 @@ void DataDirectoryWindow::showContents(const DirectoryContentsPtr& contents) {
     // Queued, because the zxid may be in a part of the history that replaces the view.
     connect(m_treeView, &HistoricalTreeView::zxidActivated, this, &DataDirectoryWindow::goToZxid, Qt::QueuedConnection);
     connect(m_treeView, &HistoricalTreeView::sessionActivated, this,
-            [this](SessionId session) { m_filter->setText(toText(session)); });
+            [this](SessionId session) { m_filter->setText(toQString(session)); });
     m_treeView->selectPath(path);
     m_filter->setText(filter);
 }
@@ -123,11 +123,8 @@ QWidget* DataDirectoryWindow::createTxnList() {
     m_txnView->setAccessibleName(tr("Transactions"));
     m_txnView->setModel(m_txns);
     m_txnView->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_txnView->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_txnView->setTabKeyNavigation(false);
-    m_txnView->setShowGrid(false);
+    setUpPlainTable(*m_txnView, QAbstractItemView::SingleSelection);
     m_txnView->setWordWrap(false);
-    m_txnView->verticalHeader()->hide();
     m_txnView->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
     m_txnView->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_txnView->horizontalHeader()->setHighlightSections(false);
@@ -155,9 +152,7 @@ QLayout* DataDirectoryWindow::createTxnTools(QWidget* parent) {
                                                             : tr("%1 of %n transaction(s)", nullptr, total).arg(rows));
     };
     m_filter = named(new QLineEdit(parent), u"txnFilter"_s);
-    m_filter->setPlaceholderText(tr("Filter by path, type, session ID or time"));
-    m_filter->setAccessibleName(m_filter->placeholderText());
-    m_filter->setClearButtonEnabled(true);
+    setUpFilterField(*m_filter, tr("Filter by path, type, session ID or time"));
     connect(m_filter, &QLineEdit::textChanged, m_txns, &TxnListModel::setFilter);
     connect(m_txns, &QAbstractItemModel::modelReset, count, showCount);
     showCount();

@@ -79,7 +79,7 @@ QVariant TxnListModel::data(const QModelIndex& index, int role) const {
         case TimeColumn:
             return isSnapshot ? QString() : timestampText(txn.timeMs, false);
         case SessionColumn:
-            return txn.session ? toText(txn.session) : QString();
+            return txn.session ? toQString(txn.session) : QString();
         case DescriptionColumn:
             return isSnapshot ? tr("The state in snapshot.%1").arg(txn.zxid.value, 0, 16) : descriptionOf(txn);
     }

@@ -117,17 +117,6 @@ void RequestModel::insertMatch(std::uint32_t call) {
     endInsertRows();
 }
 
-int RequestModel::rowForSeq(quint64 seq) const {
-    int first = 0;
-    for (int count = m_rows; count > 0;) {
-        const int half = count / 2;
-        const bool isBefore = callAt(first + half).beginSeq < seq;
-        if (isBefore) first += half + 1;
-        count = isBefore ? count - half - 1 : half;
-    }
-    return first;
-}
-
 /// Returns the text of a row. The most recently requested row is cached because views request the cells of a row
 /// consecutively.
 const CallText& RequestModel::textAt(int row) const {

@@ -29,8 +29,6 @@ public:
     /// Shows only calls whose client name, request or result contains `text`, ignoring case. Each call is matched
     /// against its result at the time of filtering. An empty string clears the filter.
     void setFilter(const QString& text);
-    /// Returns the row of the first call that started at or after record `seq`, or rowCount() if there is none.
-    int rowForSeq(quint64 seq) const;
 
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : m_rows; }
     int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : ColumnCount; }

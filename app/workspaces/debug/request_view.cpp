@@ -154,10 +154,8 @@ void RequestView::changeEvent(QEvent* event) {
 
 QWidget* RequestView::createHeader() {
     auto* head = new QWidget(this);
-    m_search->setPlaceholderText(tr("Client, path or result"));
-    m_search->setAccessibleName(tr("Search requests"));
+    setUpFilterField(*m_search, tr("Client, path or result"), tr("Search requests"));
     m_search->setToolTip(tr("Search requests (Ctrl+F)"));
-    m_search->setClearButtonEnabled(true);
     m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
     hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_search});
     auto* delay = new QTimer(this);
@@ -174,13 +172,10 @@ void RequestView::setUpTable() {
     m_table->setModel(m_model);
     m_table->setItemDelegate(new RequestDelegate(m_context.run.viewState, m_table));
     m_table->setFrameShape(QFrame::NoFrame);
-    m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
+    setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable
-    m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     QHeaderView& header = *m_table->horizontalHeader();
     header.setHighlightSections(false);

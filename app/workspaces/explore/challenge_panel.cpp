@@ -180,13 +180,14 @@ void ChallengePanel::refreshBreakIt() {
 void ChallengePanel::refreshStallIt() {
     const int messages = m_evaluator.deliveredMessageCount();
     const bool beatsBest = m_evaluator.verdict() == Verdict::Lost && messages > m_best;
-    if (beatsBest && !m_usedHint) {
+    const bool usedHint = m_hintCount > 0;
+    if (beatsBest && !usedHint) {
         m_best = messages;
         emit bestScoreChanged(messages);
     }
-    const QString bestText = beatsBest && m_usedHint ? tr("No new record because you used hints.")
-                             : m_best > 0            ? tr("Your best: %1.").arg(m_best)
-                                                     : QString();
+    const QString bestText = beatsBest && usedHint ? tr("No new record because you used hints.")
+                             : m_best > 0          ? tr("Your best: %1.").arg(m_best)
+                                                   : QString();
     m_hintButton->setEnabled(m_evaluator.verdict() == Verdict::InProgress);
     if (m_evaluator.verdict() == Verdict::Invalid && m_evaluator.hasDroppedMessage())
         return m_state->setWrappedText(tr("A message was dropped, so this attempt does not count."));
@@ -266,7 +267,6 @@ void ChallengePanel::requestHint() {
     m_wantsHint = true;
     ++m_hintCount;
     if (m_challenge.kind == Challenge::Kind::PreventProgress) {
-        m_usedHint = true;
         if (const auto move = stallingMove()) m_solution = ChallengeSolver::Solution{*move};
     }
     selectMove();

@@ -93,9 +93,7 @@ private:
     /// The shortest solution from the current state, or from the start after a win. nullopt if unknown.
     std::optional<ChallengeSolver::Solution> m_solution;
     bool m_wantsHint = false;
-    int m_hintCount = 0;  ///< Hints requested in this attempt.
-    /// True if the player used a hint, which excludes the attempt from the best score. PreventProgress only.
-    bool m_usedHint = false;
+    int m_hintCount = 0;  ///< Hints requested in this attempt. Any hint excludes the attempt from the best score.
 };
 
 }  // namespace qs::app

@@ -38,7 +38,8 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index) {
     add(index.shownState().lastWrittenPath());
     for (const auto& [id, node] : index.nodes()) {
         node.versions.forEachFrom(std::string(), [&add](const auto& path, const auto&) { return add(path); });
-        const trace::TxnRef last = traitsOf(index.settings().protocol).hasRequestLog ? node.lastAppliedTxn : node.lastLoggedTxn;
+        const trace::TxnRef last =
+            traitsOf(index.settings().protocol).hasRequestLog ? node.lastAppliedTxn : node.lastLoggedTxn;
         walkHistoryBackward(last, index.tables(), [&add](const tree::Txn&, const tree::TxnBody& change) {
             return add(tree::pathOf(change));
         });
@@ -76,7 +77,6 @@ QLayout* ExploreView::createToolBar() {
         button->setIcon(lineIcon(icon));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         button->setAutoRaise(true);
-        button->setFocusPolicy(Qt::TabFocus);
         return button;
     };
     m_topologyButton = addButton(u"showTopology"_s, Icon::Topology, tr("Topology"),
@@ -116,7 +116,6 @@ QWidget* ExploreView::createDifferenceBanner() {
     text->setForegroundRole(QPalette::Link);
     QToolButton* go = makeToolButton(u"goToDifference"_s, tr("Go to difference"),
                                      tr("Move the playhead to the first difference between the branches"), banner);
-    go->setFocusPolicy(Qt::TabFocus);
     hbox(banner, {10, 0, 0, 0}, {{text, 1}, go});
     connect(go, &QToolButton::clicked, this,
             [this] { m_state.setCursor(m_branches.comparison()->firstDifference()->position); });

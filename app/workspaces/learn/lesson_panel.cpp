@@ -104,18 +104,13 @@ void LessonPanel::createBody(QVBoxLayout& column) {
     m_verdict = makeLabel(u"lessonVerdict"_s, uiFont(FontSize::Body, true));
     m_explanation = makeLabel(u"lessonWords"_s, uiFont(FontSize::Body));
     m_situation = makeLabel(u"lessonSituation"_s, uiFont(FontSize::Body));
+    m_quorums = named(new QuorumDiagram(inside), u"lessonQuorums"_s);
+    m_recap = createRecap();
 
     const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
-    auto* body = vbox(inside, {0, 0, rightMargin, 0}, {m_situation, m_question});
+    auto* body = vbox(inside, {0, 0, rightMargin, 0},
+                      {m_situation, m_question, m_answers, m_task, m_verdict, m_explanation, m_quorums, m_recap});
     body->setSpacing(scaled(8));
-    body->addLayout(m_answers);
-    body->addWidget(m_task);
-    body->addWidget(m_verdict);
-    body->addWidget(m_explanation);
-    m_quorums = named(new QuorumDiagram(inside), u"lessonQuorums"_s);
-    body->addWidget(m_quorums);
-    m_recap = createRecap();
-    body->addWidget(m_recap);
     body->addStretch(1);
     m_area->setWidget(inside);
     m_area->viewport()->installEventFilter(this);

@@ -110,8 +110,7 @@ void LessonView::showList() {
     if (m_list) m_list->deleteLater();
     auto* list = new LessonList(m_hooks.listLessons(), &m_lesson);
     m_list = list;
-    connect(list, &LessonList::lessonSelected, this,
-            [this](const QString& file, int page) { m_hooks.openLesson(file, page); });
+    connect(list, &LessonList::lessonSelected, this, m_hooks.openLesson);
     connect(list, &LessonList::returnRequested, this, [this] { setCurrentWidget(m_player); });
     addWidget(list);
     setCurrentWidget(list);

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/workspaces/recipes/framed_scene_builder.h"
 
@@ -37,7 +38,7 @@ RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
                 : value.wasRead || !config.areReadsComplete ? RecipeCard::Style::Waiting
                                                             : RecipeCard::Style::Stale;
     out.badge = ConfigScene::tr("version %1").arg(value.version);
-    out.toolTip = ConfigScene::tr("zxid %1").arg(toText(value.zxid));
+    out.toolTip = ConfigScene::tr("zxid %1").arg(toQString(value.zxid));
     return out;
 }
 

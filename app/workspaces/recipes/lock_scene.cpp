@@ -196,7 +196,7 @@ private:
         if (entry.znodeName.empty()) return out;
         out.toolTip =
             tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
-                .arg(out.znodeName, toText(entry.session), QString::number(timeout / 1000), toText(entry.token));
+                .arg(out.znodeName, toQString(entry.session), QString::number(timeout / 1000), toQString(entry.token));
         if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
     }
@@ -258,7 +258,7 @@ private:
         return client.state == trace::ClientProcessState::Running &&
                m_index.now() - client.lastWriteAt < WriteActivityWindow;
     }
-    QString token(Zxid zxid) const { return zxid == Zxid{} ? tr("none", "a token") : toText(zxid); }
+    QString token(Zxid zxid) const { return zxid == Zxid{} ? tr("none", "a token") : toQString(zxid); }
 
     bool hasResource() const { return m_isBuiltIn && !isElection(); }
     qreal resourceWidth() const {
@@ -274,7 +274,7 @@ private:
         const LockEntry& holder = m_lock.queue.front();
         if (!hasResource()) {
             resource.representsResource = false;
-            resource.title = tr("Fencing token %1").arg(toText(holder.token));
+            resource.title = tr("Fencing token %1").arg(toQString(holder.token));
             resource.tokenText = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
             resource.note =
                 isElection()
@@ -295,7 +295,7 @@ private:
         const QRectF card = m_out.cards.front().box;
         const qreal x = card.center().x();
         const bool labelFits = resource.box.top() - card.bottom() > ArrowLabelHeight * m_dimensions.scale;
-        const QString label = labelFits ? tr("write, token %1").arg(toText(builtIn->token)) : QString();
+        const QString label = labelFits ? tr("write, token %1").arg(toQString(builtIn->token)) : QString();
         m_out.arrows.push_back(
             {RecipeArrow::Style::AcceptedWrite, {x, card.bottom(), x, resource.box.top()}, label, {}});
     }
@@ -306,7 +306,7 @@ private:
         card.box = box;
         card.title = who;
         card.isTextOnly = true;
-        card.badge = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(toText(token));
+        card.badge = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(toQString(token));
         card.toolTip = card.stateText = state;
         m_out.cards.push_back(card);
     }
@@ -382,12 +382,12 @@ private:
     void addLateWrite(const ResourceWrite& late, const QRectF& card) {
         const qreal y = card.center().y();
         const QString text = late.isRejected
-                                 ? tr("rejected: %1 < %2").arg(toText(late.token), toText(late.highestToken))
+                                 ? tr("rejected: %1 < %2").arg(toQString(late.token), toQString(late.highestToken))
                              : late.token < late.highestToken ? tr("accepted: no fencing")
                                                               : tr("accepted: no newer token");
         m_out.arrows.push_back({late.isRejected ? RecipeArrow::Style::RejectedWrite : RecipeArrow::Style::StaleWrite,
                                 {card.left(), y, m_out.resource->box.right(), y},
-                                tr("write, token %1").arg(toText(late.token)),
+                                tr("write, token %1").arg(toQString(late.token)),
                                 text});
     }
 

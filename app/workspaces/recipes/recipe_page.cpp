@@ -108,8 +108,7 @@ RecipePage::~RecipePage() {
 
 QWidget* RecipePage::createHeader() {
     auto* head = named(new QWidget(this), u"recipeHead"_s);
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(16, 0, 16, 0);
+    QHBoxLayout* row = hbox(head, {16, 0, 16, 0}, {});
     row->setSpacing(12);
     addRecipeButton(*row, Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
     addRecipeButton(*row, Recipe::Registry, tr("Service discovery"), tr("Discovery", "a recipe"));

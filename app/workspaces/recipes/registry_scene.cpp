@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/workspaces/recipes/framed_scene_builder.h"
 
@@ -44,7 +45,7 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
     constexpr qsizetype MaxToolTipName = 200;
     out.toolTip =
         abbreviated(out.title, MaxToolTipName) + u'\n' +
-        RegistryScene::tr("session %1, timeout %2 s").arg(toText(service.session), QString::number(timeout / 1000));
+        RegistryScene::tr("session %1, timeout %2 s").arg(toQString(service.session), QString::number(timeout / 1000));
     return out;
 }
 

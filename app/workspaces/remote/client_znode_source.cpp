@@ -49,10 +49,7 @@ void ClientZnodeSource::fetch(const std::string& path) {
     ChildListing& requested = m_folders[path];
     requested.isStale = requested.isBusy;
     if (std::exchange(requested.isBusy, true)) return;
-    client::Request request;
-    request.verb = client::Verb::List;
-    request.path = path;
-    request.watch = true;
+    const client::Request request{.verb = client::Verb::List, .path = path, .watch = true};
     QElapsedTimer latency;
     if (m_client.isConnected()) latency.start();  // Time spent waiting for a connection is not load on the server.
     m_client.sendRequest(request, this, [this, path, latency](client::Response& response) {

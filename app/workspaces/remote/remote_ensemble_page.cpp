@@ -17,8 +17,8 @@
 #include "app/ui/widgets/second_click.h"
 #include "app/views/topology/topology_view.h"
 #include "app/views/znodes/actions/acl_dialog.h"
-#include "app/workspaces/remote/remote_session_page.h"
 #include "app/workspaces/remote/remote_scene.h"
+#include "app/workspaces/remote/remote_session_page.h"
 #include "app/workspaces/remote/remote_watch_page.h"
 #include "app/workspaces/remote/remote_znodes.h"
 #include "app/workspaces/remote/server_charts.h"
@@ -67,8 +67,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const 
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"attachWindow"_s);
     setUpActions();
-    auto* tools = new QHBoxLayout;
-    tools->addWidget(m_state, 1);
+    QHBoxLayout* tools = hbox({{m_state, 1}});
     if (!connection.backgroundColor().isValid()) tools->addWidget(m_accessLabel);
     auto* disconnect = named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
     connect(disconnect, &QAction::triggered, this, &QWidget::close);

@@ -32,19 +32,14 @@ RemoteSessionPage::RemoteSessionPage(const RemoteClient& client, const std::vect
       m_filter(named(new QLineEdit(this), u"sessionFilter"_s)),
       m_ephemerals(named(new QListWidget(this), u"sessionOwned"_s)),
       m_warning(named(new WrappedLabel(this), u"sessionSilent"_s)) {
-    m_filter->setPlaceholderText(tr("Address, session or server"));
-    m_filter->setAccessibleName(m_filter->placeholderText());
-    m_filter->setClearButtonEnabled(true);
+    setUpFilterField(*m_filter, tr("Address, session or server"));
     m_proxy->setSourceModel(m_table);
     m_proxy->setFilterKeyColumn(-1);
     m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_proxy);
     m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_view->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_view->setTabKeyNavigation(false);
-    m_view->setShowGrid(false);
-    m_view->verticalHeader()->hide();
+    setUpPlainTable(*m_view, QAbstractItemView::SingleSelection);
     m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_view->horizontalHeader()->setStretchLastSection(true);
     m_warning->setTextInteractionFlags(Qt::TextSelectableByMouse);

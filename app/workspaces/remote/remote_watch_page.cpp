@@ -8,6 +8,7 @@
 
 #include "app/backend/remote/saved_connection.h"
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
@@ -49,7 +50,7 @@ public:
         constexpr qsizetype MaxPathLength = 1000;
         const auto& [watch, server] = m_rows[static_cast<std::size_t>(index.row())];
         if (index.column() == Path) return abbreviated(watch.path, MaxPathLength);
-        return index.column() == Session ? toText(watch.session) : server;
+        return index.column() == Session ? toQString(watch.session) : server;
     }
 
 private:
@@ -71,19 +72,14 @@ RemoteWatchPage::RemoteWatchPage(std::vector<client::ServerAddress> servers, con
         tr("⚠ Listing watches can stall a server that has many of them, so it is done only on request. "
            "ZooKeeper lists data watches and exists watches, but not child watches."));
     auto* filter = new QLineEdit(this);
-    filter->setPlaceholderText(tr("Path, session or server"));
-    filter->setAccessibleName(filter->placeholderText());
-    filter->setClearButtonEnabled(true);
+    setUpFilterField(*filter, tr("Path, session or server"));
     auto* proxy = new QSortFilterProxyModel(this);
     proxy->setSourceModel(m_model);
     proxy->setFilterKeyColumn(-1);
     auto* view = named(new QTableView(this), u"attachWatches"_s);
     view->setAccessibleName(tr("Watches"));
     view->setModel(proxy);
-    view->setSelectionMode(QAbstractItemView::SingleSelection);
-    view->setTabKeyNavigation(false);
-    view->setShowGrid(false);
-    view->verticalHeader()->hide();
+    setUpPlainTable(*view, QAbstractItemView::SingleSelection);
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
     vbox(this, {0, 8, 0, 0}, {warning, hbox({m_list, {filter, 1}}), {view, 1}, m_status});

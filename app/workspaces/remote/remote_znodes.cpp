@@ -122,11 +122,9 @@ void RemoteZnodePanel::setUpActions() {
 
 QWidget* RemoteZnodePanel::createToolBar() {
     auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout* row = hbox(bar, NoMargins, {{m_pathEdit, 1}});
     m_pathEdit->setPlaceholderText(tr("Znode path"));
     m_pathEdit->setAccessibleName(tr("Znode path"));
-    row->addWidget(m_pathEdit, 1);
     m_search->setToolTip(tr("Search names or data in the selected subtree (Ctrl+Shift+F)"));
     m_search->setShortcuts({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F), QKeySequence(Qt::CTRL | Qt::Key_F)});
     for (QAction* action : {m_search, m_create, m_delete}) {
@@ -247,16 +245,11 @@ void RemoteZnodePanel::reload() {
 
 void RemoteZnodePanel::loadSelected() {
     if (m_path.empty()) return;
-    client::Request request;
-    request.verb = client::Verb::Get;
-    request.path = m_path;
-    request.watch = true;
+    const client::Request request{.verb = client::Verb::Get, .path = m_path, .watch = true};
     m_client.sendRequest(request, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) onDataLoaded(response);
     });
-    request.verb = client::Verb::GetAcl;
-    request.watch = false;
-    m_client.sendRequest(request, this, [this, path = m_path](const client::Response& response) {
+    m_client.sendRequest({client::Verb::GetAcl, m_path}, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) onAclLoaded(response);
     });
 }
@@ -401,9 +394,7 @@ QString RemoteZnodePanel::pendingReason() const {
 /// Saves the data after verifying that the znode has not been deleted and recreated. The server's version check cannot
 /// detect that case, because a recreated znode can have the same version.
 void RemoteZnodePanel::save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created) {
-    client::Request check;
-    check.verb = client::Verb::Exists;
-    check.path = path;
+    const client::Request check{client::Verb::Exists, path};
     m_client.sendRequest(check, this, [this, path, bytes, version, created](const client::Response& response) {
         QString problem = failureReason(response);
         if (problem.isEmpty() && response.stat.czxid != created)
@@ -514,9 +505,7 @@ void RemoteZnodePanel::submitDialog(const RequestDialog& dialog) {
     m_input.startMonitoring();
     const QPointer access = qobject_cast<const AclDialog*>(&dialog);
     if (!access) return send(request, std::nullopt);
-    client::Request check;
-    check.verb = client::Verb::GetAcl;
-    check.path = request.path;
+    const client::Request check{client::Verb::GetAcl, request.path};
     m_client.sendRequest(check, this, [this, request, access](const client::Response& response) {
         if (!access) return;  // the user closed the dialog in the meantime
         const std::optional<tree::Znode> current = znodeWithAcl(response);

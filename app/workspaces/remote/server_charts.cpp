@@ -3,22 +3,14 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <algorithm>
-#include <cmath>
 
+#include "app/views/history/charts/axis_scale.h"
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-VirtualTime fromSeconds(double seconds) {
-    return VirtualTime{std::llround(seconds * 1e6)};
-}
-
-}  // namespace
 
 ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
     : QWidget(parent), m_names(names), m_samples(static_cast<std::size_t>(names.size())) {

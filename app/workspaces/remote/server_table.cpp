@@ -4,6 +4,7 @@
 
 #include "app/backend/remote/four_letter_word.h"
 #include "app/backend/remote/saved_connection.h"
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::app {
@@ -87,7 +88,7 @@ QString ServerTableModel::cellText(const ServerReport& report, int column) const
         case Role:
             return report.mode;
         case Zxid:
-            return toText(report.zxid);
+            return toQString(report.zxid);
         case Lag: {
             const int leader = leaderRow();
             if (report.mode == u"leader" || report.mode == u"standalone") return QString(QChar(0x2013));

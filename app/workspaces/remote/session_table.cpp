@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/backend/remote/four_letter_word.h"
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::app {
@@ -169,7 +170,7 @@ QVariant SessionTableModel::data(const QModelIndex& index, int role) const {
 QString SessionTableModel::cellText(const Row& row, int column) const {
     const QLocale locale;
     const ConnectedClient& client = row.client;
-    if (column == Session) return toText(client.session);
+    if (column == Session) return toQString(client.session);
     if (column == Ephemerals) return locale.toString(ephemeralsOf(client.session).size());
     if (row.serverName.isEmpty()) return column == Client ? tr("unknown") : QString();
     switch (column) {

@@ -17,11 +17,9 @@ using namespace Qt::StringLiterals;
 SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget* parent)
     : QDialog(parent),
       m_method(named(new QComboBox(this), u"signInMethod"_s)),
-      m_user(new QLineEdit(this)),
-      m_password(new QLineEdit(this)) {
+      m_user(named(new QLineEdit(this), u"signInUser"_s)),
+      m_password(named(new QLineEdit(this), u"signInPassword"_s)) {
     setWindowTitle(tr("Sign in"));
-    m_user->setObjectName(u"signInUser"_s);
-    m_password->setObjectName(u"signInPassword"_s);
     m_password->setEchoMode(QLineEdit::Password);
     constexpr int FieldColumns = 32;
     m_user->setMinimumWidth(FieldColumns * fontMetrics().averageCharWidth());

@@ -63,8 +63,7 @@ QLineEdit* FormPage::addLineEdit(Column column, const FieldSpec& spec, const QSt
     line->setPlaceholderText(hint);
     applySpec(*line, spec);
     connect(line, &QLineEdit::textChanged, this, &FormPage::changed);
-    auto* row = new QHBoxLayout;
-    row->addWidget(line, 1);
+    QHBoxLayout* row = hbox({{line, 1}});
     if (button) row->addWidget(button);
     auto* label = new Label(spec.label, this);
     label->setBuddy(line);

@@ -140,16 +140,14 @@ StartPageCard* StartPage::createSimulateCard() {
     m_cards << card;
     QList<PageButton*> buttons;
     for (const int voters : {3, 5}) {
-        buttons << new EnsembleButton(tr("%1 nodes").arg(voters), voters);
-        buttons.last()->setObjectName(u"startEnsemble%1"_s.arg(voters));
+        buttons << named(new EnsembleButton(tr("%1 nodes").arg(voters), voters), u"startEnsemble%1"_s.arg(voters));
         connect(buttons.last(), &QPushButton::clicked, this,
                 [this, voters] { emit ensembleRequested(voters, Protocol::Zab); });
     }
     buttons << named(new EnsembleButton(tr("Multi-Paxos"), 3), u"startMultiPaxos"_s);
     buttons.last()->setToolTip(tr("Three nodes replicate the same znode tree with Multi-Paxos instead of ZAB"));
     connect(buttons.last(), &QPushButton::clicked, this, [this] { emit ensembleRequested(3, Protocol::MultiPaxos); });
-    buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::PaxosDiagram);
-    buttons.last()->setObjectName(u"startPaxos"_s);
+    buttons << named(new EnsembleButton(tr("Paxos"), EnsembleButton::PaxosDiagram), u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosEnsembleRequested);
     auto* other = named(new PageButton(tr("More...")), u"startOtherEnsemble"_s);

@@ -1,11 +1,11 @@
 #include "engine/base/cli/command_line.h"
 
 #include <CLI/CLI.hpp>
-#include <charconv>
 #include <cstring>
 #include <iostream>
 
 #include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 #include "engine/base/printable.h"
 
 namespace qs::cli {
@@ -27,10 +27,9 @@ OptionValue oneOf(std::string& out, const std::vector<std::string>& choices) {
 
 OptionValue integer(std::function<void(std::uint64_t)> store, std::uint64_t min, std::uint64_t max) {
     const auto parse = [store = std::move(store), min, max](const std::string& text) {
-        std::uint64_t value = 0;
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-        if (error != std::errc{} || end != text.data() + text.size() || value < min || value > max) return false;
-        store(value);
+        const auto value = parseInteger<std::uint64_t>(text);
+        if (!value || *value < min || *value > max) return false;
+        store(*value);
         return true;
     };
     return {parse, fmt::format("an integer from {} to {}", min, max)};

@@ -1,7 +1,8 @@
 #include "engine/client/recipes/lock_contender.h"
 
 #include <array>
-#include <charconv>
+
+#include "engine/base/parse_integer.h"
 
 namespace qs::recipes {
 
@@ -22,10 +23,7 @@ constexpr std::array<Marker, 6> Markers{{{"__rlock__", LockContender::Kind::Read
 constexpr std::size_t MinSequenceLength = 10;
 
 std::optional<std::int64_t> parseSequence(std::string_view text) {
-    std::int64_t out = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-    const bool whole = error == std::errc{} && end == text.data() + text.size();
-    return whole && text.size() >= MinSequenceLength ? std::optional(out) : std::nullopt;
+    return text.size() >= MinSequenceLength ? parseInteger<std::int64_t>(text) : std::nullopt;
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 #include "engine/client/session/connect_string.h"
 
-#include <charconv>
-
+#include "engine/base/parse_integer.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -34,11 +33,8 @@ Result<ServerAddress> parseServer(std::string_view text) {
     if (bracketed && close + 1 < text.size() && colon != close + 1)
         return parseError(text, makeText<Phrase::PortMissing>());
     if (colon == std::string_view::npos) return out;
-    const std::string_view digits = text.substr(colon + 1);
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out.port);
-    if (error != std::errc{} || end != digits.data() + digits.size() || out.port == 0) {
-        return parseError(text, makeText<Phrase::PortOutOfRange>());
-    }
+    out.port = parseInteger<std::uint16_t>(text.substr(colon + 1)).value_or(0);
+    if (out.port == 0) return parseError(text, makeText<Phrase::PortOutOfRange>());
     return out;
 }
 

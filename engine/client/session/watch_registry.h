@@ -2,6 +2,7 @@
 // Source: ZooKeeper 3.8.6 ZKWatchManager.materialize, ClientCnxn.SendThread.primeConnection; zookeeper-protocol.md 2.6.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -26,11 +27,7 @@ public:
     std::vector<codec::SetWatchesRequest> makeRestoreRequests(Zxid lastZxid) const;
 
 private:
-    std::set<std::string> m_data;
-    std::set<std::string> m_exist;
-    std::set<std::string> m_child;
-    std::set<std::string> m_persistent;
-    std::set<std::string> m_recursive;
+    std::map<tree::WatchKind, std::set<std::string>> m_paths;
 };
 
 }  // namespace qs::client

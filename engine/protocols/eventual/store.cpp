@@ -573,9 +573,7 @@ bool Store::awaitQuorum(ConnectionId id, PendingRequest& request, Effects& out) 
         return true;
     }
     const codec::Request& what = request.frame.request;
-    const bool isRead = std::holds_alternative<codec::GetDataRequest>(what) ||
-                        std::holds_alternative<codec::ExistsRequest>(what) ||
-                        std::holds_alternative<codec::GetChildrenRequest>(what);
+    const bool isRead = isOneOf<codec::GetDataRequest, codec::ExistsRequest, codec::GetChildrenRequest>(what);
     if (request.error || !isRead || m_config.rules.readQuorum == 1 || QS_MUTANT(ReadsAlone)) return true;
     if (request.quorumRead == 0) {
         request.quorumRead = ++m_lastQueryId;

@@ -1,5 +1,7 @@
 #include "engine/protocols/request_log/wire.h"
 
+#include <fmt/ranges.h>
+
 #include <utility>
 
 #include "engine/base/format.h"
@@ -13,22 +15,15 @@ constexpr std::size_t MaxHelloBytes = 16'384;
 /// A message can hold all entries since the sender's snapshot. Memory is allocated only as the bytes arrive.
 constexpr std::size_t MaxPayloadBytes = std::size_t{2} << 30U;
 
-std::string commaSeparated(const NodeSet& nodes) {
-    std::string out;
-    for (const NodeId node : nodes.nodes())
-        out += (out.empty() ? "" : ",") + toString(node);
-    return out;
-}
-
 }  // namespace
 
 std::string describeMembers(const Membership& membership) {
-    std::string out = "voters " + commaSeparated(membership.voters);
+    std::string out = fmt::format("voters {}", fmt::join(membership.voters.nodes(), ","));
     for (const NodeId voter : membership.voters.nodes())
         if (const std::uint64_t weight = membership.weightOf(voter); weight != 1)
             out += fmt::format(" weight.{}={}", voter, weight);
     for (const NodeSet& group : membership.groups)
-        out += " group=" + commaSeparated(group);
+        out += fmt::format(" group={}", fmt::join(group.nodes(), ","));
     return out;
 }
 

@@ -133,7 +133,7 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
         return;
     }
     it->second.lastContact = now;
-    if (std::holds_alternative<Ack>(packet) || std::holds_alternative<Request>(packet)) it->second.lastWorkAt = now;
+    if (isOneOf<Ack, Request>(packet)) it->second.lastWorkAt = now;
     const auto passUp = [&](const auto& m) { out.push_back(PacketForReplica{from, m}); };
     std::visit(overload{
                    [&](const LearnerInfo& m) { onLearnerInfo(core, from, m, out); },

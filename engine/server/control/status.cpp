@@ -2,20 +2,13 @@
 
 #include <sstream>
 
+#include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
 
 namespace qs::control {
 
 namespace {
-
-template <class E>
-std::optional<E> parseEnum(std::string_view word, E last) {
-    for (int i = 0; i <= static_cast<int>(last); ++i) {
-        if (trace::toString(static_cast<E>(i)) == word) return static_cast<E>(i);
-    }
-    return std::nullopt;
-}
 
 std::optional<NodeId> node(std::string_view word) {
     if (word == toString(NodeId{})) return NodeId{};
@@ -37,9 +30,9 @@ Result<Status> parseStatus(std::string_view line) {
     const auto wrong = [](const char* what, const std::string& word) {
         return Error{{}, fmt::format("expected {}, found \"{}\"", what, word)};
     };
-    const auto asRole = parseEnum(role, trace::Role::Observing);
+    const auto asRole = parseEnum<trace::Role>(role);
     if (!asRole) return wrong("a role", role);
-    const auto asPhase = parseEnum(phase, trace::Phase::Accept);
+    const auto asPhase = parseEnum<trace::Phase>(phase);
     if (!asPhase) return wrong("a phase", phase);
     const auto asLeader = node(leader);
     if (!asLeader) return wrong("a server ID or -", leader);

@@ -212,7 +212,7 @@ void ElectionConnectionManager::drop(NodeId peer) {
     if (p.stream) p.stream->close();
     p.stream = nullptr;
     p.hasReceived = false;
-    p.in.clear();
+    p.frames = codec::FrameReader(codec::MaxNotificationBytes);
 }
 
 /// Redials the peer after its connection closes. If the peer is running, it receives the last vote again in case that
@@ -258,19 +258,15 @@ void ElectionConnectionManager::adoptConnection(NodeId peer, const ConnectionPtr
 void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream, std::string_view bytes) {
     Peer& p = m_peers.at(from);
     if (p.stream != stream) return;
-    p.in += bytes;
-    std::size_t at = 0;
-    while (p.in.size() - at >= 4) {
-        const std::string_view left = std::string_view(p.in).substr(at);
-        const std::int32_t length = codec::JuteReader(left).readInt32();
-        if (length < 1 || static_cast<std::size_t>(length) > codec::MaxNotificationBytes) {
+    p.frames.feed(bytes);
+    for (;;) {
+        const std::optional<std::string> frame = p.frames.next();
+        if (p.frames.isBroken() || (frame && frame->empty())) {
             logLine(LogLevel::Warn, fmt::format("election port, server {}: invalid frame length", from));
             return drop(from);
         }
-        if (left.size() < 4 + static_cast<std::size_t>(length)) break;
-        const auto n = codec::decodeNotification(left.substr(4, static_cast<std::size_t>(length)));
-        at += 4 + static_cast<std::size_t>(length);
-        if (n) {
+        if (!frame) return;
+        if (const auto n = codec::decodeNotification(*frame)) {
             p.hasReceived = true;
             m_callbacks.onVoteReceived(from, *n);
             if (p.stream != stream) return;
@@ -278,7 +274,6 @@ void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream
             logLine(LogLevel::Warn, fmt::format("election port, server {}: {}", from, n.error().message()));
         }
     }
-    p.in.erase(0, at);
 }
 
 }  // namespace qs::server

@@ -13,6 +13,7 @@
 #include "engine/server/net/peer_address_book.h"
 #include "engine/server/net/transport.h"
 #include "engine/server/wire/peer_packets.h"
+#include "engine/zookeeper/codec/frame.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
 namespace qs::server {
@@ -56,7 +57,7 @@ private:
         /// Transport::now() at the time when `stream` became the active connection.
         std::chrono::microseconds since{};
         Transport::OperationHandle dialer;
-        std::string in;
+        codec::FrameReader frames{codec::MaxNotificationBytes};
         std::optional<QueuedVote> waiting;      ///< the newest unsent vote
         std::optional<zab::Notification> last;  ///< the last vote sent; resent on a new connection
         bool hasReceived = false;               ///< a notification has arrived on `stream`

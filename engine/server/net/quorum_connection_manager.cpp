@@ -300,10 +300,8 @@ void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
     }
 }
 
-std::optional<control::LinkName> QuorumConnectionManager::linkNameOf(std::uint32_t connection) const {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end() || !it->second.peer) return std::nullopt;
-    const Link& link = it->second;
+control::LinkName QuorumConnectionManager::linkNameOf(std::uint32_t connection) const {
+    const Link& link = m_links.at(connection);
     return link.fromLeader ? control::LinkName::of(m_sender.self, link.stream->localPort())
                            : control::LinkName::of(link.peer, link.stream->peerPort());
 }

@@ -50,9 +50,8 @@ public:
     void applyFaults(NodeId peer);
     /// Resets all connections to `peer`.
     void resetConnections(NodeId peer);
-    /// Returns a connection's name in the trace, or nullopt if it does not exist or its learner has not sent its ID
-    /// yet.
-    std::optional<control::LinkName> linkNameOf(std::uint32_t connection) const;
+    /// Returns a connection's name in the trace. Requires: the connection exists and its peer is known.
+    control::LinkName linkNameOf(std::uint32_t connection) const;
 
 private:
     struct Link {

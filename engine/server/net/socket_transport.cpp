@@ -13,7 +13,7 @@ Result<std::string> SocketTransport::listen(const config::HostPort& at, bool any
     if (!resolved) return resolved.error();
     const tcp::endpoint where = anyAddress ? tcp::endpoint(tcp::v4(), at.port) : *resolved;
     QS_TRY(Listener::open(m_loop, where, std::move(onAccept), m_listener));
-    return fmt::format("{}:{}", config::withIpv6Brackets(resolved->address().to_string()), at.port);
+    return config::formatHostPort({resolved->address().to_string(), at.port});
 }
 
 Transport::OperationHandle SocketTransport::dial(const config::HostPort& to, OnConnection onDone) {

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <utility>
 
+#include "engine/base/overload.h"
 #include "engine/protocols/request_log/snapshot_file.h"
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/snapshot.h"
@@ -42,8 +43,7 @@ bool isLogEntry(const auto& persist) {
     return entryOf(persist.op) != nullptr;
 }
 bool replacesHistory(const zab::Persist& persist) {
-    return std::holds_alternative<zab::SaveSnapshot>(persist.op) ||
-           std::holds_alternative<zab::TruncateLog>(persist.op);
+    return isOneOf<zab::SaveSnapshot, zab::TruncateLog>(persist.op);
 }
 bool replacesHistory(const auto&) {
     return false;

@@ -45,10 +45,6 @@ std::int64_t signedId(SessionId session) {
     return static_cast<std::int64_t>(session.value);
 }
 
-std::string addressText(const config::HostPort& address) {
-    return fmt::format("{}:{}", config::withIpv6Brackets(address.host), address.port);
-}
-
 Json configuration(const MonitoredServer& s) {
     Json conf = environmentFields(s, "conf", "=");
     return {{"client_port", conf["clientPort"]},
@@ -66,7 +62,7 @@ Json connectionList(const MonitoredServer& s, bool isBrief) {
     Json list = Json::array();
     for (const auto& [id, c] : s.replica.connections.allConnections()) {
         const replica::ConnectionStatistics& stats = c.statistics;
-        list.push_back({{"remote_socket_address", addressText({c.address, c.port})},
+        list.push_back({{"remote_socket_address", config::formatHostPort({c.address, c.port})},
                         {"interest_ops", 1},
                         {"outstanding_requests", c.queue.size()},
                         {"packets_received", stats.packetsReceived},
@@ -174,10 +170,11 @@ Json votingView(const MonitoredServer& s) {
     Json voters = Json::object();
     for (const auto& [id, line] : s.members.servers) {
         if (line.isObserver) continue;
-        voters[toString(id)] = {{"server_addresses", Json::array({addressText(line.quorumAddress)})},
-                                {"election_addresses", Json::array({addressText(line.electionAddress)})},
-                                {"client_address", line.clientAddress ? addressText(*line.clientAddress) : ""},
-                                {"learner_type", "participant"}};
+        voters[toString(id)] = {
+            {"server_addresses", Json::array({config::formatHostPort(line.quorumAddress)})},
+            {"election_addresses", Json::array({config::formatHostPort(line.electionAddress)})},
+            {"client_address", line.clientAddress ? config::formatHostPort(*line.clientAddress) : ""},
+            {"learner_type", "participant"}};
     }
     return Json::object({{"current_config", voters}});
 }

@@ -140,7 +140,7 @@ void ZabServer::record(const zab::Input& input) {
     std::visit(
         overload{
             [&](const zab::ConnectionUp& e) {
-                m_recorder->onConnectionOpened(e.peer, e.connection, *m_quorum->linkNameOf(e.connection));
+                m_recorder->onConnectionOpened(e.peer, e.connection, m_quorum->linkNameOf(e.connection));
             },
             [&](const zab::ConnectionDown& e) { m_recorder->onConnectionClosed(e.peer, e.connection); },
             [&](const zab::Received& e) { m_recorder->onReceived(e.from, e.connection, zab::kindOf(e.message)); },

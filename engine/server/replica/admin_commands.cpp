@@ -23,7 +23,7 @@ constexpr std::size_t WordSize = 4;
 /// Clients parse the leading numbers as the ZooKeeper version.
 constexpr const char* VersionText = "3.8.6-quorumscope-" QS_VERSION ", built on 2026-11-24 00:00 UTC";
 
-bool isOneOf(std::string_view word, std::initializer_list<std::string_view> words) {
+bool isAmong(std::string_view word, std::initializer_list<std::string_view> words) {
     return std::find(words.begin(), words.end(), word) != words.end();
 }
 
@@ -342,7 +342,7 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
         return;  // wait for the trace mask to arrive
     ctx.statistics.countReceived(c.statistics, WordSize);
     const bool available = ctx.replication.acceptsClients(ctx.config) || ctx.replication.isReadOnly() ||
-                           isOneOf(word, {"ruok", "isro", "envi", "gtmk", "stmk"});
+                           isAmong(word, {"ruok", "isro", "envi", "gtmk", "stmk"});
     std::string response;
     if (!allowed) {
         response = word + " is not executed because it is not in the whitelist.\n";
@@ -354,7 +354,7 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
     }
     ++ctx.statistics.packetsSent;
     if (!response.empty()) ctx.out.push_back(ClientSend{c.id, std::move(response)});
-    if (allowed && available && isOneOf(word, {"conf", "dirs", "envi", "mntr", "srst"}))
+    if (allowed && available && isAmong(word, {"conf", "dirs", "envi", "mntr", "srst"}))
         ctx.out.push_back(EnvironmentRequest{c.id, word});
     if (allowed && available && word == "mntr") ctx.out.push_back(ClientSend{c.id, furtherMetrics(ctx)});
     ctx.connections.close(c.id, makeText<Phrase::FourLetterWord>(word), ctx);
@@ -366,7 +366,7 @@ std::string AdminCommands::execute(const ClientConnection& c, std::string_view w
     if (word == "isro")
         return ctx.replication.isReadOnly() ? "ro" : ctx.replication.acceptsClients(ctx.config) ? "rw" : "null";
     if (word == "stmk") m_traceMask = codec::JuteReader(c.frameReader.bufferedBytes().substr(WordSize)).readInt64();
-    if (isOneOf(word, {"gtmk", "stmk"})) return std::to_string(m_traceMask);
+    if (isAmong(word, {"gtmk", "stmk"})) return std::to_string(m_traceMask);
     if (word == "srvr") return srvr({}, ctx);
     if (word == "stat") return srvr("Clients:\n" + connectionLines(ctx.connections, c.id, true) + "\n", ctx);
     if (word == "cons") return connectionLines(ctx.connections, c.id, false) + "\n";

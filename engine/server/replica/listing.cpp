@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/overload.h"
+
 namespace qs::replica {
 
 using tree::ErrorCode;
@@ -20,10 +22,8 @@ ErrorCode checkReadable(const ListingBuilder::ListingRequest& task, const tree::
 }  // namespace
 
 bool ListingBuilder::canHandle(const codec::Request& request) {
-    return std::holds_alternative<codec::GetChildrenRequest>(request) ||
-           std::holds_alternative<codec::GetAllChildrenNumberRequest>(request) ||
-           std::holds_alternative<codec::GetEphemeralsRequest>(request) ||
-           std::holds_alternative<codec::MultiReadRequest>(request);
+    return isOneOf<codec::GetChildrenRequest, codec::GetAllChildrenNumberRequest, codec::GetEphemeralsRequest,
+                   codec::MultiReadRequest>(request);
 }
 
 void ListingBuilder::advance(const ListingRequest& task, std::size_t maxWork) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/base/mutant.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/access_control.h"
 #include "engine/server/replica/client_connections.h"
@@ -160,9 +161,8 @@ std::size_t ReadPath::estimateWork(const codec::Request& read, StepContext& ctx)
         });
         return work;
     }
-    const bool isUnbounded = ListingBuilder::canHandle(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
-                             std::holds_alternative<codec::SetWatchesRequest>(read) ||
-                             std::holds_alternative<codec::WhoAmIRequest>(read);
+    const bool isUnbounded = ListingBuilder::canHandle(read) ||
+                             isOneOf<codec::GetAclRequest, codec::SetWatchesRequest, codec::WhoAmIRequest>(read);
     return isUnbounded ? ctx.config.maxResponseBytes() : BaseCost;
 }
 

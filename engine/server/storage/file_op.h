@@ -10,6 +10,8 @@
 #include <variant>
 #include <vector>
 
+#include "engine/base/overload.h"
+
 namespace qs::storage {
 
 /// Creates an empty file, replacing any existing file with that name.
@@ -39,7 +41,7 @@ struct SyncDirectory {};
 using FileOp = std::variant<Create, Append, Truncate, Fsync, Rename, Remove, SyncDirectory>;
 
 inline bool isSync(const FileOp& op) {
-    return std::holds_alternative<Fsync>(op) || std::holds_alternative<SyncDirectory>(op);
+    return isOneOf<Fsync, SyncDirectory>(op);
 }
 inline bool createsFile(const FileOp& op) {
     return std::holds_alternative<Create>(op);

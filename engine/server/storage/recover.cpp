@@ -162,8 +162,7 @@ private:
         codec::FileWindow file(read(name));
         file.readToEnd();
         auto content = codec::gunzip(file.bytes());
-        auto tree =
-            content ? codec::readSnapshot(codec::memorySource(*content), zxid, m_extendedTypes) : content.error();
+        auto tree = content ? codec::decodeSnapshot(*content, zxid, m_extendedTypes) : content.error();
         if (!tree) {
             onBadSnapshot(zxid, {name, tree.error().message()});
             return false;

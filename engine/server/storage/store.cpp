@@ -116,9 +116,7 @@ void Store::setStandalone(bool deferSessions) {
 
 bool Store::keepsInMemory(const tree::Txn& txn) const {
     return m_held && m_held->size() < MaxHeldTxns &&
-           (std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||
-            std::holds_alternative<tree::CloseSessionTxn>(txn.body) ||
-            std::holds_alternative<tree::ErrorTxn>(txn.body));
+           isOneOf<tree::CreateSessionTxn, tree::CloseSessionTxn, tree::ErrorTxn>(txn.body);
 }
 
 void Store::append(const tree::Txn& txn, std::string& batch, FileSteps& steps) {

@@ -76,12 +76,11 @@ bool ComparedSystem::submit(const command::Command& command, const std::string& 
     return true;
 }
 
-/// Sends a request with the given verb, using the client and znode of an existing request.
-bool ComparedSystem::submitRequest(command::ClientVerb verb, const command::ClientRequest& templateRequest) {
+bool ComparedSystem::submitRequest(const std::string& client, command::ClientVerb verb, const std::string& path) {
     command::ClientRequest out;
-    out.client = templateRequest.client;
+    out.client = client;
     out.verb = verb;
-    out.path = templateRequest.path;
+    out.path = path;
     return submit(out, command::format(out));
 }
 
@@ -99,10 +98,7 @@ std::string ComparedSystem::currentReader(NodeId node, const std::string& reader
             start.name = fmt::format("{}-{}", name, number);
         if (submit(start, command::format(start))) readOnlyClient = start.name;
     } else if (!readOnlyClient.empty() && m_simulator.isServing(node)) {
-        command::ClientRequest close;
-        close.client = std::exchange(readOnlyClient, {});
-        close.verb = command::ClientVerb::Close;
-        submit(close, command::format(close));
+        submitRequest(std::exchange(readOnlyClient, {}), command::ClientVerb::Close, {});
     }
     return m_readOnly.contains(node) && !readOnlyClient.empty() ? readOnlyClient : reader;
 }
@@ -125,8 +121,9 @@ void ComparedSystem::execute(const TimedCommand& entry) {
         request->client = currentReader(entry.operation->node, request->client);
         text = command::format(command);
     }
-    if (isRead && m_plan.syncsBeforeReads) submitRequest(command::ClientVerb::Sync, *request);
-    if (!(readsFirst ? submitRequest(command::ClientVerb::Get, *request) : submit(command, text))) return;
+    if (isRead && m_plan.syncsBeforeReads) submitRequest(request->client, command::ClientVerb::Sync, request->path);
+    if (!(readsFirst ? submitRequest(request->client, command::ClientVerb::Get, request->path) : submit(command, text)))
+        return;
     updatePartitions();
     if (readsFirst) m_deferredWrites[m_history.size()] = entry.command;
     if (startsOperation) {
@@ -232,11 +229,7 @@ void ComparedSystem::collectTrace() {
         m_readOnly.update(record);
     m_checkerStatuses = std::move(batch.checkerStatuses);
     if (!m_firstViolation && !batch.violations.empty()) m_firstViolation = batch.violations.front();
-    const auto move = [](auto& from, auto& to) { std::move(from.begin(), from.end(), std::back_inserter(to)); };
-    move(batch.records, m_pending.records);
-    move(batch.texts, m_pending.texts);
-    move(batch.txns, m_pending.txns);
-    move(batch.violations, m_pending.violations);
+    trace::append(m_pending, std::move(batch));
 }
 
 trace::Batch ComparedSystem::takeBatch() {
@@ -249,16 +242,14 @@ scenario::Scenario ComparedSystem::toScenario(VirtualTime until) const {
     const VirtualTime end = std::min(until, m_simulator.now());
     scenario::Scenario out;
     out.config = m_simulator.config();
-    std::vector<scenario::ScenarioStep> steps;
     VirtualTime last = VirtualTime::never();
     for (const auto& [at, text] : m_commands) {
         if (at > end) break;
-        if (at != last) steps.push_back({0, 0, scenario::DelayStep{true, at}});
-        steps.push_back({0, 0, scenario::RunCommand{text, 1}});
+        if (at != last) out.steps.add(scenario::DelayStep{true, at});
+        out.steps.add(scenario::RunCommand{text, 1});
         last = at;
     }
-    if (last != end) steps.push_back({0, 0, scenario::DelayStep{true, end}});
-    out.steps = std::move(steps);
+    if (last != end) out.steps.add(scenario::DelayStep{true, end});
     return out;
 }
 

@@ -53,7 +53,7 @@ public:
 
 private:
     bool submit(const command::Command& command, const std::string& text);
-    bool submitRequest(command::ClientVerb verb, const command::ClientRequest& templateRequest);
+    bool submitRequest(const std::string& client, command::ClientVerb verb, const std::string& path);
     std::string currentReader(NodeId node, const std::string& reader);
     void submitReadyWrites();
     void processResponses();

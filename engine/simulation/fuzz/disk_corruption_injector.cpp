@@ -2,16 +2,6 @@
 
 namespace qs::fuzz {
 
-namespace {
-
-NodeSet only(NodeId node) {
-    NodeSet out;
-    out.insert(node);
-    return out;
-}
-
-}  // namespace
-
 void DiskCorruptionInjector::observe(const trace::Record& record, const trace::Tables& tables) {
     if (m_disks.observe(record, tables)) return;
     trace::TxnRef end;
@@ -60,7 +50,7 @@ std::vector<std::string> DiskCorruptionInjector::drawCommands(const trace::Table
     const bool isDetectable = rng.withProbability(1, 3);
     if (m_disks.logOf(node).txns.size() < 3) return {};
     if (isDetectable) return corruptRecord(node, tables, rng);
-    if (!m_damaged.empty() || !hasQuorumWithout(only(node)) || !othersHaveAllDataOf(node, tables)) return {};
+    if (!m_damaged.empty() || !hasQuorumWithout(NodeSet::of(node)) || !othersHaveAllDataOf(node, tables)) return {};
     return loseDisk(node, rng);
 }
 

@@ -90,8 +90,7 @@ private:
 
     /// Returns true if the final proposer and all running learners have learned the chosen value.
     bool allLearned() const {
-        NodeSet learners;
-        learners.insert(m_finalProposer);
+        NodeSet learners = NodeSet::of(m_finalProposer);
         for (const NodeId n : m_config.paxosSettings.rules.learners.nodes())
             if (m_simulator.isAlive(n)) learners.insert(n);
         return learners.without(m_informed).empty();

@@ -42,8 +42,7 @@ bool canChangeLeader(const Membership& membership) {
     if (!membership.validate().empty()) return false;
     const auto voters = membership.voters.nodes();
     return std::none_of(voters.begin(), voters.end(), [&](NodeId n) {
-        NodeSet alone;
-        alone.insert(n);
+        const NodeSet alone = NodeSet::of(n);
         return membership.isQuorum(alone) || !membership.isQuorum(membership.voters.without(alone));
     });
 }
@@ -107,13 +106,6 @@ simulator::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
     drawServerSettings(c, options, settingsRng);
     drawBandwidth(c, settingsRng);
     return c;
-}
-
-std::string hex(std::string_view bytes) {
-    std::string out;
-    for (const char c : bytes)
-        out += fmt::format("{:02x}", static_cast<unsigned char>(c));
-    return out;
 }
 
 class SeedRun : FuzzRun {
@@ -321,7 +313,7 @@ private:
         const auto nodes = m_simulator.membership().allMembers().nodes();
         if (!execute(connection + " open " + toString(nodes[m_rng.uniformBelow(nodes.size())]))) return;
         for (const std::string& piece : drawMalformedRequests(m_rng)) {
-            execute(connection + " send " + hex(piece));
+            execute(command::format(command::SendClientBytes{ConnectionId{m_lastMalformedConnection}, piece}));
             advance(VirtualTime::ofMs(m_rng.uniformBetween(1, 30)));
         }
         execute(connection + " close");

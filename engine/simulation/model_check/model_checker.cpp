@@ -39,7 +39,7 @@ Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const
     const Result<ModelCheckPlan> plan = planModelCheck(scenario);
     if (!plan) return plan.error();
     ModelCheckResult out;
-    ZabModel model(modelConfig(), plan->voterCount);
+    ZabModel model(plan->voterCount);
     const ZabModel::State start = model.initial();
     model.setInitialState(replayEvents(model, plan->setupEvents), plan->bounds);
     const std::vector<ModelEvent> path = runSearch(model, options, out).path;

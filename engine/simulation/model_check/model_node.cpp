@@ -175,8 +175,7 @@ void ModelNode::transmit(const zab::Send& send, NodeOutputs& out) {
     const auto* packet = std::get_if<zab::QuorumPacket>(&send.message);
     if (const auto* ack = packet ? std::get_if<zab::Ack>(packet) : nullptr) checkAck(ack->zxid);
     out.push_back(SentMessage{send.to, send.message});
-    if (packet && (std::holds_alternative<zab::Trunc>(*packet) || std::holds_alternative<zab::Snap>(*packet)))
-        out.push_back(TruncationSent{send.to});
+    if (packet && isOneOf<zab::Trunc, zab::Snap>(*packet)) out.push_back(TruncationSent{send.to});
 }
 
 void ModelNode::close(NodeId peer, bool silently, NodeOutputs& out) {

@@ -26,7 +26,7 @@ constexpr std::array<std::pair<std::string_view, std::uint8_t ModelBounds::*>, 5
 class Planner {
 public:
     explicit Planner(const scenario::Scenario& scenario)
-        : m_scenario(scenario), m_model(modelConfig(), std::clamp(scenario.config.voterCount, 1, 5)) {
+        : m_scenario(scenario), m_model(std::clamp(scenario.config.voterCount, 1, 5)) {
         m_state = m_model.initial();
     }
 
@@ -70,9 +70,9 @@ private:
     void applyStep(const scenario::StepAction& action) {
         if (const auto* step = std::get_if<scenario::RunCommand>(&action)) return applyStep(*step);
         if (const auto* step = std::get_if<scenario::ExpectLeader>(&action)) return runUntilLeader(*step);
-        if (scenario::isOneOf<scenario::ExpectConverged>(action)) return runWithoutFaults([] { return false; });
-        if (!scenario::isOneOf<scenario::DelayStep, scenario::ShowCaption, scenario::SetCommandSource,
-                               scenario::VerifyInvariants>(action))
+        if (isOneOf<scenario::ExpectConverged>(action)) return runWithoutFaults([] { return false; });
+        if (!isOneOf<scenario::DelayStep, scenario::ShowCaption, scenario::SetCommandSource,
+                     scenario::VerifyInvariants>(action))
             failUnsupported();
     }
     void failUnsupported() {
@@ -230,10 +230,6 @@ std::string commandOf(const ZabModel& model, const ZabModel::State& state, const
 
 Result<ModelCheckPlan> planModelCheck(const scenario::Scenario& scenario) {
     return Planner(scenario).run();
-}
-
-zab::Config modelConfig() {
-    return {};
 }
 
 ZabModel::State replayEvents(ZabModel& model, const std::vector<ModelEvent>& events) {

@@ -32,9 +32,6 @@ struct ModelCheckPlan {
 /// Translates a scenario's steps to events by running them on a model. Error locations have the form "file:line", or
 /// "file" if no single step is responsible.
 Result<ModelCheckPlan> planModelCheck(const scenario::Scenario& scenario);
-/// Returns the configuration that all model replicas use. The timeout values are irrelevant, because the model has no
-/// clock.
-zab::Config modelConfig();
 /// Returns the state after starting all processes and applying `events`.
 ZabModel::State replayEvents(ZabModel& model, const std::vector<ModelEvent>& events);
 

@@ -20,7 +20,7 @@ Fingerprint computeFingerprint(const T& value) {
 
 }  // namespace
 
-ZabModel::ZabModel(const zab::Config& config, int voters, CachingMode caching)
+ZabModel::ZabModel(int voters, CachingMode caching)
     : m_membership(Membership::ofSize(voters, 0)), m_ids(m_membership.voters.nodes()), m_caching(caching) {
     QS_CHECK(voters >= 1 && voters <= static_cast<int>(MaxVoters));
     for (std::uint64_t i = 0; i <= EndOfConnection; ++i)
@@ -29,7 +29,7 @@ ZabModel::ZabModel(const zab::Config& config, int voters, CachingMode caching)
     m_ghosts.intern({}, computeFingerprint(GhostState()));
     m_violations.emplace_back();
     for (const NodeId id : m_ids) {
-        zab::Config own = config;
+        zab::Config own;  // The timeout values are irrelevant, because the model has no clock.
         own.self = id;
         own.membership = m_membership;
         m_initial.nodes[indexOf(id)] = intern(ModelNode(own, m_histories));
@@ -376,8 +376,9 @@ std::string ZabModel::status(const State& state) const {
     for (const NodeId id : m_ids) {
         if (!out.empty()) out += "; ";
         const zab::Peer* peer = node(state, id).peer();
-        out += peer ? trace::formatNodeStatus(Protocol::Zab, id, {peer->role(), peer->epoch().value, {}, peer->core().history().lastZxid()},
-                                              peer->serving(), false)
+        out += peer ? trace::formatNodeStatus(
+                          Protocol::Zab, id, {peer->role(), peer->epoch().value, {}, peer->core().history().lastZxid()},
+                          peer->serving(), false)
                     : toString(id) + " down";
     }
     return out;

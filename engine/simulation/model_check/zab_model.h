@@ -43,7 +43,7 @@ public:
     using Event = ModelEvent;
 
     /// Starts all processes on empty disks. `voters` must be between 1 and MaxVoters.
-    ZabModel(const zab::Config& config, int voters, CachingMode caching = CachingMode::On);
+    explicit ZabModel(int voters, CachingMode caching = CachingMode::On);
     ZabModel(const ZabModel&) = delete;
     ZabModel& operator=(const ZabModel&) = delete;
 

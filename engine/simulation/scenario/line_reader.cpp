@@ -1,9 +1,9 @@
 #include "engine/simulation/scenario/line_reader.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 #include "engine/base/utf8.h"
 #include "engine/trace/command/select.h"
 #include "engine/zookeeper/tree/txn.h"
@@ -16,19 +16,12 @@ namespace {
 
 /// Extracts N from an error location of the form "column N".
 int columnOf(const Error& e) {
-    int column = 1;
-    const std::string& location = e.location.english;
-    const auto space = location.rfind(' ');
-    if (space == std::string::npos) return column;
-    std::from_chars(location.data() + space + 1, location.data() + location.size(), column);
-    return column;
+    const std::string_view location = e.location.english;
+    return parseInteger<int>(location.substr(location.rfind(' ') + 1)).value_or(1);
 }
 
 bool isLetter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-bool isNameChar(char c) {
-    return isParameterChar(c) || c == '_' || c == '-';
 }
 
 /// Returns an error message if the selection names a node or role that the ensemble can never have, or an empty string
@@ -48,10 +41,8 @@ std::string missingNode(const simulator::SimulatorConfig& ensemble, const comman
 }  // namespace
 
 std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t min, std::uint64_t max) {
-    std::uint64_t n = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
-    if (error != std::errc{} || end != text.data() + text.size() || n < min || n > max) return std::nullopt;
-    return n;
+    const auto n = parseInteger<std::uint64_t>(text);
+    return n && *n >= min && *n <= max ? n : std::nullopt;
 }
 
 bool isParameterChar(char c) {
@@ -234,8 +225,8 @@ MessageKind LineReader::readMessageKind() {
 
 std::string LineReader::readName() {
     const Token t = nextToken("a name");
-    const bool good = !t.text.empty() && isLetter(t.text.front()) && t.text != "any" && t.text != "not" &&
-                      !command::isRoleKeyword(t.text) && std::all_of(t.text.begin(), t.text.end(), isNameChar);
+    const bool good = command::isValidClientName(t.text) && isLetter(t.text.front()) && t.text != "any" &&
+                      t.text != "not" && !command::isRoleKeyword(t.text);
     if (!good) failExpected(t, "a name such as A");
     return t.text;
 }

@@ -55,10 +55,7 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
 }
 
 void RunObserver::restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables) {
-    trace::TxnRef committed;
-    for (const auto& [node, log] : checkpoint.logs)
-        if (tables.zxid(log.lastCommittedTxn) > tables.zxid(committed)) committed = log.lastCommittedTxn;
-    m_order = invariants::CommittedOrder(committed);
+    m_order = invariants::CommittedOrder(checkpoint.lastCommittedTxn(tables));
     m_proposed.clear();
     for (const trace::Record& r : checkpoint.retained)
         if (trace::as<trace::Proposed>(r) || trace::as<trace::ServingStarted>(r)) observe({r}, tables);

@@ -7,9 +7,6 @@ bool ScenarioStep::operator==(const ScenarioStep& other) const {
     return nestingDepth == other.nestingDepth && action == other.action && branchNumber == other.branchNumber;
 }
 
-StepList::StepList(std::vector<ScenarioStep> steps)
-    : m_steps(std::make_shared<std::vector<ScenarioStep>>(std::move(steps))) {}
-
 void StepList::push_back(ScenarioStep step) {
     detach().push_back(std::move(step));
 }

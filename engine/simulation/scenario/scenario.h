@@ -13,6 +13,7 @@
 #include "engine/base/bilingual_text.h"
 #include "engine/base/branch_header.h"
 #include "engine/base/lesson.h"
+#include "engine/base/overload.h"
 #include "engine/base/result.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
@@ -227,10 +228,6 @@ using StepAction =
                  ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses,
                  ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
                  ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient, ExpectVoterCount>;
-template <class... Kinds>
-bool isOneOf(const StepAction& action) {
-    return (std::holds_alternative<Kinds>(action) || ...);
-}
 
 struct ScenarioStep {
     int line = 0;          ///< The 1-based line number, or 0 for a generated step.
@@ -246,7 +243,6 @@ struct ScenarioStep {
 class StepList {
 public:
     StepList() = default;
-    StepList(std::vector<ScenarioStep> steps);
 
     std::size_t size() const { return all().size(); }
     bool empty() const { return all().empty(); }

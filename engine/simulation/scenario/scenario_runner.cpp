@@ -82,13 +82,7 @@ void ScenarioRunner::collectTrace() {
     m_evaluator.observe(std::move(responses));
     if (m_transcriptMode == TranscriptMode::Full) m_transcript.add(batch, m_simulator.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
-    const auto move = [](auto& from, auto& to) {
-        to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
-    };
-    move(batch.records, m_pending.records);
-    move(batch.texts, m_pending.texts);
-    move(batch.txns, m_pending.txns);
-    move(batch.violations, m_pending.violations);
+    trace::append(m_pending, std::move(batch));
     if (finished()) return;
     if (m_isCanceled && m_isCanceled()) {
         m_failure = Error{m_scenario.file, "canceled"};
@@ -162,7 +156,7 @@ bool ScenarioRunner::isPaused() const {
     if (lessonPosition().stage != LessonPosition::Stage::Playing) return true;
     if (!m_unreadNarration) return false;
     const StepAction& next = m_scenario.steps[m_next].action;
-    return std::holds_alternative<ShowCaption>(next) || std::holds_alternative<RunCommand>(next);
+    return isOneOf<ShowCaption, RunCommand>(next);
 }
 
 /// Runs steps until one has to wait.
@@ -328,9 +322,7 @@ void ScenarioRunner::resolveNodesBefore() {
     for (std::size_t i = m_next; i < m_scenario.steps.size() && !on; ++i) {
         const StepAction& action = m_scenario.steps[i].action;
         on = std::get_if<WaitForEvent>(&action);
-        if (i != m_next && !std::holds_alternative<SetCommandSource>(action) &&
-            !std::holds_alternative<ShowCaption>(action))
-            break;
+        if (i != m_next && !isOneOf<SetCommandSource, ShowCaption>(action)) break;
     }
     m_evaluator.resolveNodesBeforeEvent(on, SimulatorProbe(m_simulator));
 }

@@ -23,9 +23,8 @@ std::string resultName(const client::ResponseWithClientName& a) {
 
 /// A step that does not wait for a condition in the ensemble.
 template <class S>
-concept ActionStep = std::same_as<S, DelayStep> || std::same_as<S, RunCommand> || std::same_as<S, HandleEvents> ||
-    std::same_as<S, SetCommandSource> || std::same_as<S, ShowCaption> || std::same_as<S, AskQuestion> ||
-    std::same_as<S, AssignTask> || std::same_as<S, ShowExplanation>;
+concept ActionStep = OneOf<S, DelayStep, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion,
+                           AssignTask, ShowExplanation>;
 
 std::string responseText(const client::ResponseWithClientName& a) {
     return fmt::format("client {} received {} for request {}", a.client, resultName(a), a.requestNumber);

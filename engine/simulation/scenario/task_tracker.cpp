@@ -137,8 +137,7 @@ bool isFault(const command::Command& command) {
 bool changesData(const command::Command& command) {
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
         return isWrite(request->verb) || request->verb == command::ClientVerb::Delete;
-    return std::holds_alternative<command::Propose>(command) || std::holds_alternative<command::Deliver>(command) ||
-           std::holds_alternative<command::Drop>(command);
+    return isOneOf<command::Propose, command::Deliver, command::Drop>(command);
 }
 
 bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task) {

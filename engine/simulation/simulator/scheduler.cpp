@@ -82,8 +82,7 @@ NodeId Scheduler::receiverOf(const ScheduledEvent& event) const {
 bool Scheduler::needsNoTime(const ScheduledEvent& event) const {
     if (const auto* flight = std::get_if<MessageArrival>(&event))
         return m_network->isDeliverableBackgroundTraffic(*flight, m_journal->now());
-    return !std::holds_alternative<TimerDue>(event) && !std::holds_alternative<ClientTimerDue>(event) &&
-           !std::holds_alternative<LockWriteDue>(event);
+    return !isOneOf<TimerDue, ClientTimerDue, LockWriteDue>(event);
 }
 
 }  // namespace qs::simulator

@@ -178,9 +178,8 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
         const trace::Record record = journal.pendingRecords()[i];
         const auto* accepted = trace::as<trace::ValueAccepted>(record);
         if (!accepted) continue;
-        NodeSet acceptors{m_acceptors[accepted->ballot]};
+        NodeSet& acceptors = m_acceptors[accepted->ballot];
         acceptors.insert(record.node);
-        m_acceptors[accepted->ballot] = acceptors.bits();
         if (!m_rules.isQuorum(acceptors) || !m_chosen.insert(accepted->value.index).second) continue;
         journal.setCause(record.seq);
         journal.write(record.node, trace::ValueChosen{accepted->ballot, accepted->value, acceptors.bits()});
@@ -191,7 +190,8 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
 // --- A request log -------------------------------------------------------------------------------------------------
 
 template <class Consensus>
-Result<storage::FileSteps> RequestLogStorage<Consensus>::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
+Result<storage::FileSteps> RequestLogStorage<Consensus>::read(const storage::FileContentMap& files,
+                                                              const tree::Tree& fresh) {
     auto recovered = m_store.recover(storage::InMemoryReader(files), fresh);
     if (!recovered) return recovered.error();
     m_recovered.emplace(std::move(recovered).value());
@@ -210,7 +210,8 @@ StartupState RequestLogStorage<Consensus>::open(NodeId node, bool damaged, Journ
     this->reopen();
     auto recovered = std::exchange(m_recovered, std::nullopt).value();
     const auto& found = recovered.state;
-    journal.write(node, trace::DiskRead{found.snapshot.tree.lastZxid(), Zxid{found.lastSlot()}, 1, recovered.hadTornWrite, false});
+    journal.write(node, trace::DiskRead{found.snapshot.tree.lastZxid(), Zxid{found.lastSlot()}, 1,
+                                        recovered.hadTornWrite, false});
     if (damaged && found.hasLost(m_known))
         journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVotes>()});
     for (const auto& op : found.operationsSince(m_known))
@@ -232,7 +233,8 @@ storage::FileSteps RequestLogStorage<Consensus>::write(const Journal&) {
 }
 
 template <class Consensus>
-void RequestLogStorage<Consensus>::recordDurable(NodeId node, const typename Consensus::DurableOp& op, Journal& journal) {
+void RequestLogStorage<Consensus>::recordDurable(NodeId node, const typename Consensus::DurableOp& op,
+                                                 Journal& journal) {
     m_known.apply(op);
     if (const auto event = describeDurable(op)) journal.write(node, *event);
 }
@@ -244,8 +246,9 @@ std::uint64_t RequestLogStorage<Consensus>::finish(NodeId node, std::uint64_t st
 }
 
 template <class Consensus>
-std::uint64_t RequestLogStorage<Consensus>::snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount,
-                                               Journal& journal, std::deque<storage::FileStep>& out) {
+std::uint64_t RequestLogStorage<Consensus>::snapshotIfDue(NodeId node, const SimulatedProcess& process,
+                                                          std::size_t snapCount, Journal& journal,
+                                                          std::deque<storage::FileStep>& out) {
     const auto& peer = process.replica()->peerOf<Consensus>();
     const request_log::ReplicatedState& state = peer.state();
     if (state.firstOpenSlot() < m_known.snapshot.firstOpenSlot() + snapCount) return 0;

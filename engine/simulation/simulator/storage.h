@@ -248,8 +248,8 @@ public:
 
 private:
     PaxosRules m_rules;
-    std::map<Ballot, std::uint64_t> m_acceptors;  ///< The acceptors of each ballot, as NodeSet bits.
-    std::set<std::uint32_t> m_chosen;             ///< The text indices of the chosen values.
+    std::map<Ballot, NodeSet> m_acceptors;  ///< The acceptors of each ballot.
+    std::set<std::uint32_t> m_chosen;       ///< The text indices of the chosen values.
 };
 
 }  // namespace qs::simulator

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/enum_names.h"
+#include "engine/base/parse_integer.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/command/parser.h"
 
@@ -187,10 +188,9 @@ std::string Parser::hexBytes(const Token& token) {
     std::string out;
     out.reserve(token.text.size() / 2);
     for (std::size_t i = 0; i + 1 < token.text.size(); i += 2) {
-        const int high = hexDigitValue(token.text[i]);
-        const int low = hexDigitValue(token.text[i + 1]);
-        if (high < 0 || low < 0) break;
-        out += static_cast<char>(high * 16 + low);
+        const auto byte = parseInteger<std::uint8_t>(std::string_view(token.text).substr(i, 2), 16);
+        if (!byte) break;
+        out += static_cast<char>(*byte);
     }
     if (out.empty() || out.size() * 2 != token.text.size()) fail(token, Phrase::ExpectHexBytes);
     return out;

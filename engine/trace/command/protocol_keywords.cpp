@@ -9,10 +9,15 @@ namespace qs::command {
 
 namespace {
 
-constexpr unsigned Zab = 1;
-constexpr unsigned Paxos = 2;
-constexpr unsigned Store = 4;  ///< The bit for Protocol::Eventual.
-constexpr unsigned Multi = 8;  ///< The bit for Protocol::MultiPaxos.
+/// Returns the protocol's bit in the keyword table.
+constexpr unsigned bitOf(Protocol protocol) {
+    return 1U << static_cast<unsigned>(protocol);
+}
+
+constexpr unsigned Zab = bitOf(Protocol::Zab);
+constexpr unsigned Paxos = bitOf(Protocol::Paxos);
+constexpr unsigned Store = bitOf(Protocol::Eventual);
+constexpr unsigned Multi = bitOf(Protocol::MultiPaxos);
 
 struct Row {
     unsigned protocols;  ///< A bit mask of the protocols that support the keywords.
@@ -65,21 +70,6 @@ unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
             if (rest.substr(0, end) == keyword) return row.protocols;
             rest.remove_prefix(std::min(end + 1, rest.size()));
         }
-    }
-    return 0;
-}
-
-/// Returns the protocol's bit in the keyword table. Returns 0 for a test-only protocol, which accepts every keyword.
-unsigned bitOf(Protocol protocol) {
-    switch (protocol) {
-        case Protocol::Zab:
-            return Zab;
-        case Protocol::Paxos:
-            return Paxos;
-        case Protocol::Eventual:
-            return Store;
-        case Protocol::MultiPaxos:
-            return Multi;
     }
     return 0;
 }
@@ -167,7 +157,7 @@ private:
 
 bool supportsKeyword(Protocol protocol, KeywordKind kind, std::string_view keyword) {
     const unsigned owners = supportingProtocols(kind, keyword);
-    return owners == 0 || bitOf(protocol) == 0 || (owners & bitOf(protocol)) != 0;
+    return owners == 0 || (owners & bitOf(protocol)) != 0;
 }
 
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, KeywordKind kind,

@@ -1,16 +1,10 @@
 #include "engine/trace/command/tokens.h"
 
 #include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 #include "engine/base/phrases.h"
 
 namespace qs::command {
-
-int hexDigitValue(char c) {
-    if (c >= '0' && c <= '9') return c - '0';
-    if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-    return -1;
-}
 
 namespace {
 
@@ -34,10 +28,9 @@ bool readEscape(std::string_view line, std::size_t& i, std::string& out) {
             out += '\t';
             return true;
         case 'x': {
-            const int high = i < line.size() ? hexDigitValue(line[i]) : -1;
-            const int low = i + 1 < line.size() ? hexDigitValue(line[i + 1]) : -1;
-            if (high < 0 || low < 0) return false;
-            out += static_cast<char>(high * 16 + low);
+            const auto byte = parseInteger<std::uint8_t>(line.substr(i, 2), 16);
+            if (!byte || i + 2 > line.size()) return false;
+            out += static_cast<char>(*byte);
             i += 2;
             return true;
         }

@@ -26,9 +26,6 @@ std::string quoteIfNeeded(std::string_view text);
 /// Returns `text` in quotes, with escapes.
 std::string quote(std::string_view text);
 
-/// Returns the value of a hexadecimal digit, or -1 for any other character.
-int hexDigitValue(char c);
-
 /// Returns an error with the location "column N".
 Error errorAtColumn(int column, Text text);
 

@@ -25,6 +25,15 @@ struct Checkpoint {
     /// The position of each replica. It overrides the position that follows from `retained`.
     std::map<NodeId, LogPosition> logs;
     std::map<std::string, ClientProgress> clients;  ///< The built-in clients, by name.
+
+    /// Returns the newest transaction that any replica has committed, or an empty reference if there is none.
+    /// `tables` is a Tables or a SegmentTables.
+    TxnRef lastCommittedTxn(const auto& tables) const {
+        TxnRef newest;
+        for (const auto& [node, log] : logs)
+            if (tables.zxid(log.lastCommittedTxn) > tables.zxid(newest)) newest = log.lastCommittedTxn;
+        return newest;
+    }
 };
 
 }  // namespace qs::trace

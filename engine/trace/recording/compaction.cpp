@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::trace {
@@ -123,73 +124,70 @@ private:
     std::map<std::uint64_t, std::string> m_requesters;  ///< The client of each request command, by its record.
 };
 
-template <class E, class... Others>
-constexpr bool IsOneOf = (std::is_same_v<E, Others> || ...);
-
 template <class E>
 void Compactor::on([[maybe_unused]] const E& e) {
     if constexpr (NodeStateEvents::Contains<E>) {
         retainAs(keyOf());
     } else if constexpr (ClientStateEvents::Contains<E>) {
         retainAs(keyOf(0, 0, textOf(e.client)));
-    } else if constexpr (IsOneOf<E, TimerSet, TimerFired>) {
+    } else if constexpr (OneOf<E, TimerSet, TimerFired>) {
         retainAs(keyOf(static_cast<std::uint64_t>(e.timer)));
-    } else if constexpr (IsOneOf<E, ValueSubmitted, ValueChosen>) {
+    } else if constexpr (OneOf<E, ValueSubmitted, ValueChosen>) {
         retainAs(keyOf(e.value.index));
-    } else if constexpr (IsOneOf<E, RecipeChanged>) {
+    } else if constexpr (OneOf<E, RecipeChanged>) {
         retainAs(keyOf(static_cast<std::uint64_t>(e.recipe)));
-    } else if constexpr (IsOneOf<E, SessionNamed>) {
+    } else if constexpr (OneOf<E, SessionNamed>) {
         retainAs(keyOf(0, 0, textOf(e.client)));
         m_recipeSessions[textOf(e.client)] = e.session;
-    } else if constexpr (IsOneOf<E, ClientLockChanged>) {
+    } else if constexpr (OneOf<E, ClientLockChanged>) {
         retainAs(keyOf(e.token == Zxid{}, 0, textOf(e.client)));
-    } else if constexpr (IsOneOf<E, ResourceWritten>) {
+    } else if constexpr (OneOf<E, ResourceWritten>) {
         retainAs(keyOf(e.token < e.highest, 0, textOf(e.client)));
-    } else if constexpr (IsOneOf<E, RoleChanged>) {
+    } else if constexpr (OneOf<E, RoleChanged>) {
         retainAs(keyOf());
         if (e.role != Role::Leading) endLeadership();
-    } else if constexpr (IsOneOf<E, ConfigurationChanged>) {
+    } else if constexpr (OneOf<E, ConfigurationChanged>) {
         retainAs(keyOf());
         // Each configuration must precede the removal of the servers that it excludes.
         m_latest.try_emplace({m_record->event.index(), {}, 1, e.version.value, {}}, Records{m_record});
-    } else if constexpr (IsOneOf<E, NodeKilled>) {
+    } else if constexpr (OneOf<E, NodeKilled>) {
         onKilled();
-    } else if constexpr (IsOneOf<E, CommandIssued>) {
+    } else if constexpr (OneOf<E, CommandIssued>) {
         onCommand(e);
-    } else if constexpr (IsOneOf<E, FaultChanged>) {
+    } else if constexpr (OneOf<E, FaultChanged>) {
         onFault(e);
-    } else if constexpr (IsOneOf<E, MessageSent>) {
+    } else if constexpr (OneOf<E, MessageSent>) {
         m_messages[m_record->seq].sent = m_record;
-    } else if constexpr (IsOneOf<E, MessageHeld, MessageReleased>) {
+    } else if constexpr (OneOf<E, MessageHeld, MessageReleased>) {
         if (const auto found = m_messages.find(e.sent); found != m_messages.end())
-            (IsOneOf<E, MessageHeld> ? found->second.held : found->second.released) = m_record;
-    } else if constexpr (IsOneOf<E, MessageReceived>) {
+            (OneOf<E, MessageHeld> ? found->second.held : found->second.released) = m_record;
+    } else if constexpr (OneOf<E, MessageReceived>) {
         onReceived(e);
-    } else if constexpr (IsOneOf<E, MessageDropped>) {
+    } else if constexpr (OneOf<E, MessageDropped>) {
         m_messages.erase(e.sent);
-    } else if constexpr (IsOneOf<E, Proposed>) {
+    } else if constexpr (OneOf<E, Proposed>) {
         m_proposals[e.zxid] = {m_record->node, {m_record}};
-    } else if constexpr (IsOneOf<E, TxnLogged, ProposalAcked>) {
+    } else if constexpr (OneOf<E, TxnLogged, ProposalAcked>) {
         addToProposal(e.zxid);
-    } else if constexpr (IsOneOf<E, Persisted>) {
+    } else if constexpr (OneOf<E, Persisted>) {
         if (e.what == PersistedKind::Txn) addToProposal(e.zxid);
-    } else if constexpr (IsOneOf<E, Committed>) {
+    } else if constexpr (OneOf<E, Committed>) {
         onCommitted(e);
-    } else if constexpr (IsOneOf<E, SlotProposed, SlotAccepted, SlotExecuted>) {
-        if (IsOneOf<E, SlotExecuted>) m_lastExecutedSlot = std::max(m_lastExecutedSlot, e.slot);
+    } else if constexpr (OneOf<E, SlotProposed, SlotAccepted, SlotExecuted>) {
+        if (OneOf<E, SlotExecuted>) m_lastExecutedSlot = std::max(m_lastExecutedSlot, e.slot);
         addToSlot(e.slot, m_record);
-    } else if constexpr (IsOneOf<E, VersionStored>) {
+    } else if constexpr (OneOf<E, VersionStored>) {
         m_versions.erase({m_record->node, e.replaced});
         m_versions[{m_record->node, m_segment.tables.zxid(e.txn)}] = m_record;
-    } else if constexpr (IsOneOf<E, TombstonePurged>) {
+    } else if constexpr (OneOf<E, TombstonePurged>) {
         m_versions.erase({m_record->node, m_segment.tables.zxid(e.txn)});
-    } else if constexpr (IsOneOf<E, SessionExpired>) {
+    } else if constexpr (OneOf<E, SessionExpired>) {
         m_expiries[e.session] = m_record;
-    } else if constexpr (IsOneOf<E, ClientConnected>) {
+    } else if constexpr (OneOf<E, ClientConnected>) {
         m_open[e.connection] = m_connections.size();
         m_connections.push_back({m_record->node, {}, true, {m_record}, nullptr, {}, {}});
-    } else if constexpr (IsOneOf<E, SessionOpened, ClientDisconnected, ClientCall, ClientReturn, WatchSet, WatchFired,
-                                 WatchRemoved>) {
+    } else if constexpr (OneOf<E, SessionOpened, ClientDisconnected, ClientCall, ClientReturn, WatchSet, WatchFired,
+                               WatchRemoved>) {
         if (ConnectionRecords* connection = openConnection(e.connection)) onConnectionEvent(*connection, e);
     } else {
         static_assert(TransientEvents::Contains<E>);
@@ -302,25 +300,25 @@ bool isOneTimeWatch(const Record* set) {
 
 template <class E>
 void Compactor::onConnectionEvent(ConnectionRecords& connection, const E& e) {
-    if constexpr (IsOneOf<E, SessionOpened>) {
+    if constexpr (OneOf<E, SessionOpened>) {
         connection.session = e.session;
         connection.lifetime.push_back(m_record);
-    } else if constexpr (IsOneOf<E, ClientDisconnected>) {
+    } else if constexpr (OneOf<E, ClientDisconnected>) {
         close(connection);
         m_open.erase(e.connection);
-    } else if constexpr (IsOneOf<E, ClientCall>) {
+    } else if constexpr (OneOf<E, ClientCall>) {
         connection.calls[e.xid] = m_record;
         const auto requester = m_requesters.find(m_record->cause);
         const auto client = requester == m_requesters.end() ? m_clients.end() : m_clients.find(requester->second);
         if (client != m_clients.end()) client->second.session = e.session;
-    } else if constexpr (IsOneOf<E, ClientReturn>) {
+    } else if constexpr (OneOf<E, ClientReturn>) {
         connection.calls.erase(e.xid);
     } else {
         WatchRecords& watch = connection.watches[textOf(e.path)];
-        if constexpr (IsOneOf<E, WatchSet>) {
+        if constexpr (OneOf<E, WatchSet>) {
             if (e.kind != tree::WatchKind::ChildWatch) watch.data = m_record;
             if (e.kind == tree::WatchKind::ChildWatch || !isOneTimeWatch(m_record)) watch.child = m_record;
-        } else if constexpr (IsOneOf<E, WatchRemoved>) {
+        } else if constexpr (OneOf<E, WatchRemoved>) {
             if (e.type != tree::WatcherType::ChildWatches) watch.data = nullptr;
             if (e.type != tree::WatcherType::DataWatches) watch.child = nullptr;
             watch.removal = m_record;
@@ -401,10 +399,7 @@ Checkpoint checkpointAfter(const Segment& segment, const tree::Tree& initial) {
         compactor.add(record);
         if (record.node) out.logs[record.node].update(record, segment.tables);
     }
-    TxnRef committed;
-    for (const auto& [node, log] : out.logs)
-        if (segment.tables.zxid(log.lastCommittedTxn) > segment.tables.zxid(committed))
-            committed = log.lastCommittedTxn;
+    const TxnRef committed = out.lastCommittedTxn(segment.tables);
     out.retained = compactor.retained(segment.tables.treeAfter(committed, initial));
     out.clients = compactor.clients();
     // The transaction at which a node started serving may be very old, and would need a tree of its own.

@@ -214,9 +214,7 @@ bool mayOmitNode(const Record& r) {
 /// Returns false for a membership event in a protocol without reconfiguration, or with an impossible configuration.
 bool isValidMembershipEvent(const Event& event, Protocol protocol) {
     const auto* e = std::get_if<ConfigurationChanged>(&event);
-    if (!e)
-        return traitsOf(protocol).hasReconfiguration ||
-               !(std::holds_alternative<ServerAdded>(event) || std::holds_alternative<ServerRemoved>(event));
+    if (!e) return traitsOf(protocol).hasReconfiguration || !isOneOf<ServerAdded, ServerRemoved>(event);
     const bool hasNodeZero = ((e->voters | e->observers | e->proposedVoters | e->proposedObservers) & 1U) != 0;
     return traitsOf(protocol).hasReconfiguration && !hasNodeZero && e->voters != 0 && (e->voters & e->observers) == 0;
 }
@@ -447,7 +445,8 @@ void Decoder::event(Record& record, FieldLimits& limits) {
     record.node = NodeId::fromByte(integer<std::uint8_t>());
     const auto number = integer<std::uint8_t>();
     const bool isKnownType = emplaceByNumber(number, record.event);
-    if (isKnownType && as<ServerAdded>(record) && record.node.canBeTraced() && traitsOf(limits.protocol).hasReconfiguration)
+    if (isKnownType && as<ServerAdded>(record) && record.node.canBeTraced() &&
+        traitsOf(limits.protocol).hasReconfiguration)
         limits.members.insert(record.node);
     if (record.node && !reader.isMember(record.node)) fail("node is not a member of the ensemble", nodeAt);
     if (!ok()) return;

@@ -229,8 +229,7 @@ bool changesClientState(const Request& request) {
     if (const auto* r = std::get_if<ExistsRequest>(&request)) return r->watch;
     if (const auto* r = std::get_if<GetDataRequest>(&request)) return r->watch;
     if (const auto* r = std::get_if<GetChildrenRequest>(&request)) return r->watch;
-    return std::holds_alternative<SetWatchesRequest>(request) || std::holds_alternative<AddWatchRequest>(request) ||
-           std::holds_alternative<RemoveWatchesRequest>(request) || std::holds_alternative<AuthRequest>(request);
+    return isOneOf<SetWatchesRequest, AddWatchRequest, RemoveWatchesRequest, AuthRequest>(request);
 }
 
 std::string_view pathOf(const Request& request) {

@@ -4,6 +4,8 @@
 
 #include <memory>
 
+#include "engine/base/little_endian.h"
+
 namespace qs::codec {
 
 Result<std::string> gunzip(std::string_view file) {
@@ -11,9 +13,8 @@ Result<std::string> gunzip(std::string_view file) {
     constexpr std::size_t MaxCompressionRatio = 1032;  // The highest ratio that DEFLATE can achieve.
     const Error damaged{{}, "corrupt or truncated gzip file"};
     if (file.size() < MinFileSize) return damaged;
-    std::size_t size = 0;  // The uncompressed size, which gzip stores little-endian in the last four bytes.
-    for (int i = 1; i <= 4; ++i)
-        size = size << 8U | static_cast<unsigned char>(file[file.size() - static_cast<std::size_t>(i)]);
+    // The uncompressed size, which gzip stores little-endian in the last four bytes.
+    const std::size_t size = readLittleEndian(file.substr(file.size() - 4));
     if (size / MaxCompressionRatio > file.size()) return damaged;
     // The size in a truncated file is arbitrary, so the buffer is not initialized. Its unused pages then cost nothing.
     const auto out = std::make_unique_for_overwrite<char[]>(size);

@@ -90,7 +90,7 @@ Error errorAtByte(std::uint64_t offset, std::string text) {
     return {fmt::format("byte {}", offset), std::move(text)};
 }
 
-void JuteReader::fail(const char* problem) {
+void JuteReader::setError(const char* problem) {
     if (!m_problem) m_problem = problem;
 }
 
@@ -101,7 +101,7 @@ Error JuteReader::error(const char* what) const {
 
 std::string_view JuteReader::take(std::size_t bytes) {
     if (!ok() || bytes > remaining()) {
-        fail("unexpected end of record");
+        setError("unexpected end of record");
         return {};
     }
     const std::string_view out = m_bytes.substr(m_at, bytes);
@@ -135,14 +135,14 @@ std::int64_t JuteReader::readInt64() {
 std::size_t JuteReader::length(const char* what, bool& null) {
     const std::int32_t n = readInt32();
     null = ok() && n == -1;
-    if (ok() && (n < -1 || (n > 0 && static_cast<std::size_t>(n) > remaining()))) fail(what);
+    if (ok() && (n < -1 || (n > 0 && static_cast<std::size_t>(n) > remaining()))) setError(what);
     return ok() && n > 0 ? static_cast<std::size_t>(n) : 0;
 }
 
 std::string JuteReader::readString() {
     bool null = false;
     const std::size_t n = length("invalid string length", null);
-    if (null) fail("unexpected null string");
+    if (null) setError("unexpected null string");
     return std::string(take(n));
 }
 
@@ -164,14 +164,14 @@ std::size_t JuteReader::count(std::size_t minimum, bool& null) {
     null = ok() && n == -1;
     if (!ok() || null) return 0;
     if (n < 0 || static_cast<std::size_t>(n) > remaining() / minimum) {
-        fail("invalid vector length");
+        setError("invalid vector length");
         return 0;
     }
     // Limit the element count to bound memory use, because a decoded element can be eight times the size of its
     // encoding.
     constexpr std::int32_t MaxElements = 2'000'000;
     if (n > MaxElements) {
-        fail("a vector has more than 2000000 elements");
+        setError("a vector has more than 2000000 elements");
         return 0;
     }
     return static_cast<std::size_t>(n);
@@ -183,7 +183,7 @@ std::vector<std::string> JuteReader::readStrings() {
     std::vector<std::string> out;
     for (std::size_t n = count(EmptyString, null); n > 0 && ok(); --n)
         out.push_back(readString());
-    if (null) fail("unexpected null string vector");
+    if (null) setError("unexpected null string vector");
     return out;
 }
 

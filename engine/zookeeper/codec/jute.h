@@ -84,7 +84,7 @@ public:
     /// Reads all remaining bytes.
     std::string readRemaining() { return std::string(take(remaining())); }
     /// Reports that a decoded value is invalid. Only the first error is kept.
-    void setError(const char* problem) { fail(problem); }
+    void setError(const char* problem);
 
     bool ok() const { return m_problem == nullptr; }
     /// Returns the first error, formatted as "byte 12: <what>: <reason>". Requires: !ok().
@@ -101,7 +101,6 @@ private:
     /// Reads the element count of a vector whose elements take at least `minimum` bytes each. Sets `null` for a null
     /// vector.
     std::size_t count(std::size_t minimum, bool& null);
-    void fail(const char* problem);
 
     std::string_view m_bytes;
     std::size_t m_at = 0;

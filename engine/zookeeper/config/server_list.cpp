@@ -34,10 +34,6 @@ Error expected(std::string_view what, std::string_view found) {
     return {{}, fmt::format("expected {}, found \"{}\"", what, found)};
 }
 
-std::string textOf(const HostPort& at) {
-    return fmt::format("{}:{}", withIpv6Brackets(at.host), at.port);
-}
-
 /// Whether `text` contains only characters that are valid in host names and addresses. Other characters could prevent a
 /// peer from parsing the list.
 bool isHost(std::string_view text) {
@@ -102,6 +98,10 @@ Result<HostPort> parseHostPort(std::string_view text) {
     const auto port = parsePort(parts[1]);
     if (!port) return port.error();
     return HostPort{std::string(withoutIpv6Brackets(parts[0])), *port};
+}
+
+std::string formatHostPort(const HostPort& at) {
+    return fmt::format("{}:{}", withIpv6Brackets(at.host), at.port);
 }
 
 std::string withIpv6Brackets(const std::string& host) {
@@ -185,9 +185,9 @@ std::string ServerList::text() const {
 std::string ServerList::lines() const {
     std::string out;
     for (const auto& [id, line] : servers) {
-        out += fmt::format("server.{}={}:{}:{}", id, textOf(line.quorumAddress), line.electionAddress.port,
+        out += fmt::format("server.{}={}:{}:{}", id, formatHostPort(line.quorumAddress), line.electionAddress.port,
                            line.isObserver ? "observer" : "participant");
-        if (line.clientAddress) out += ";" + textOf(*line.clientAddress);
+        if (line.clientAddress) out += ";" + formatHostPort(*line.clientAddress);
         out += "\n";
     }
     for (std::size_t i = 0; i < groups.size(); ++i)

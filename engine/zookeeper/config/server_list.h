@@ -66,6 +66,8 @@ Result<HostPort> parseHostPort(std::string_view text);
 /// Parses a server ID from 0 to NodeId::Max.
 Result<NodeId> parseServerId(std::string_view text);
 
+/// Returns "HOST:PORT", with an IPv6 address in brackets.
+std::string formatHostPort(const HostPort& at);
 /// Encloses an IPv6 address in brackets. Returns other hosts unchanged.
 std::string withIpv6Brackets(const std::string& host);
 std::string_view withoutIpv6Brackets(std::string_view host);

@@ -207,7 +207,7 @@ private:
         m_line = m_dynamicFile->line;
         if (!m_out.ensemble.servers.empty())
             return fail("dynamicConfigFile cannot be combined with server entries in this file");
-        const std::string& path = m_out.dynamicConfigFile = m_dynamicFile->path;
+        const std::string& path = m_dynamicFile->path;
         const auto text = m_read ? m_read(path) : Error{path, "cannot be loaded in this context"};
         if (!text) return fail("dynamicConfigFile: " + text.error().message());
         m_out.ensemble.version = parseInteger<std::uint64_t>(path.substr(path.rfind('.') + 1), 16).value_or(0);

@@ -50,8 +50,6 @@ struct ZooConfig {
     /// The ensemble's servers, or an empty list for a standalone server. The list's version is the hexadecimal suffix
     /// of the dynamicConfigFile name, as in "zoo.cfg.dynamic.100000000".
     ServerList ensemble;
-    /// The path of the dynamic configuration file, or empty if zoo.cfg lists the servers.
-    std::string dynamicConfigFile;
 
     int maxClientConnections = 60;                    ///< The limit per client address. 0 means unlimited.
     std::optional<std::int32_t> minSessionTimeoutMs;  ///< Defaults to 2 ticks.

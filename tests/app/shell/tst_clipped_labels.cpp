@@ -228,7 +228,7 @@ private slots:
         QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
         scene->run().eventLog.setShowAllRecords(true);
         test::finishSlicedWork();
-        scene->liveStatus().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10, 0.05});
+        scene->liveStatus().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10});
         QVERIFY(scene->run().eventLog.rowCount() > 200);
         QStringList english;
         test::eachPage(*scene, [&] { english << test::englishIn(scene->window()); });

@@ -140,7 +140,7 @@ private slots:
     }
 
 private:
-    void make() { m_page.reset(makeStartPage(*m_files, nullptr)); }
+    void make() { m_page.reset(makeStartPage(*m_files)); }
     PageButton* button(const QString& name) const { return m_page->findChild<PageButton*>(name); }
 
     std::optional<test::TemporarySettings> m_settings;

@@ -1,5 +1,7 @@
-// Chooses round numbers for chart axes.
+// Converts times and chooses round numbers for chart axes.
 #pragma once
+
+#include <cmath>
 
 #include "engine/base/virtual_time.h"
 
@@ -8,6 +10,10 @@ namespace qs::app {
 /// Converts virtual time to seconds for display.
 inline double inSeconds(VirtualTime t) {
     return static_cast<double>(t.us) / 1e6;
+}
+
+inline VirtualTime fromSeconds(double seconds) {
+    return VirtualTime{std::llround(seconds * 1e6)};
 }
 
 /// Rounds `value` up to the next of 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, and so on. The result is at least 1.

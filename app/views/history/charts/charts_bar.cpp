@@ -6,6 +6,7 @@
 #include <QMenu>
 #include <QToolButton>
 
+#include "app/ui/widgets/builders.h"
 #include "app/views/history/charts/plot_view.h"
 
 namespace qs::app {
@@ -16,32 +17,23 @@ ChartsBar::ChartsBar(QWidget* parent)
     : QWidget(parent),
       m_chips(makeChips()),
       m_chooser(makeMenuButton(u"chartsChooser"_s, tr("Charts"))),
-      m_mode(new QComboBox(this)),
-      m_pause(new QToolButton(this)) {
+      m_mode(named(new QComboBox(this), u"chartsMode"_s)),
+      m_pause(named(new QToolButton(this), u"chartsPause"_s)) {
     for (const auto& [kind, action] : m_chartActions)
         m_chooser->menu()->addAction(action);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto* row = hbox(this, NoMargins, {m_chips, m_chooser, Spacer{}, m_mode, m_pause, makeMoreButton()});
     row->setSpacing(4);
     // Disable the size constraint. Otherwise, the layout could reserve space for the chart toggle buttons even while
     // they are hidden.
     row->setSizeConstraint(QLayout::SetNoConstraint);
-    row->addWidget(m_chips);
-    row->addWidget(m_chooser);
-    row->addStretch();
-    m_mode->setObjectName(u"chartsMode"_s);
     m_mode->setAccessibleName(tr("Time range"));
     m_mode->addItem(tr("Last minute"), int(TimeWindow::Mode::LastMinute));
     m_mode->addItem(tr("Whole run"), int(TimeWindow::Mode::WholeRun));
     m_mode->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_mode->setToolTip(tr("The range of virtual time to show. Drag or scroll in a chart to zoom in."));
-    m_pause->setObjectName(u"chartsPause"_s);
     m_pause->setText(tr("Freeze"));
     m_pause->setCheckable(true);
     m_pause->setToolTip(tr("Stop updating the charts while the run continues"));
-    row->addWidget(m_mode);
-    row->addWidget(m_pause);
-    row->addWidget(makeMoreButton());
     m_chooser->hide();
     connect(m_mode, &QComboBox::activated, this,
             [this](int index) { emit modeSelected(TimeWindow::Mode(m_mode->itemData(index).toInt())); });
@@ -50,8 +42,7 @@ ChartsBar::ChartsBar(QWidget* parent)
 
 QWidget* ChartsBar::makeChips() {
     auto* chips = new QWidget(this);
-    auto* row = new QHBoxLayout(chips);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto* row = hbox(chips, NoMargins, {});
     row->setSpacing(4);
     for (const ChartKind kind : ChartKinds) {
         auto* action = new QAction(ChartText::title(kind), this);
@@ -59,8 +50,7 @@ QWidget* ChartsBar::makeChips() {
         action->setToolTip(ChartText::description(kind));
         connect(action, &QAction::triggered, this, [this, kind](bool on) { emit chartToggled(kind, on); });
         m_chartActions.emplace(kind, action);
-        auto* chip = new QToolButton(chips);
-        chip->setObjectName(u"chip_%1"_s.arg(idOf(kind)));
+        auto* chip = named(new QToolButton(chips), u"chip_%1"_s.arg(idOf(kind)));
         chip->setDefaultAction(action);
         chip->setAutoRaise(true);  // Show a frame only while the button is checked or hovered.
         row->addWidget(chip);
@@ -69,8 +59,7 @@ QWidget* ChartsBar::makeChips() {
 }
 
 QToolButton* ChartsBar::makeMenuButton(const QString& name, const QString& title) {
-    auto* button = new QToolButton(this);
-    button->setObjectName(name);
+    auto* button = named(new QToolButton(this), name);
     button->setText(title);
     button->setPopupMode(QToolButton::InstantPopup);
     button->setMenu(new QMenu(button));

@@ -4,11 +4,12 @@
 #include <QSettings>
 #include <QVBoxLayout>
 #include <algorithm>
-#include <cmath>
 
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
+#include "app/views/history/charts/axis_scale.h"
 #include "app/views/history/charts/chart_csv.h"
 #include "app/views/history/charts/charts_bar.h"
 #include "app/views/history/charts/plot_view.h"
@@ -25,10 +26,6 @@ constexpr int RefreshMs = 250;
 constexpr int ChartWidth = 12;
 const QString SelectedChartsKey = u"charts/chosen"_s;
 const QString WholeRunKey = u"charts/wholeRun"_s;
-
-VirtualTime fromSeconds(double seconds) {
-    return VirtualTime{std::llround(seconds * 1e6)};
-}
 
 QList<ChartKind> savedSelection() {
     QList<ChartKind> out;
@@ -51,11 +48,7 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
       m_area(new QWidget(this)),
       m_row(new QBoxLayout(QBoxLayout::LeftToRight, m_area)),
       m_selectedCharts(savedSelection()) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 0, 16, 16);
-    column->setSpacing(8);
-    column->addWidget(m_bar);
-    column->addWidget(m_area, 1);
+    vbox(this, {16, 0, 16, 16}, {m_bar, {m_area, 1}})->setSpacing(8);
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->setSpacing(12);
     m_timer.setSingleShot(true);
@@ -166,13 +159,8 @@ TimeSpan ChartsPanel::visibleSpan() const {
 
 void ChartsPanel::setMode(TimeWindow::Mode mode) {
     if (mode == TimeWindow::Mode::Zoomed) return;
-    const bool whole = mode == TimeWindow::Mode::WholeRun;
-    if (whole) {
-        m_window.showWholeRun();
-    } else {
-        m_window.showLastMinute();
-    }
-    QSettings().setValue(WholeRunKey, whole);
+    m_window.follow(mode);
+    QSettings().setValue(WholeRunKey, mode == TimeWindow::Mode::WholeRun);
     windowMoved();
 }
 
@@ -214,7 +202,7 @@ void ChartsPanel::refreshNow() {
     const ActivityHistory& activity = m_index.activity();
     const QList<FaultBand> faults = faultBandsIn(activity, shown, latestTime());
     std::optional<double> cursorTime;
-    if (!m_index.isLive()) cursorTime = static_cast<double>(m_index.now().us) / 1e6;
+    if (!m_index.isLive()) cursorTime = inSeconds(m_index.now());
     for (const ChartKind kind : m_selectedCharts) {
         TimeChart* chart = chartOf(kind);
         chart->setContent(chartContentOf(kind, activity, shown, latestTime()), faults, shown);

@@ -271,8 +271,7 @@ QString PlotView::toolTipAtTime(double second) const {
         }
     }
     for (const Curve& curve : m_content.curves) {
-        const auto at = std::lower_bound(curve.points.begin(), curve.points.end(), second,
-                                         [](const QPointF& point, double x) { return point.x() < x; });
+        const auto at = std::ranges::lower_bound(curve.points, second, {}, &QPointF::x);
         if (at == curve.points.end()) continue;
         const QString value = QLocale::c().toString(at->y(), 'g', 4);
         lines << (curve.name.isEmpty() ? value : tr("%1: %2").arg(curve.name, value));

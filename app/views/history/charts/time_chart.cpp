@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/views/history/charts/axis_scale.h"
 #include "app/views/history/charts/chart_style.h"
@@ -54,10 +55,8 @@ TimeChart::TimeChart(const ChartDescriptor& descriptor, QWidget* parent)
     m_time->setTickType(QValueAxis::TicksDynamic);
     m_time->setTickAnchor(0);
     m_value->setLabelFormat(u"%g"_s);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = vbox(this, NoMargins, {m_heading});
     column->setSpacing(2);
-    column->addWidget(m_heading);
     column->addSpacerItem(m_gap);
     column->addWidget(m_view, 1);
     setTheme(m_theme);
@@ -168,12 +167,9 @@ QString TimeChart::legend(bool brief, bool widest) const {
     if (m_content.lanes.isEmpty()) return parts.join(u"&nbsp; "_s);
     for (const ServiceState service : {ServiceState::Serving, ServiceState::NotServing, ServiceState::ReadOnly,
                                        ServiceState::Frozen, ServiceState::Down}) {
-        const bool occurs =
-            std::any_of(m_content.lanes.begin(), m_content.lanes.end(), [&](const AvailabilityLane& lane) {
-                return std::any_of(
-                    lane.intervals.begin(), lane.intervals.end(),
-                    [&](const AvailabilityLane::Interval& stretch) { return stretch.service == service; });
-            });
+        const bool occurs = std::ranges::any_of(m_content.lanes, [service](const AvailabilityLane& lane) {
+            return std::ranges::count(lane.intervals, service, &AvailabilityLane::Interval::service) > 0;
+        });
         if (!occurs) continue;
         parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, m_theme), legendSymbolOf(service)),
                                              ChartText::serviceLabel(service));

@@ -26,7 +26,8 @@ public:
     /// Returns the range to show at time `now`.
     TimeSpan span(VirtualTime now) const;
 
-    void showLastMinute() { follow(Mode::LastMinute); }
+    /// Switches to `mode`, which must not be Mode::Zoomed.
+    void follow(Mode mode);
     void showWholeRun() { follow(Mode::WholeRun); }
     /// Resets the zoom and returns to the previous mode.
     void resetZoom() { m_mode = m_unzoomedMode; }
@@ -39,7 +40,6 @@ public:
     void zoomToRange(VirtualTime a, VirtualTime b, VirtualTime now);
 
 private:
-    void follow(Mode mode);
     void setZoomed(TimeSpan span, VirtualTime now);
 
     Mode m_mode = Mode::LastMinute;

@@ -16,6 +16,7 @@
 
 #include "app/model/clients/placed_clients.h"
 #include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/history/events/completion.h"
@@ -70,25 +71,17 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
       m_index(index),
       m_sink(sink),
       m_live(live),
-      m_line(new QLineEdit(this)),
-      m_response(new Label(this)),
-      m_log(new LongLineEdit(this)),
-      m_more(new QToolButton(this)),
+      m_line(named(new QLineEdit(this), u"console"_s)),
+      m_response(named(wrappingLabel(this), u"consoleAnswer"_s)),
+      m_log(named(new LongLineEdit(this), u"consoleLog"_s)),
+      m_more(named(new QToolButton(this), u"consoleMore"_s)),
       m_candidates(new QStringListModel(this)),
       m_completer(new QCompleter(m_candidates, this)),
       m_history(storedHistory()),
       m_historyIndex(m_history.size()) {
     makeLog();
     makeInput();
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_more);
-    row->addWidget(m_line, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 0, 16, 16);
-    column->setSpacing(4);
-    column->addWidget(m_log);
-    column->addLayout(row);
-    column->addWidget(m_response);
+    vbox(this, {16, 0, 16, 16}, {m_log, hbox({m_more, {m_line, 1}}), m_response})->setSpacing(4);
     connect(&m_live, &LiveStatus::consoleLineAppended, this, [this] {
         if (!m_flushTimer.isActive()) m_flushTimer.start();
     });
@@ -99,7 +92,6 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
 }
 
 void CommandConsole::makeLog() {
-    m_log->setObjectName(u"consoleLog"_s);
     m_log->setAccessibleName(tr("Command log"));
     m_log->setReadOnly(true);
     m_log->setUndoRedoEnabled(false);
@@ -111,7 +103,6 @@ void CommandConsole::makeLog() {
     m_flushTimer.setSingleShot(true);
     m_flushTimer.setInterval(FlushIntervalMs);
     connect(&m_flushTimer, &QTimer::timeout, this, &CommandConsole::flushLog);
-    m_more->setObjectName(u"consoleMore"_s);
     m_more->setCheckable(true);
     m_more->setArrowType(Qt::UpArrow);
     m_more->setAutoRaise(true);
@@ -124,7 +115,6 @@ void CommandConsole::makeLog() {
 }
 
 void CommandConsole::makeInput() {
-    m_line->setObjectName(u"console"_s);
     m_line->setAccessibleName(tr("Command"));
     m_line->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_line->setPlaceholderText(tr("Command, such as kill leader"));
@@ -141,9 +131,7 @@ void CommandConsole::makeInput() {
     m_line->installEventFilter(this);
     m_completer->setWidget(m_line);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
-    m_response->setObjectName(u"consoleAnswer"_s);
     m_response->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_response->setWordWrap(true);
     m_response->hide();
     connect(m_line, &QLineEdit::returnPressed, this, &CommandConsole::run);
     connect(m_line, &QLineEdit::textEdited, this, [this] {

@@ -41,7 +41,7 @@ QStringList timerKinds() {
     return out;
 }
 
-bool isOneOf(const QString& verb, const QStringList& verbs) {
+bool isAmong(const QString& verb, const QStringList& verbs) {
     return verbs.contains(verb);
 }
 
@@ -96,15 +96,15 @@ private:
     QStringList otherArguments() const {
         const QString& verb = m_previousWords.first();
         if (verb == u"recipe") return recipe();
-        if (isOneOf(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}) &&
+        if (isAmong(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}) &&
             m_previousWords.value(1) == u"client")
             return m_vocabulary.clients;
-        if (verb == u"kill") return nodesThen({}) + nodesOnly({u"holder"_s, u"client"_s});
+        if (verb == u"kill") return nodesOnly(nodes()) + nodesOnly({u"holder"_s, u"client"_s});
         if (verb == u"freeze") return nodesOnly({u"holder"_s, u"client"_s});
         if (verb == u"thaw") return nodesOnly({u"client"_s});
         if (verb == u"add-server") return nodesOnly({u"observer"_s});
-        if (isOneOf(verb, {u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}))
-            return nodesThen({});
+        if (isAmong(verb, {u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}))
+            return nodesOnly(nodes());
         if (verb == u"disk" && m_previousWords.size() == 2) {
             return {u"sync"_s,        u"crash"_s, u"poweroff"_s, u"rot"_s,  u"garbage"_s,
                     u"misdirected"_s, u"tail"_s,  u"vanish"_s,   u"wipe"_s, u"swap"_s};
@@ -116,7 +116,7 @@ private:
             return m_previousWords.size() == 1 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
         if (verb == u"expire")
             return m_previousWords.size() == 1 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
-        if (isOneOf(verb, {u"deliver"_s, u"drop"_s, u"duplicate"_s})) return messages(verb);
+        if (isAmong(verb, {u"deliver"_s, u"drop"_s, u"duplicate"_s})) return messages(verb);
         return verb == u"client" ? client() : QStringList();
     }
 
@@ -130,7 +130,6 @@ private:
     QStringList nodes() const {
         return supported(command::KeywordKind::NodeRoleSelector, nodeSetKeywords()) + m_vocabulary.nodes;
     }
-    QStringList nodesThen(const QStringList& then) const { return m_previousWords.size() == 1 ? nodes() : then; }
 
     /// Returns `words` while the first argument is being completed, and an empty list otherwise.
     QStringList nodesOnly(const QStringList& words) const {

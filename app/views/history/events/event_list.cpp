@@ -9,6 +9,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -42,6 +43,13 @@ void styleTable(QTableView& view) {
                                                         view.fontMetrics().horizontalAdvance(sample + u"xx"_s)));
 }
 
+/// Returns the row of the record, or -1 if the model does not list the record.
+int exactRowOf(const EventLogModel& model, quint64 seq) {
+    const int row = model.rowOf(seq);
+    const bool exact = row >= 0 && model.index(row, 0).data(EventLogModel::SeqRole).toULongLong() == seq;
+    return exact ? row : -1;
+}
+
 }  // namespace
 
 EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState& state, QWidget* parent)
@@ -49,31 +57,21 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
       m_records(records),
       m_model(model),
       m_state(state),
-      m_filter(new QLineEdit(this)),
-      m_all(new QCheckBox(tr("Show heartbeats and &timers"), this)),
-      m_view(new QTableView(this)),
+      m_filter(named(new QLineEdit(this), u"eventFilter"_s)),
+      m_all(named(new QCheckBox(tr("Show heartbeats and &timers"), this), u"eventShowAll"_s)),
+      m_view(named(new QTableView(this), u"eventTable"_s)),
       m_empty(new Label(m_view)) {
-    m_filter->setObjectName(u"eventFilter"_s);
-    m_filter->setPlaceholderText(tr("Filter events (Ctrl+F)"));
-    m_filter->setClearButtonEnabled(true);
-    m_filter->setAccessibleName(tr("Filter events"));
-    m_all->setObjectName(u"eventShowAll"_s);
+    setUpFilterField(*m_filter, tr("Filter events (Ctrl+F)"), tr("Filter events"));
     m_all->setToolTip(tr("Show all records, including routine protocol messages"));
-    m_view->setObjectName(u"eventTable"_s);
     m_view->setAccessibleName(tr("Events"));
     m_view->setModel(&m_model);
     styleTable(*m_view);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
-    auto* overlay = new QVBoxLayout(m_view->viewport());
-    overlay->addWidget(m_empty);
+    vbox(m_view->viewport(), {m_empty});
 
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 0, 16, 8);
-    column->addWidget(m_filter);
-    column->addWidget(m_all);
-    column->addWidget(m_view, 1);
-    column->addStretch();  // Absorbs the space that fitTable() does not use.
+    // The spacer absorbs the space that fitTable() does not use.
+    vbox(this, {16, 0, 16, 8}, {m_filter, m_all, {m_view, 1}, Spacer{}});
 
     auto* delay = new QTimer(this);
     delay->setSingleShot(true);
@@ -126,18 +124,13 @@ void EventList::focusSearchField() {
 }
 
 void EventList::showRecord(quint64 seq) {
-    const auto exactRow = [this, seq] {
-        const int row = m_model.rowOf(seq);
-        const bool exact = row >= 0 && m_model.index(row, 0).data(EventLogModel::SeqRole).toULongLong() == seq;
-        return exact ? row : -1;
-    };
-    int row = exactRow();
+    int row = exactRowOf(m_model, seq);
     if (row < 0) {
         m_filter->clear();
         m_all->setChecked(true);
         applyFilter();
         m_model.readUpTo(seq);
-        row = exactRow();
+        row = exactRowOf(m_model, seq);
     }
     if (row < 0) return;
     m_follow = false;
@@ -174,8 +167,7 @@ void EventList::syncSelection() {
     const quint64 seq = m_state.selectedRecord();
     const quint64 shown = m_view->currentIndex().data(EventLogModel::SeqRole).toULongLong();
     if (seq == 0 || seq == shown) return;
-    const int row = m_model.rowOf(seq);
-    if (row >= 0 && m_model.index(row, 0).data(EventLogModel::SeqRole).toULongLong() == seq) showRecord(seq);
+    if (exactRowOf(m_model, seq) >= 0) showRecord(seq);
 }
 
 }  // namespace qs::app

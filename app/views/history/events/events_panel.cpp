@@ -2,6 +2,7 @@
 
 #include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/views/history/events/command_console.h"
 #include "app/views/history/events/event_list.h"
 
@@ -12,11 +13,7 @@ EventsPanel::EventsPanel(const ViewContext& context, QWidget* parent)
       m_list(new EventList(context.run.index.records(), context.run.eventLog, context.run.viewState, this)),
       m_console(new CommandConsole(context.run.index, context.sink, context.live, this)) {
     m_console->setRequestTracker(context.run.clients.requests);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_list, 1);
-    column->addWidget(m_console);
+    vbox(this, NoMargins, {{m_list, 1}, m_console})->setSpacing(0);
 }
 
 }  // namespace qs::app

@@ -15,6 +15,8 @@
 #include <QVBoxLayout>
 #include <utility>
 
+#include "app/ui/widgets/builders.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
@@ -31,18 +33,13 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
       m_logs(std::move(logs)),
       m_state(state),
       m_theme(lightTheme()),
-      m_server(new QComboBox(this)),
-      m_filter(new QLineEdit(this)),
-      m_view(new QPlainTextEdit(this)) {
-    m_server->setObjectName(u"serverLogServer"_s);
+      m_server(named(new QComboBox(this), u"serverLogServer"_s)),
+      m_filter(named(new QLineEdit(this), u"serverLogFilter"_s)),
+      m_view(named(new QPlainTextEdit(this), u"serverLogView"_s)) {
     m_server->setAccessibleName(tr("Server"));
     for (const auto& [server, log] : m_logs)
         m_server->addItem(tr("Node %1").arg(server.value), server.value);
-    m_filter->setObjectName(u"serverLogFilter"_s);
-    m_filter->setPlaceholderText(tr("Filter lines"));
-    m_filter->setAccessibleName(tr("Filter lines"));
-    m_filter->setClearButtonEnabled(true);
-    m_view->setObjectName(u"serverLogView"_s);
+    setUpFilterField(*m_filter, tr("Filter lines"));
     m_view->setAccessibleName(tr("Server log"));
     m_view->setReadOnly(true);
     m_view->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
@@ -50,14 +47,7 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     m_view->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     auto* open = new QPushButton(tr("&Open folder"), this);
     open->setToolTip(tr("Open the folder that contains this log"));
-    auto* tools = new QHBoxLayout;
-    tools->addWidget(m_server);
-    tools->addWidget(m_filter, 1);
-    tools->addWidget(open);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 0, 16, 16);
-    column->addLayout(tools);
-    column->addWidget(m_view, 1);
+    vbox(this, {16, 0, 16, 16}, {hbox({m_server, {m_filter, 1}, open}), {m_view, 1}});
     connect(m_server, &QComboBox::currentIndexChanged, this, [this] { showServer(currentServer()); });
     connect(m_filter, &QLineEdit::textChanged, this, &ServerLogPanel::rebuildView);
     connect(open, &QPushButton::clicked, this,

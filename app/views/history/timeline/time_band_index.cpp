@@ -377,8 +377,7 @@ double TimeBandIndex::positionOf(VirtualTime time, VirtualTime end, std::uint64_
 }
 
 VirtualTime TimeBandIndex::timeAt(double x, VirtualTime end) const {
-    const auto next = std::partition_point(m_events.begin(), m_events.end(),
-                                           [x](const TimeBandEvent& event) { return event.x <= x; });
+    const auto next = std::ranges::upper_bound(m_events, x, {}, &TimeBandEvent::x);
     if (next == m_events.begin()) return m_events.front().startTime;
     const TimeBandEvent& last = *std::prev(next);
     const VirtualTime to = next == m_events.end() ? std::max(end, last.startTime) : next->startTime;

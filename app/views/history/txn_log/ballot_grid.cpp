@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -26,10 +27,7 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     m_view->horizontalHeader()->setHighlightSections(false);
     m_view->verticalHeader()->setHighlightSections(false);
     setFocusProxy(m_view);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 0, 16, 16);
-    column->addWidget(m_description);
-    column->addWidget(m_view, 1);
+    vbox(this, {16, 0, 16, 16}, {m_description, {m_view, 1}});
     connect(&index, &TraceIndex::restarted, this, [this] { m_table.refresh(); });
     connect(&index, &TraceIndex::updated, this, [this] {
         if (isVisible()) refresh();

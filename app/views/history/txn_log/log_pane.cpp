@@ -17,12 +17,12 @@ using namespace Qt::StringLiterals;
 LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
     : QWidget(parent),
       m_title(makeToolButton(u"logTitle"_s, tr("Transaction log"), tr("Show or hide each node's writes"), this)),
-      m_grid(index.liveState().isLeaderless() ? static_cast<QWidget*>(new VersionGrid(index, this)) : new LogGrid(index, state, this)) {
+      m_grid(index.liveState().isLeaderless() ? static_cast<QWidget*>(new VersionGrid(index, this))
+                                              : new LogGrid(index, state, this)) {
     if (index.liveState().isLeaderless()) m_title->setText(VersionGrid::tr("Stored writes"));
     if (index.settings().coverage.disk == trace::Evidence::Inferred) m_title->setText(tr("Transaction log (inferred)"));
     m_title->setAutoRaise(true);
     m_title->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_title->setFocusPolicy(Qt::TabFocus);
     QHBoxLayout* titleRow = hbox({m_title, Spacer{1}});
     titleRow->setContentsMargins(10, 0, 0, 0);
     vbox(this, {0, 1, 0, 0}, {titleRow, {m_grid, 1}})->setSpacing(0);
@@ -60,7 +60,9 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
     const int symbolWidth = scaled(26);
-    const auto widthOf = [&](const QString& name) { return symbolWidth + p.fontMetrics().horizontalAdvance(name) + scaled(12); };
+    const auto widthOf = [&](const QString& name) {
+        return symbolWidth + p.fontMetrics().horizontalAdvance(name) + scaled(12);
+    };
     const auto* log = qobject_cast<const LogGrid*>(m_grid);
     LogLegend entries;
     int x = area.right();

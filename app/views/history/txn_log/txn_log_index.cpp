@@ -291,8 +291,7 @@ std::uint64_t TxnLogIndex::commitRecordSeqOf(TxnRef txn, std::uint64_t seq) cons
 TxnLogIndex::CursorState TxnLogIndex::stateAt(std::uint64_t seq) const {
     CursorState out{seq, {}};
     for (const Replica& row : m_rows) {
-        const auto after =
-            std::partition_point(row.tree.begin(), row.tree.end(), [&](const Position& p) { return p.seq <= seq; });
+        const auto after = std::ranges::upper_bound(row.tree, seq, {}, &Position::seq);
         out.lastApplied.push_back(after == row.tree.begin() ? TxnRef{} : std::prev(after)->txn);
     }
     return out;
@@ -334,8 +333,7 @@ EntryStatus TxnLogIndex::entryStatus(const CursorState& state, std::size_t row, 
 /// Returns the sequence number of the record that added the transaction to the replica's tree as of `seq`: either the
 /// last tree reset or a later Applied record. Returns 0 if the tree does not contain the transaction.
 std::uint64_t TxnLogIndex::appliedSince(const Replica& row, TxnRef txn, std::uint64_t seq) const {
-    const auto after =
-        std::partition_point(row.tree.begin(), row.tree.end(), [&](const Position& p) { return p.seq <= seq; });
+    const auto after = std::ranges::upper_bound(row.tree, seq, {}, &Position::seq);
     if (after == row.tree.begin() || !m_branches.contains(std::prev(after)->txn, txn)) return 0;
     const auto last = static_cast<std::size_t>(after - row.tree.begin()) - 1;
     const auto jump = std::upper_bound(row.jumps.begin(), row.jumps.end(), last);

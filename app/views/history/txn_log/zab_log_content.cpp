@@ -94,8 +94,7 @@ QList<LogHistoryLine> ZabLogContent::history(const EntryHistory& seqs, trace::Tx
     add(seqs.committedSeq, tr("committed by the leader"));
     add(seqs.appliedSeq, tr("applied to the data tree"));
     if (seqs.removedSeq != 0) add(seqs.removedSeq, removalReason(seqs.removedSeq));
-    std::stable_sort(lines.begin(), lines.end(),
-                     [](const LogHistoryLine& a, const LogHistoryLine& b) { return a.seq < b.seq; });
+    std::ranges::stable_sort(lines, {}, &LogHistoryLine::seq);
     return lines;
 }
 

@@ -90,11 +90,9 @@ void BranchActions::confirmRemove(std::size_t branch) {
                                 QMessageBox::Cancel, &m_window);
     box->setObjectName(u"deleteBranch"_s);
     box->setTextFormat(Qt::PlainText);
-    box->setAttribute(Qt::WA_DeleteOnClose);
     connect(box->addButton(tr("&Delete"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
             [this, branch] { emit m_branches.removeRequested(branch); });
-    box->setDefaultButton(QMessageBox::Cancel);
-    box->open();
+    openConfirmation(box);
 }
 
 }  // namespace qs::app

@@ -62,7 +62,6 @@ QWidget* BranchPanes::createHeader(const ViewContext& context, std::size_t branc
     auto* switchButton = makeToolButton(u"switchBranch"_s, isCurrent ? tr("Current") : tr("Switch"),
                                         tr("Actions apply to the current branch"), header);
     switchButton->setEnabled(!isCurrent);
-    switchButton->setFocusPolicy(Qt::TabFocus);
     QFont bold;  // Its size follows the application font.
     bold.setBold(true);
     name->setFont(bold);

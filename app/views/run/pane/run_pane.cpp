@@ -31,8 +31,7 @@ std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
 TopologyCanvas* createTopologyView(const ViewContext& context) {
     TraceIndex& index = context.run.index;
     LiveStatus& live = context.live;
-    auto* canvas = new TopologyCanvas(index, context.run.viewState, context.sink);
-    canvas->setObjectName(u"picture"_s);
+    auto* canvas = named(new TopologyCanvas(index, context.run.viewState, context.sink), u"picture"_s);
     canvas->setRequestTracker(context.run.clients.requests);
     const auto connectTo = [&](auto signal, auto refresh) {
         QObject::connect(&live, signal, canvas, refresh);

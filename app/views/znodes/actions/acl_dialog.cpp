@@ -375,12 +375,10 @@ void AclDialog::accept() {
     auto* box =
         new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
                         warnings.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setDefaultButton(QMessageBox::Cancel);
     connect(box, &QDialog::finished, this, [this](int button) {
         if (button == QMessageBox::Save) QDialog::accept();
     });
-    box->open();
+    openConfirmation(box);
 }
 
 void AclDialog::reject() {

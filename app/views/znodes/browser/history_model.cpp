@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/model/store/text.h"
 #include "app/model/store/time_slice.h"
 #include "app/model/store/znode_text.h"
 #include "app/views/znodes/editor/data_format.h"
@@ -169,7 +170,7 @@ QString HistoryModel::describe(const ZnodeChange& change) const {
 QString HistoryModel::actor(const Row& row) const {
     const SessionId session = m_tables.txn(row.txn)->session;
     if (!session) return tr("leader");
-    return m_names ? m_names(session) : toText(session);
+    return m_names ? m_names(session) : toQString(session);
 }
 
 QVariant HistoryModel::data(const QModelIndex& index, int role) const {
@@ -177,7 +178,7 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
     switch (static_cast<Column>(index.column())) {
         case ZxidColumn:
-            return toText(m_tables.zxid(row.txn));
+            return toQString(m_tables.zxid(row.txn));
         case Time:
             return timestampText(m_tables.txn(row.txn)->timeMs, false);
         case Change:

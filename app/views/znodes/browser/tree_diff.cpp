@@ -6,13 +6,8 @@ namespace qs::app {
 
 namespace {
 
-bool sameBytes(const tree::Data& a, const tree::Data& b) {
-    if (a == b) return true;
-    return a && b && *a == *b;
-}
-
 DifferenceKind compare(const tree::Znode& a, const tree::Znode& b) {
-    if (!sameBytes(a.data, b.data)) return DifferenceKind::Data;
+    if (a.data != b.data) return DifferenceKind::Data;
     if (a.acl != b.acl && *a.acl != *b.acl) return DifferenceKind::Acl;
     const bool same = a.czxid == b.czxid && a.mzxid == b.mzxid && a.version == b.version && a.aversion == b.aversion &&
                       a.owner == b.owner;

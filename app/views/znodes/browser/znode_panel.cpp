@@ -53,10 +53,10 @@ std::string metadataText(const tree::Znode& znode) {
     std::string acl = tree::formatAcl(*znode.acl);
     std::ranges::replace(acl, ',', '\n');
     return acl + u"\nczxid %1\nmzxid %2\nversion %3\naversion %4\nephemeralOwner %5"_s
-                     .arg(toText(znode.czxid), toText(znode.mzxid))
+                     .arg(toQString(znode.czxid), toQString(znode.mzxid))
                      .arg(znode.version)
                      .arg(znode.aversion)
-                     .arg(toText(znode.owner))
+                     .arg(toQString(znode.owner))
                      .toStdString();
 }
 
@@ -66,7 +66,7 @@ bool isUndoKey(const QKeyEvent& event) {
 
 /// Returns true for keys that the panel handles instead of the main window.
 bool isPanelKey(const QKeyEvent& event) {
-    if (isUndoKey(event)) return true;  // Otherwise, the main window would undo a fault.
+    if (isUndoKey(event)) return true;  // Otherwise, the main window would undo a move in a challenge.
     const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     switch (event.key()) {
         case Qt::Key_F:
@@ -422,7 +422,7 @@ void ZnodePanel::showPosition() {
         const Zxid at = m_index.node(wanted).lastAppliedZxid;
         const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;
         const QString format = isInferred ? tr("Inferred at zxid %1.") : tr("As of zxid %1.");
-        position = at == Zxid{} ? tr("No writes yet.") : format.arg(toText(at));
+        position = at == Zxid{} ? tr("No writes yet.") : format.arg(toQString(at));
     }
     if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
     // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.

@@ -4,6 +4,8 @@
 #include <QCoreApplication>
 #include <QMessageBox>
 
+#include "app/ui/widgets/builders.h"
+
 namespace qs::app {
 
 void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
@@ -15,12 +17,10 @@ void askToDiscard(QWidget& dialog, const QString& question, const QString& detai
     // keystroke was meant for the editor.
     box->button(QMessageBox::Discard)->setText(QCoreApplication::translate("DiscardQuestion", "Discard"));
     box->button(QMessageBox::Cancel)->setText(QCoreApplication::translate("DiscardQuestion", "Keep editing"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setDefaultButton(QMessageBox::Cancel);
     QObject::connect(box, &QDialog::finished, &dialog, [discard](int button) {
         if (button == QMessageBox::Discard) discard();
     });
-    box->open();
+    openConfirmation(box);
 }
 
 }  // namespace qs::app

@@ -62,11 +62,15 @@ public:
         connect(backend, &Backend::startFailed, this, [this](const Text& text) { busy.append(english(text)); });
         connect(backend, &Backend::messageLogged, this, [this](const Text& line) { log.append(english(line)); });
         connect(backend, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
-        connect(&backend->timeSignals, &TimeSignals::goalReached, this, [this](quint64 record) { goals.append(record); });
-        connect(&backend->runSignals, &RunSignals::runScenarioReady, this, [this](const QString& text) { runs.append(text); });
-        connect(backend, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
-        connect(&backend->scenarioSignals, &ScenarioSignals::lessonAdvanced, this, [this](const LessonPosition& now) { lesson = now; });
-        connect(&backend->timeSignals, &TimeSignals::externalClientDelayed, this, [this](bool on) { waits.append(on); });
+        connect(&backend->timeSignals, &TimeSignals::goalReached, this,
+                [this](quint64 record) { goals.append(record); });
+        connect(&backend->runSignals, &RunSignals::runScenarioReady, this,
+                [this](const QString& text) { runs.append(text); });
+        connect(backend, &Backend::rateMeasured, this, [this](double records) { rates.append(records); });
+        connect(&backend->scenarioSignals, &ScenarioSignals::lessonAdvanced, this,
+                [this](const LessonPosition& now) { lesson = now; });
+        connect(&backend->timeSignals, &TimeSignals::externalClientDelayed, this,
+                [this](bool on) { waits.append(on); });
         handle.start();
     }
 
@@ -749,7 +753,8 @@ private slots:
         options.scenario = *scenario::parse(scenario.toStdString(), "s");
         Consumer consumer(options);
         int ends = 0;
-        connect(&consumer.handle.backend().scenarioSignals, &ScenarioSignals::scenarioInterrupted, &consumer, [&ends] { ++ends; });
+        connect(&consumer.handle.backend().scenarioSignals, &ScenarioSignals::scenarioInterrupted, &consumer,
+                [&ends] { ++ends; });
         consumer.executeAsUser(qPrintable(command));
         QTRY_COMPARE_WITH_TIMEOUT(ends, 1, WaitTimeoutMs);
         QVERIFY(consumer.narrations.isEmpty());

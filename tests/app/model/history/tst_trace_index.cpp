@@ -25,7 +25,7 @@ const auto Z1 = Zxid::of(Epoch{1}, 1);
 const auto Z2 = Zxid::of(Epoch{1}, 2);
 
 QString sentence(const TraceIndex& index) {
-    return writeAvailabilityText(index.shownState(), index.membership());
+    return writeAvailabilityText(index.shownState());
 }
 
 /// Returns a run of many small batches with messages, commits, cut links, restarts and tree resets.

@@ -39,7 +39,7 @@ struct Fixture {
         return captions.empty() ? CaptionText() : captionText(captions.back(), index, requests);
     }
     QString title(const char* command) { return execute(command).title; }
-    QString status() const { return writeAvailabilityText(index.shownState(), index.membership()); }
+    QString status() const { return writeAvailabilityText(index.shownState()); }
 };
 
 }  // namespace

@@ -123,7 +123,7 @@ private slots:
         addSides(b, nodes);
         index.append(b.take());
         QStringList titles;
-        for (const PartitionSide& side : partitionSides(index.shownState(), membership))
+        for (const PartitionSide& side : partitionSides(index.shownState()))
             titles << partitionSideTitle(side, membership);
         QTEST(titles, "titles");
     }
@@ -144,7 +144,7 @@ private slots:
         for (const auto& [from, to] : cuts)
             b.add(VirtualTime::ofMs(7), 0, trace::FaultChanged{FaultKind::Cut, true, id(from), id(to)});
         index.append(b.take());
-        QVERIFY(partitionSides(index.shownState(), index.membership()).empty());
+        QVERIFY(partitionSides(index.shownState()).empty());
         QCOMPARE(index.shownState().lastCutTime().us, VirtualTime::ofMs(7).us);
     }
 
@@ -158,7 +158,7 @@ private slots:
         }
         index.append(b.take());
         QStringList titles;
-        for (const PartitionSide& side : partitionSides(index.shownState(), index.membership()))
+        for (const PartitionSide& side : partitionSides(index.shownState()))
             titles << partitionSideTitle(side, index.membership());
         QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"0 of 5: no quorum"_s}));
     }
@@ -201,8 +201,7 @@ private slots:
             if (!word.startsWith(u'>')) b.add({}, 0, trace::FaultChanged{FaultKind::Cut, true, id(other), id(one)});
         }
         index.append(b.take());
-        const ConnectivitySummary reach =
-            connectivitySummaryOf(index.shownState(), index.membership()).value_or(ConnectivitySummary());
+        const ConnectivitySummary reach = connectivitySummaryOf(index.shownState()).value_or(ConnectivitySummary());
         QTEST(reach.title, "title");
         QTEST(reach.quorumSummary, "whoLeads");
     }

@@ -62,7 +62,7 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
             return all(c.nodes, p, [&](const NodeState& n) { return n.isServing && n.leader == c.otherNode; });
         case CaptionKind::FirstProposal:
         case CaptionKind::ProposalWithoutQuorum: {
-            const bool linked = membership.isQuorum(reachableVoters(c.node, p, p.cutLinks()));
+            const bool linked = membership.isQuorum(reachableVoters(c.node, p));
             if (linked != (c.kind == CaptionKind::FirstProposal)) return false;
             if (p.slotLog()) return c.event<trace::SlotProposed>().slot > p.slotLog()->node(c.node).lastExecutedSlot;
             const ProposalState* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);

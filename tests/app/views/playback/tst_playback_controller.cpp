@@ -61,7 +61,7 @@ private slots:
         Fixture b;
         const QRect place = b.pause->geometry();
         b.live.setCapabilities({});
-        b.live.setSpeed({1.0, {}, 120, 1.0});
+        b.live.setSpeed({1.0, {}, 120});
         QCOMPARE(b.speed->text(), u"real time"_s);
         QVERIFY2(b.speed->toolTip().contains(u"120 events/s"_s), qPrintable(b.speed->toolTip()));
         for (QAction* action : b.playback.actions())
@@ -135,7 +135,7 @@ private slots:
 
     void selectsSpeedFromMenu() {
         Fixture b;
-        b.live.setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 0, 0.05});
+        b.live.setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 0});
         QCOMPARE(b.speed->text(), u"1/20x"_s);  // automatic slow motion shows the current factor
         b.selectSpeed(u"&Fast (10x)"_s);
         QCOMPARE(b.speed->text(), u"10x"_s);
@@ -450,7 +450,7 @@ private slots:
         batch.endTime = VirtualTime::ofMs(12345);
         b.index.append(batch);
         QCOMPARE(b.shown->text(), u"12.345 s"_s);
-        b.live.setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 12345.4, 0.05});
+        b.live.setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 12345.4});
         QCOMPARE(b.speed->toolTip(), u"1/20x, slow motion: messages in flight\n12,345 events/s"_s);
         b.playback.setPaused(true);
         QCOMPARE(b.shown->text(), u"12.345 s"_s);

@@ -63,7 +63,7 @@ private:
 };
 
 std::set<Fingerprint> explored(const ModelCheckPlan& plan, const ModelBounds& bounds, CachingMode caching) {
-    ZabModel model(modelConfig(), plan.voterCount, caching);
+    ZabModel model(plan.voterCount, caching);
     model.setInitialState(replayEvents(model, plan.setupEvents), bounds);
     Search<ZabModel> search(model, {Depth, 10'000'000});
     const auto result = search.run();
@@ -72,7 +72,7 @@ std::set<Fingerprint> explored(const ModelCheckPlan& plan, const ModelBounds& bo
 }
 
 ModelBounds total(const ModelCheckPlan& plan) {
-    ZabModel model(modelConfig(), plan.voterCount);
+    ZabModel model(plan.voterCount);
     ModelBounds out = replayEvents(model, plan.setupEvents).eventCounts;
     out.crashCount = static_cast<std::uint8_t>(out.crashCount + plan.bounds.crashCount);
     out.resetCount = static_cast<std::uint8_t>(out.resetCount + plan.bounds.resetCount);
@@ -142,7 +142,7 @@ private slots:
     }
     void simulatorMatchesModel() {
         QFETCH(int, voters);
-        ZabModel model(modelConfig(), voters);
+        ZabModel model(voters);
         const ZabModel::State start = model.initial();
         int served = 0;
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
@@ -163,7 +163,7 @@ private slots:
     }
 
     void scheduleRoundTripsThroughScenario() {
-        ZabModel model(modelConfig(), 3);
+        ZabModel model(3);
         const ZabModel::State start = model.initial();
         const auto walk = randomWalk(model, {1, 1, 2, 3, 1}, 7, 100);
         model.setInitialState(start, {});

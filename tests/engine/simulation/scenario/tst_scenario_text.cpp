@@ -189,7 +189,7 @@ private slots:
                                                 {3, 0, logged},
                                                 {4, 1, ShowCaption{{"now"}}},
                                                 {5, 0, VerifyInvariants{}}};
-        QVERIFY(s->steps == want);
+        QVERIFY(std::equal(s->steps.begin(), s->steps.end(), want.begin(), want.end()));
         QCOMPARE(s->steps[5].line, 4);
     }
 
