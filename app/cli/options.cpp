@@ -629,7 +629,8 @@ void ArgumentParser::checkEnsemble() {
         requireThat(!out.usesTemporaryCluster, u"--protocol %1 requires --backend sim"_s.arg(m_protocol));
         forbid({"--observers"}, u"--protocol %1, which has no observers"_s.arg(m_protocol));
     }
-    requireThat(traitsOf(out.protocol).hasZooKeeperFormats || !given("--restore"), u"--restore requires --protocol zab"_s);
+    requireThat(traitsOf(out.protocol).hasZooKeeperFormats || !given("--restore"),
+                u"--restore requires --protocol zab"_s);
     if (given("--apache")) {
         requireThat(traitsOf(out.protocol).hasZooKeeperFormats, u"--apache requires --protocol zab"_s);
         requireThat(out.listenAddress == QHostAddress::LocalHost,

@@ -8,7 +8,8 @@
 
 namespace qs::app {
 
-ChallengeController::ChallengeController(BackendHandle& handle, LiveStatus& live, Challenge current, std::function<void(const OpenRequest&)> reopen)
+ChallengeController::ChallengeController(BackendHandle& handle, LiveStatus& live, Challenge current,
+                                         std::function<void(const OpenRequest&)> reopen)
     : m_handle(handle), m_live(live), m_current(std::move(current)), m_reopen(std::move(reopen)) {
     connect(&handle.backend().runSignals, &RunSignals::runScenarioReady, this, [this](const QString& text) {
         if (m_nextAttempt) return startNextAttempt(text);
@@ -26,9 +27,9 @@ void ChallengeController::startAttempt(const Challenge& next) {
 void ChallengeController::startNextAttempt(const QString& run) {
     const scenario::Scenario moves = scenario::parse(run.toStdString(), {}).value();
     const bool isPlayed = !m_current.showsSolution && withoutLastMove(moves);
-    m_nextAttempt->previousAttempt =
-        isPlayed ? std::make_shared<const ChallengeReplay>(ChallengeReplay{m_current, moves})
-                 : m_current.previousAttempt;
+    m_nextAttempt->previousAttempt = isPlayed
+                                         ? std::make_shared<const ChallengeReplay>(ChallengeReplay{m_current, moves})
+                                         : m_current.previousAttempt;
     m_reopen(*m_nextAttempt);
 }
 

@@ -12,7 +12,8 @@ class ChallengeController : public QObject {
     Q_OBJECT
 public:
     /// `reopen` replaces the run, and may delete this object. All references must outlive this object.
-    ChallengeController(BackendHandle& handle, LiveStatus& live, Challenge current, std::function<void(const OpenRequest&)> reopen);
+    ChallengeController(BackendHandle& handle, LiveStatus& live, Challenge current,
+                        std::function<void(const OpenRequest&)> reopen);
 
     /// Starts another attempt. The user can undo that, too.
     void startAttempt(const Challenge& next);

@@ -33,18 +33,20 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     menu.addSeparator();
     const Protocol protocol = m_context.run.index.settings().protocol;
     const ProtocolTraits& traits = traitsOf(protocol);
-    menu.addAction(traits.hasZnodes ? tr("&Write next value") : tr("&Propose next value"), QKeySequence(u"Ctrl+Shift+W"_s), this,
-                   m_writeNext);
+    menu.addAction(traits.hasZnodes ? tr("&Write next value") : tr("&Propose next value"),
+                   QKeySequence(u"Ctrl+Shift+W"_s), this, m_writeNext);
     if (traits.hasZnodes)
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
     if (traits.hasLeader) {
         const LeaderVocabulary words = leaderPresenterOf(protocol).vocabulary();
         QAction* atAck = menu.addAction(words.crashAtAckAction, m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
-        QAction* votes = menu.addAction(words.withholdVotesAction, m_faultTrigger, &FaultTrigger::holdBestCandidateVotes);
+        QAction* votes =
+            menu.addAction(words.withholdVotesAction, m_faultTrigger, &FaultTrigger::holdBestCandidateVotes);
         for (QAction* action : {atAck, votes})
             action->setVisible(m_info.capabilities.hasTimeControl);
     }
-    if (traits.hasZnodes) addCommand(tr("F&reeze leader"), {}, command::inject(FaultKind::Frozen, {NodeSelector::leader()}));
+    if (traits.hasZnodes)
+        addCommand(tr("F&reeze leader"), {}, command::inject(FaultKind::Frozen, {NodeSelector::leader()}));
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
                command::Restart{{NodeSelector::all()}});
     addCommand(tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});

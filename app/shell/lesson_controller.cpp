@@ -5,12 +5,14 @@
 
 namespace qs::app {
 
-LessonController::LessonController(BackendHandle& handle, LiveStatus& live, LessonState& lesson, bool hasBranches) : m_lesson(lesson) {
+LessonController::LessonController(BackendHandle& handle, LiveStatus& live, LessonState& lesson, bool hasBranches)
+    : m_lesson(lesson) {
     const auto follow = [this, &live, &lesson, hasBranches](const LessonPosition& position) {
         lesson.setPosition(position);
         emit advanced();
         // A lesson with branches shows the first two side by side with its last explanation.
-        if (hasBranches && position.stage == LessonPosition::Stage::Explanation && position.pageNumber == lesson.lesson().pages.size())
+        if (hasBranches && position.stage == LessonPosition::Stage::Explanation &&
+            position.pageNumber == lesson.lesson().pages.size())
             emit live.branches().comparisonRequested(1);
     };
     connect(&handle.backend().scenarioSignals, &ScenarioSignals::lessonAdvanced, this, follow);
@@ -27,7 +29,8 @@ LessonController::LessonController(BackendHandle& handle, LiveStatus& live, Less
 QString LessonController::offTaskHint() const {
     const LessonPosition::Stage stage = m_lesson.position().stage;
     if (stage == LessonPosition::Stage::Task)
-        return MainWindow::tr("That is not part of this step. Your task is to %1").arg(translated(m_lesson.page()->task));
+        return MainWindow::tr("That is not part of this step. Your task is to %1")
+            .arg(translated(m_lesson.page()->task));
     return stage == LessonPosition::Stage::Question ? MainWindow::tr("Answer the lesson's question first")
                                                     : MainWindow::tr("Wait until the lesson has shown the answer");
 }

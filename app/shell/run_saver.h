@@ -12,7 +12,8 @@ class RunSaver : public QObject {
     Q_OBJECT
 public:
     /// `title` names the saved run. All references must outlive this object.
-    RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, Run& run, LiveStatus& live, BilingualText title);
+    RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, Run& run, LiveStatus& live,
+             BilingualText title);
 
     /// Handles the save commands of `window`, which replaces the previous one.
     void setWindow(MainWindow& window);

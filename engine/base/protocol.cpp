@@ -7,7 +7,9 @@ namespace qs {
 
 const ProtocolTraits& traitsOf(Protocol protocol) {
     static constexpr ProtocolTraits Zab{.keyword = "zab",
-                                        .name = "ZAB", .termName = "epoch", .positionName = "zxid",
+                                        .name = "ZAB",
+                                        .termName = "epoch",
+                                        .positionName = "zxid",
                                         .hasZnodes = true,
                                         .hasLeader = true,
                                         .hasReconfiguration = true,
@@ -15,8 +17,14 @@ const ProtocolTraits& traitsOf(Protocol protocol) {
                                         .hasZooKeeperFormats = true};
     static constexpr ProtocolTraits Paxos{.keyword = "paxos", .name = "Paxos", .hasRoles = true};
     static constexpr ProtocolTraits Eventual{.keyword = "eventual", .name = "AP store", .hasZnodes = true};
-    static constexpr ProtocolTraits MultiPaxos{
-        .keyword = "multipaxos", .name = "Multi-Paxos", .termName = "ballot", .positionName = "slot", .hasBallots = true, .hasZnodes = true, .hasLeader = true, .hasRequestLog = true};
+    static constexpr ProtocolTraits MultiPaxos{.keyword = "multipaxos",
+                                               .name = "Multi-Paxos",
+                                               .termName = "ballot",
+                                               .positionName = "slot",
+                                               .hasBallots = true,
+                                               .hasZnodes = true,
+                                               .hasLeader = true,
+                                               .hasRequestLog = true};
     static constexpr ProtocolTraits Unknown{.keyword = "?", .name = "?"};
     switch (protocol) {
         case Protocol::Zab:

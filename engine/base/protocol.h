@@ -28,9 +28,9 @@ inline constexpr Protocol DefaultProtocol = Protocol::Zab;
 /// What a protocol offers. Code outside a protocol's own modules asks for a capability here, and does not test for the
 /// protocol (tests/tidy/protocols.py).
 struct ProtocolTraits {
-    std::string_view keyword;  ///< Selects the protocol in scenarios, options and zoo.cfg, such as "multipaxos".
-    std::string_view name;     ///< The untranslated name in messages, such as "Multi-Paxos".
-    std::string_view termName = {};     ///< What status lines call a leader's term.
+    std::string_view keyword;        ///< Selects the protocol in scenarios, options and zoo.cfg, such as "multipaxos".
+    std::string_view name;           ///< The untranslated name in messages, such as "Multi-Paxos".
+    std::string_view termName = {};  ///< What status lines call a leader's term.
     std::string_view positionName = {};  ///< What they call a position in the log.
     /// Whether a term is a Ballot, which includes its leader.
     bool hasBallots = false;

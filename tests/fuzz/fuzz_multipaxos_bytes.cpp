@@ -39,7 +39,8 @@ void executeVotes(ReplicatedState state, const std::map<Slot, Vote>& votes) {
 }
 
 void readConnection(std::string_view stream) {
-    const std::string greeting = std::string(MultiPaxosFormats.wireMagic) + encodeHello(Hello{samples::One, "voters 1"}, MultiPaxosFormats);
+    const std::string greeting =
+        std::string(MultiPaxosFormats.wireMagic) + encodeHello(Hello{samples::One, "voters 1"}, MultiPaxosFormats);
     for (const Message& message :
          decodeStream(stream.starts_with(MultiPaxosFormats.wireMagic) ? stream : greeting + std::string(stream))) {
         describe(message);

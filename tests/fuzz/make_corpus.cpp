@@ -130,7 +130,8 @@ void addMultiPaxos(Corpus& corpus) {
     const auto pieceOf = [](std::string_view write) { return piece(0, protocols::decodeRecordBatch(write)).substr(1); };
     const DurableState state = samples::withVotes();
     for (const Message& message : samples::messages()) {
-        corpus.add('\0' + std::string(MultiPaxosFormats.wireMagic) + encodeHello(Hello{samples::One, "voters 1"}, MultiPaxosFormats) + encodeFrame(message));
+        corpus.add('\0' + std::string(MultiPaxosFormats.wireMagic) +
+                   encodeHello(Hello{samples::One, "voters 1"}, MultiPaxosFormats) + encodeFrame(message));
         corpus.add('\1' + pieceOf(encodeFrame(message)));
     }
     std::string frames(1, '\1');
@@ -141,7 +142,8 @@ void addMultiPaxos(Corpus& corpus) {
     corpus.add('\2' + log);
     corpus.add('\3' + pieceOf(std::string_view(log).substr(8)));
     std::string snapshot(1, '\4');
-    writeSnapshot(state.snapshot, MultiPaxosFormats, [&snapshot](std::string_view chunk) { return !snapshot.append(chunk).empty(); });
+    writeSnapshot(state.snapshot, MultiPaxosFormats,
+                  [&snapshot](std::string_view chunk) { return !snapshot.append(chunk).empty(); });
     corpus.add(snapshot);
 }
 

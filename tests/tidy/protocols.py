@@ -29,7 +29,6 @@ ALLOWED = {
     "engine/simulation/model_check/model_schedule.cpp",
     "engine/simulation/scenario/ensemble_line.cpp",
     "engine/simulation/simulator/storage.cpp",
-    "engine/trace/command/protocol_keywords.cpp",
 }
 
 

@@ -37,7 +37,8 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
                   &Backend::failed, &Backend::messageLogged, &Backend::recordingOpened);
     releaseOnEmit(m_backend->timeSignals, &TimeSignals::speedChanged, &TimeSignals::goalReached);
     releaseOnEmit(m_backend->scenarioSignals, &ScenarioSignals::scenarioInterrupted, &ScenarioSignals::lessonAdvanced);
-    releaseOnEmit(m_backend->runSignals, &RunSignals::runScenarioReady, &RunSignals::runReplaced, &RunSignals::runNotReplaced);
+    releaseOnEmit(m_backend->runSignals, &RunSignals::runScenarioReady, &RunSignals::runReplaced,
+                  &RunSignals::runNotReplaced);
     releaseOnEmit(m_backend->serverSignals, &ServerSignals::usageMeasured);
     QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));

@@ -29,8 +29,8 @@ public:
     /// Executes events until a node receives a message, not counting heartbeats and messages that open a session. If no
     /// such message arrives within one virtual second, time does not advance. Does nothing unless paused.
     virtual void stepMessage() = 0;
-    /// Runs until the stop condition is met, then pauses and emits TimeSignals::goalReached(). Calling setSpeed() cancels
-    /// the condition.
+    /// Runs until the stop condition is met, then pauses and emits TimeSignals::goalReached(). Calling setSpeed()
+    /// cancels the condition.
     virtual void runUntil(const StopCondition& goal) = 0;
 };
 
@@ -63,9 +63,9 @@ public:
     virtual void showCaption(const QString& caption) = 0;
 };
 
-/// Replaces the run with another branch. Each function disconnects external clients and emits RunSignals::runReplaced().
-/// The backend then replays the new run, pauses, and emits TimeSignals::goalReached(). If the current run is
-/// too long to keep, it emits RunSignals::runNotReplaced() instead.
+/// Replaces the run with another branch. Each function disconnects external clients and emits
+/// RunSignals::runReplaced(). The backend then replays the new run, pauses, and emits TimeSignals::goalReached(). If
+/// the current run is too long to keep, it emits RunSignals::runNotReplaced() instead.
 class BranchControl {
 public:
     virtual ~BranchControl() = default;

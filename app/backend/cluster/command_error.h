@@ -1,5 +1,6 @@
-// Passes the error of a `quorumscope cluster` command to the process that has started it. On request, the command writes
-// the error to standard error as one line of JSON, {"error": MESSAGE}, which cannot be confused with other output.
+// Passes the error of a `quorumscope cluster` command to the process that has started it. On request, the command
+// writes the error to standard error as one line of JSON, {"error": MESSAGE}, which cannot be confused with other
+// output.
 #pragma once
 
 #include <QProcess>

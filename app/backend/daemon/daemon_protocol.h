@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 8;
+inline constexpr quint32 Version = 9;
 
 // --- Daemon to client
 

@@ -104,8 +104,7 @@ void HistoryPager::open(const std::shared_ptr<trace::Recording>& recording, bool
     if (recording->isUnfinished()) {
         handoff::releaseFence();
         emit problemFound(
-            tr("This recording is unfinished. Its run is still in progress, or was killed.")
-                .toStdString());
+            tr("This recording is unfinished. Its run is still in progress, or was killed.").toStdString());
     } else if (const auto& problem = recording->problem()) {
         reportProblem(makeText<Phrase::RecordingIncomplete>(problem->message()));
     }

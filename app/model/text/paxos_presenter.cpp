@@ -22,8 +22,9 @@ public:
         const auto text = [&index](trace::TextRef value) { return toQString(index.tables().text(value)); };
         QStringList out;
         if (rules.proposers.contains(n.id) && n.isAlive) {
-            out << (node.requestedValue.index != 0 ? tr("A client requested the value %1.").arg(text(node.requestedValue))
-                                        : tr("No client has requested a value."));
+            out << (node.requestedValue.index != 0
+                        ? tr("A client requested the value %1.").arg(text(node.requestedValue))
+                        : tr("No client has requested a value."));
             if (node.proposedValue.index != 0) {
                 out << tr("Proposing %1 in ballot %2.").arg(text(node.proposedValue), toQString(node.ballot));
             } else if (node.ballot) {

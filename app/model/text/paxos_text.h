@@ -25,8 +25,8 @@ struct PaxosStatus {
 };
 PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables);
 
-/// Returns the ballot below which the acceptor rejects messages. If it is down, returns the promise that it will recover
-/// from disk.
+/// Returns the ballot below which the acceptor rejects messages. If it is down, returns the promise that it will
+/// recover from disk.
 Ballot effectivePromise(const ClusterState& state, NodeId acceptor);
 
 }  // namespace qs::app

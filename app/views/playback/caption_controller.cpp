@@ -155,8 +155,10 @@ CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const 
     if (const auto* command = displayedCommand()) return describeCommand(*command);
     const Caption* caption = shownCaption(seq);
     if (!caption)
-        return {
-            {}, m_index.records().firstSeq() > 1 ? presenterOf(m_index).statusText(m_index) : tr("Nothing has happened yet."), {}};
+        return {{},
+                m_index.records().firstSeq() > 1 ? presenterOf(m_index).statusText(m_index)
+                                                 : tr("Nothing has happened yet."),
+                {}};
     const CaptionText text = app::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
     // Omit the explanation if the Paxos view already shows the same text as its headline.

@@ -65,6 +65,7 @@ void FaultTrigger::killLeaderAtNextAck() {
 }
 
 void FaultTrigger::holdBestCandidateVotes() {
+    if (!traitsOf(m_index.settings().protocol).hasLeader) return emit m_live.noticePosted(tr("There is no leader."));
     if (rejectIfRealTime()) return;
     if (!m_index.isLive()) return m_sink.whenLive([this] { holdBestCandidateVotes(); });
     const NodeId best = bestCandidate();

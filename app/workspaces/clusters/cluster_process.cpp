@@ -31,7 +31,8 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
                        const std::function<void(bool ok, const QString& message)>& done) {
     auto* process = new QProcess(qApp);
     QObject::connect(process, &QProcess::finished, context, [process, done](int code, QProcess::ExitStatus status) {
-        if (status == QProcess::NormalExit && code == 0) return done(true, QString::fromUtf8(process->readAllStandardOutput()).trimmed());
+        if (status == QProcess::NormalExit && code == 0)
+            return done(true, QString::fromUtf8(process->readAllStandardOutput()).trimmed());
         const QString error = readStructuredError(*process);
         done(false, error.isEmpty() ? process->errorString() : error);
     });

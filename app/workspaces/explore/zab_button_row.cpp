@@ -53,7 +53,8 @@ QMenu* ZabButtonRow::makePartitionMenu() {
         QAction* action = menu->addAction(tr("Isolate the leader during a &write"), &m_context.live,
                                           &LiveStatus::divergingWriteRequested);
         action->setObjectName(u"divergingWrite"_s);
-        action->setToolTip(leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
+        action->setToolTip(
+            leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
     }
     return menu;
 }

@@ -34,7 +34,8 @@ NodeItem nodeOf(const ServerTableModel& servers, int row) {
                : out.isVoter                                              ? trace::Role::Looking
                                                                           : trace::Role::Observing;
     out.detailText = cell(ServerTableModel::Zxid);
-    out.data.fields = {{{RemoteSceneText::tr("last zxid"), cell(ServerTableModel::Zxid)}, {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)}}};
+    out.data.fields = {{{RemoteSceneText::tr("last zxid"), cell(ServerTableModel::Zxid)},
+                        {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)}}};
     return out;
 }
 

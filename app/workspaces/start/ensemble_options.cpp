@@ -22,11 +22,12 @@ std::optional<QString> shellCommand(const EnsembleOptions& options) {
     if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulatorConfig) ||
         options.clientPort == 0)
         return {};
-    const QString line = u"quorumscope --servers %1 --observers %2 --seed %3 --port %4"_s.arg(expressible.voterCount)
-                             .arg(expressible.observerCount)
-                             .arg(expressible.seed)
-                             .arg(options.clientPort) +
-                         (protocol != DefaultProtocol ? u" --protocol "_s + QString::fromUtf8(toString(protocol)) : QString());
+    const QString line =
+        u"quorumscope --servers %1 --observers %2 --seed %3 --port %4"_s.arg(expressible.voterCount)
+            .arg(expressible.observerCount)
+            .arg(expressible.seed)
+            .arg(options.clientPort) +
+        (protocol != DefaultProtocol ? u" --protocol "_s + QString::fromUtf8(toString(protocol)) : QString());
     return options.startsPaused ? line + u" --paused"_s : line;
 }
 

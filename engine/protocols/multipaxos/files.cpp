@@ -112,7 +112,8 @@ std::string encodeLog(const DurableState& state, std::string_view owner) {
     return std::string(LogMagic) + protocols::encodeRecordBatch(records);
 }
 
-Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const ReplicatedState& snapshot, std::string_view owner) {
+Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const ReplicatedState& snapshot,
+                                           std::string_view owner) {
     if (!bytes.starts_with(LogMagic)) return Error{LogFileName, "not a Multi-Paxos log file of version 1"};
     DecodedLog<DurableState> out{{snapshot}};
     std::optional<LogHeader> header;

@@ -35,6 +35,7 @@ std::string encodeLog(const DurableState& state, std::string_view owner);
 
 /// The result's snapshot includes the following votes, as far as the log records them as chosen.
 /// Fails if the file has the wrong magic, is corrupt, has another owner, or does not continue `snapshot`.
-Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const ReplicatedState& snapshot, std::string_view owner);
+Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const ReplicatedState& snapshot,
+                                           std::string_view owner);
 
 }  // namespace qs::multipaxos

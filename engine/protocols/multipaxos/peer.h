@@ -3,9 +3,9 @@
 #pragma once
 
 #include "engine/protocols/multipaxos/election.h"
-#include "engine/protocols/request_log/forwarder.h"
 #include "engine/protocols/multipaxos/learner.h"
 #include "engine/protocols/multipaxos/proposer.h"
+#include "engine/protocols/request_log/forwarder.h"
 
 namespace qs::multipaxos {
 

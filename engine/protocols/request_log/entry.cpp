@@ -129,10 +129,8 @@ void writeEntry(codec::JuteWriter& w, const Entry& entry) {
 
 EntryPtr readEntry(codec::JuteReader& r) {
     using enum trace::EntryKind;
-    Entry out{{},
-              Term{static_cast<std::uint64_t>(r.readInt64())},
-              r.readInt64(),
-              {r.readBool(), r.readBool(), r.readBool()}};
+    Entry out{
+        {}, Term{static_cast<std::uint64_t>(r.readInt64())}, r.readInt64(), {r.readBool(), r.readBool(), r.readBool()}};
     const std::int32_t kind = r.readInt32();
     const auto is = [kind](trace::EntryKind each) { return kind == static_cast<std::int32_t>(each); };
     if (is(Leadership)) {

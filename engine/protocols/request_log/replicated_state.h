@@ -1,5 +1,6 @@
 // The state machine that a request log replicates: the znode tree, and what is needed to execute each request
-// exactly once. Execution is a function of the state and the entry alone, so every replica computes the same transactions.
+// exactly once. Execution is a function of the state and the entry alone, so every replica computes the same
+// transactions.
 #pragma once
 
 #include <map>
@@ -13,7 +14,7 @@ struct ReplicatedState {
     tree::Tree tree;
     /// The transaction of the last executed slot, a placeholder for it, or null if no slot has been executed.
     tree::TxnPtr lastTxn = nullptr;
-    Term leader = {};  ///< The highest term whose Leads entry has been executed.
+    Term leader = {};                                     ///< The highest term whose Leads entry has been executed.
     std::map<NodeId, RequestId> lastRequests = {};        ///< The last request of each server that took effect.
     PersistentMap<SessionId, NodeId> sessionOwners = {};  ///< The server that opened or last resumed each session.
 

@@ -6,7 +6,8 @@
 
 namespace qs::request_log {
 
-void writeSnapshot(const ReplicatedState& state, const Formats& formats, const std::function<bool(std::string_view)>& sink) {
+void writeSnapshot(const ReplicatedState& state, const Formats& formats,
+                   const std::function<bool(std::string_view)>& sink) {
     codec::JuteWriter header;
     writeStateWithoutTree(header, state);
     if (sink(std::string(formats.snapshotMagic) + protocols::encodeRecordBatch(header.bytes())))
@@ -15,7 +16,9 @@ void writeSnapshot(const ReplicatedState& state, const Formats& formats, const s
 
 Result<ReplicatedState> decodeSnapshot(std::string_view bytes, const Formats& formats) {
     const std::string_view magic = formats.snapshotMagic;
-    if (!bytes.starts_with(magic)) return Error{formats.snapshotFile, fmt::format("not a {} snapshot of version {}", traitsOf(formats.protocol).name, magic.back())};
+    if (!bytes.starts_with(magic))
+        return Error{formats.snapshotFile,
+                     fmt::format("not a {} snapshot of version {}", traitsOf(formats.protocol).name, magic.back())};
     const std::string_view header = protocols::decodeRecordBatch(bytes.substr(magic.size()));
     codec::JuteReader r(header);
     ReplicatedState out = readStateWithoutTree(r);
@@ -23,7 +26,8 @@ Result<ReplicatedState> decodeSnapshot(std::string_view bytes, const Formats& fo
     const std::size_t treeOffset = magic.size() + protocols::BatchHeaderBytes + header.size();
     auto tree = codec::decodeSnapshot(bytes.substr(treeOffset), out.lastTxn->zxid);
     if (!tree)
-        return Error{fmt::format("{}, in the tree at byte {}", formats.snapshotFile, treeOffset), tree.error().message()};
+        return Error{fmt::format("{}, in the tree at byte {}", formats.snapshotFile, treeOffset),
+                     tree.error().message()};
     out.tree = std::move(tree).value();
     return out;
 }

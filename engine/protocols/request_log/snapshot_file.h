@@ -10,7 +10,8 @@
 namespace qs::request_log {
 
 /// Encodes a snapshot file and passes it to `sink` in chunks. Stops if `sink` returns false.
-void writeSnapshot(const ReplicatedState& state, const Formats& formats, const std::function<bool(std::string_view)>& sink);
+void writeSnapshot(const ReplicatedState& state, const Formats& formats,
+                   const std::function<bool(std::string_view)>& sink);
 /// Fails if the file has the wrong magic or is corrupt.
 Result<ReplicatedState> decodeSnapshot(std::string_view bytes, const Formats& formats);
 

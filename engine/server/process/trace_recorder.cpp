@@ -44,7 +44,8 @@ void TraceRecorder::onRecovered(const storage::RecoveryResult& found) {
     m_persists.recordRecovery(m_self, found.state, false, m_journal);
 }
 
-void TraceRecorder::onRecovered(const request_log::ReplicatedState& snapshot, request_log::Slot lastSlot, bool hadTornWrite) {
+void TraceRecorder::onRecovered(const request_log::ReplicatedState& snapshot, request_log::Slot lastSlot,
+                                bool hadTornWrite) {
     updateClock();
     m_journal.setCause(m_started);
     m_journal.write(m_self, Event{trace::DiskRead{snapshot.tree.lastZxid(), Zxid{lastSlot}, 1, hadTornWrite, false}});

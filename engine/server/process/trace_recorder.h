@@ -123,7 +123,7 @@ private:
     std::optional<trace::StreamWriter> m_writer;
     zab::PersistTracer m_persists;
     std::deque<PendingWrite> m_pendingWrites;  ///< the disk writes of a request log that are not durable yet
-    trace::TxnRef m_lastExecuted;            ///< the transaction of the last executed slot of a request log
+    trace::TxnRef m_lastExecuted;              ///< the transaction of the last executed slot of a request log
     /// Maps each running timer to the sequence number of its TimerSet record, or to 0 if that record is in an earlier
     /// stream.
     std::map<TimerKind, std::uint64_t> m_timers;

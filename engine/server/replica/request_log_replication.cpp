@@ -31,7 +31,8 @@ DurableState withConfigZnode(DurableState durable, const ReplicaConfig& config) 
 }  // namespace
 
 template <class Consensus>
-RequestLogReplication<Consensus>::RequestLogReplication(const ReplicaConfig& config, const typename Consensus::DurableState& durable)
+RequestLogReplication<Consensus>::RequestLogReplication(const ReplicaConfig& config,
+                                                        const typename Consensus::DurableState& durable)
     : m_peer({config.peer.self, config.peer.membership, config.peer.tickTime, config.peer.initTimeout(),
               config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions,
               config.putsResultsInSlots, WorkBudget(config.sliceBudget).windowBytes()},

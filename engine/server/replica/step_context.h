@@ -53,9 +53,10 @@ struct EnvironmentRequest {
     std::string adminCommand;
 };
 template <class... Consensus>
-using EffectWith = std::variant<zab::Send, zab::Persist, protocols::SetTimer, protocols::CancelTimer, protocols::Dial,
-                            protocols::CloseConnection, protocols::Emit, zab::RestartReplica, zab::EnsembleChanged,
-                            ClientSend, ClientClose, EnvironmentRequest, typename Consensus::Send..., typename Consensus::Persist...>;
+using EffectWith =
+    std::variant<zab::Send, zab::Persist, protocols::SetTimer, protocols::CancelTimer, protocols::Dial,
+                 protocols::CloseConnection, protocols::Emit, zab::RestartReplica, zab::EnsembleChanged, ClientSend,
+                 ClientClose, EnvironmentRequest, typename Consensus::Send..., typename Consensus::Persist...>;
 using Effect = registry::WithConsensusModules<EffectWith>;
 using Effects = std::vector<Effect>;
 

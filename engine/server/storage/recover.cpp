@@ -94,7 +94,8 @@ private:
     void classifyFiles() {
         std::string marker;
         for (const std::string& name : m_names) {
-            if (const request_log::Formats* other = registry::formatsOfFile(name))
+            const request_log::Formats* other = registry::formatsOfFile(name);
+            if (other && (name == other->logFile || name == other->snapshotFile))
                 fail(name, {{},
                             fmt::format("this is {} data. Set consensus={} in zoo.cfg, or use an empty directory",
                                         traitsOf(other->protocol).name, other->protocol)});

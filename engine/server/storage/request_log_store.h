@@ -19,7 +19,8 @@ public:
 
     struct Recovered {
         DurableState state;
-        /// Steps to execute before the peer starts. They remove a torn write and leftover files, and sync what was read.
+        /// Steps to execute before the peer starts. They remove a torn write and leftover files, and sync what was
+        /// read.
         FileSteps repairSteps = {};
         std::size_t logBytes = 0;
         bool hadTornWrite = false;

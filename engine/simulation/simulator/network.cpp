@@ -11,8 +11,8 @@ namespace {
 
 bool matches(const MessagePattern& p, const InFlightMessage& f) {
     const auto* message = std::get_if<Message>(&f.payload);
-    const bool concerns = message ||
-                          (p.kind == trace::MessageKind::End && std::holds_alternative<FinPacket>(f.payload));
+    const bool concerns =
+        message || (p.kind == trace::MessageKind::End && std::holds_alternative<FinPacket>(f.payload));
     return concerns && f.from == p.from && f.to == p.to && (!p.kind || *p.kind == f.kind) &&
            (!p.zxid || *p.zxid == f.zxid) && (p.path.empty() || (message && affectsPath(*message, p.path))) &&
            (p.sentSeq == 0 || p.sentSeq == f.sentSeq);

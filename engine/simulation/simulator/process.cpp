@@ -81,7 +81,8 @@ replica::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId sel
     replica::ReplicaConfig out;
     out.peer.self = self;
     out.peer.membership = config.membership();
-    if ((traitsOf(config.protocol).hasReconfiguration || config.isProduction) && config.weights.empty() && config.groups.empty()) {
+    if ((traitsOf(config.protocol).hasReconfiguration || config.isProduction) && config.weights.empty() &&
+        config.groups.empty()) {
         out.peer.ensemble =
             saved
                 ? saved
@@ -122,7 +123,9 @@ replica::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion) 
 
 SimulatedProcess::SimulatedProcess(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
                                    const StartupState& durable, const SavedConfiguration& saved, VirtualTime now)
-    : m_machine(makeMachine(config, self, wallClockOffset, durable, saved, now)), m_protocol(config.protocol), m_isRestart(now.us > 0) {}
+    : m_machine(makeMachine(config, self, wallClockOffset, durable, saved, now)),
+      m_protocol(config.protocol),
+      m_isRestart(now.us > 0) {}
 
 void SimulatedProcess::start(EffectList& out) {
     std::visit(overload{
@@ -224,8 +227,7 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     TimeLimits out;
     const ProtocolTraits& traits = traitsOf(config.protocol);
     if (!traits.hasLeader) {
-        out.tick = traits.hasRoles ? config.paxosSettings.retryInterval
-                                                      : config.eventualSettings.antiEntropyInterval;
+        out.tick = traits.hasRoles ? config.paxosSettings.retryInterval : config.eventualSettings.antiEntropyInterval;
         // One round trip at up to 120% of the latency each way, plus up to 8 fsyncs.
         out.connectTimeout = VirtualTime{(config.latency.us * 240 + config.fsyncTime.us * 960) / 100};
         return out;
@@ -235,8 +237,7 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     out.syncLimit = config.syncLimit;
     out.finalizeWait = config.finalizeWait;
     // Only ZAB backs off when it repeats its votes.
-    out.maxNotificationInterval =
-        traits.hasRequestLog ? config.tickTime : zab::Config{}.maxNotificationInterval;
+    out.maxNotificationInterval = traits.hasRequestLog ? config.tickTime : zab::Config{}.maxNotificationInterval;
     // A connection attempt and its reply each take up to 120% of the latency.
     const VirtualTime dial = zab::Learner::RedialDelay + VirtualTime{config.latency.us * 240 / 100};
     // An upper bound on the consecutive fsyncs that a leader and its followers need.

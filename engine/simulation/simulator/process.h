@@ -19,7 +19,8 @@ namespace qs::simulator {
 template <class... Consensus>
 using MessageWith = std::variant<zab::PeerMessage, paxos::Message, eventual::Message, typename Consensus::Message...>;
 template <class... Consensus>
-using StateWith = std::variant<zab::DurableState, paxos::PaxosDurableState, eventual::Durable, typename Consensus::DurableState...>;
+using StateWith =
+    std::variant<zab::DurableState, paxos::PaxosDurableState, eventual::Durable, typename Consensus::DurableState...>;
 /// A message of any protocol.
 using MessageContent = registry::WithConsensusModules<MessageWith>;
 /// The state that a process starts with, as recovered by the protocol's storage (storage.h).

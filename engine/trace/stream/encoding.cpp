@@ -197,11 +197,16 @@ std::optional<FaultChanged> readRetiredFault(std::uint8_t number, FieldReader& i
     }
 }
 
-/// Returns false for a FaultChanged event with an invalid target or argument.
+/// Returns false for a FaultChanged event with an invalid target or argument, or of a kind that only commands use.
 bool isValidFault(const Record& r) {
+    using enum FaultKind;
     const auto* e = as<FaultChanged>(r);
-    return !e || (Fault{e->kind, e->on, e->from, e->to, e->amount, e->detail}.isValid() &&
-                  r.node == (e->to ? NodeId() : e->from));
+    if (!e) return true;
+    for (const FaultKind unrecorded : {Dead, Skew, Drift, ClientCut, ClientDelay})
+        if (e->kind == unrecorded) return false;
+    if (e->kind == ClientLink && e->detail < 0) return false;
+    return Fault{e->kind, e->on, e->from, e->to, e->amount, e->detail}.isValid() &&
+           r.node == (e->to ? NodeId() : e->from);
 }
 
 /// Whether the record may have no node. This is true for commands, link and client faults, recipe events, the initial
@@ -463,6 +468,8 @@ void Decoder::event(Record& record, FieldLimits& limits) {
     if (ok() && !isValidFault(record)) fail("invalid fault", nodeAt + 1);
     if (!record.node && !mayOmitNode(record)) fail("this event type requires a node", nodeAt);
     if (!isValidMembershipEvent(record.event, limits.protocol)) fail("invalid membership change", nodeAt + 1);
+    if (as<RoleChanged>(record) && !traitsOf(limits.protocol).hasLeader)
+        fail("this protocol has no leader", nodeAt + 1);
     if (lacksTxn(record.event)) fail("this event type requires a transaction", nodeAt + 1);
 }
 

@@ -82,7 +82,7 @@ private:
 /// The values that the fields of an event may have.
 struct FieldLimits {
     NodeSet members;
-    Protocol protocol = DefaultProtocol;     ///< Determines the content of the messages that two protocols share.
+    Protocol protocol = DefaultProtocol;   ///< Determines the content of the messages that two protocols share.
     std::uint32_t textCount = UINT32_MAX;  ///< Every TextRef is less than this.
     std::uint32_t txnCount = UINT32_MAX;   ///< Every TxnRef is less than this.
 };

@@ -378,6 +378,7 @@ private slots:
             if (!record.node || !earlier.node) continue;
             if (rng.withProbability(2, 3)) record.event = earlier.event;
             record.node = earlier.node;
+            if (auto* fault = std::get_if<trace::FaultChanged>(&record.event)) fault->from = record.node;
         }
         test::MemoryRecorder recorded(played->settings, trace::Recorder::DefaultSegmentRecords);
         recorded.recorder.append(batch);

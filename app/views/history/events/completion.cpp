@@ -53,6 +53,7 @@ public:
     QStringList candidates() const {
         if (m_previousWords.isEmpty()) return supported(command::KeywordKind::CommandVerb, verbs());
         QStringList out = faultArguments() + otherArguments();
+        if (m_previousWords == QStringList{u"heal"_s}) out.prepend(u"all"_s);
         out.removeDuplicates();
         return out;
     }
@@ -111,7 +112,6 @@ private:
         }
         if (verb == u"fire")
             return m_previousWords.size() == 1 ? supported(command::KeywordKind::Timer, timerKinds()) : nodes();
-        if (verb == u"heal") return nodesOnly({u"all"_s});
         if (verb == u"reset")
             return m_previousWords.size() == 1 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
         if (verb == u"expire")

@@ -9,9 +9,9 @@ namespace qs::app {
 
 /// Names that can appear in a command, in addition to the keywords.
 struct CompletionVocabulary {
-    QStringList nodes;                          ///< Node IDs.
-    QStringList clients;                        ///< Names of simulated clients, taken from earlier commands.
-    QStringList paths;                          ///< Paths of known znodes, at most a few hundred.
+    QStringList nodes;                            ///< Node IDs.
+    QStringList clients;                          ///< Names of simulated clients, taken from earlier commands.
+    QStringList paths;                            ///< Paths of known znodes, at most a few hundred.
     qs::Protocol protocol = qs::DefaultProtocol;  ///< Keywords of other protocols are not suggested.
 };
 

@@ -40,7 +40,10 @@ std::optional<trace::SentVote> voteIn(const trace::MessageSent& message) {
 }  // namespace
 
 SequenceIndex::SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings)
-    : m_records(records), m_hasLeader(traitsOf(settings.protocol).hasLeader), m_phases(presenterOf(settings.protocol).sequencePhases()), m_foldsPings(foldsPings) {
+    : m_records(records),
+      m_hasLeader(traitsOf(settings.protocol).hasLeader),
+      m_phases(presenterOf(settings.protocol).sequencePhases()),
+      m_foldsPings(foldsPings) {
     // The retained records provide the initial roles, but get no rows.
     for (const trace::Record& r : records.checkpoint().retained)
         if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r) || trace::as<trace::RoleChanged>(r))
@@ -104,8 +107,7 @@ void SequenceIndex::apply(const trace::Record& r) {
             !m_rows.empty() && m_rows.back().kind == Network && m_records.at(m_rows.back().seq).cause == r.cause;
         if (!isSameCommand) addRow(r.seq, Network, SequencePhase::None);
     } else if (isInEventFamily<ClientArrowEvents>(r)) {
-        addRow(r.seq, Client,
-               m_phases.clientMessage.value_or(lastPhase()));
+        addRow(r.seq, Client, m_phases.clientMessage.value_or(lastPhase()));
     } else if (isInEventFamily<NotedEvents>(r) || trace::asFault(r, FaultKind::Frozen) || isNotableSlotEvent(r)) {
         addRow(r.seq, Note, lastPhase());
     }

@@ -34,7 +34,8 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
                             : isBrief                 ? nodeListText(event.nodes)
                             : event.nodes.size() == 1 ? tr("node %1").arg(nodeListText(event.nodes))
                                                       : tr("nodes %1").arg(nodeListText(event.nodes));
-    const QString nodes = traitsOf(m_index.settings().protocol).hasRoles ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
+    const QString nodes =
+        traitsOf(m_index.settings().protocol).hasRoles ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
     if (event.fault == FaultKind::Cut && event.sideSizes.size() >= 2) {
         QStringList sizes;

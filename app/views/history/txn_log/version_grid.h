@@ -16,7 +16,6 @@ public:
 
     explicit VersionGrid(const TraceIndex& index, QWidget* parent = nullptr);
 
-
     struct Column {
         trace::TxnRef txn;
         std::map<NodeId, CellState> cells;  ///< A node that has not received the write is missing.

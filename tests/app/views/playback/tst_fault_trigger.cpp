@@ -123,6 +123,21 @@ private slots:
         QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
     }
 
+    /// Presenter mode offers the key for every protocol.
+    void withholdingVotesNeedsAProtocolWithALeader() {
+        simulator::SimulatorConfig config;
+        config.protocol = Protocol::Eventual;
+        SimulatorFixture bench(config);
+        bench.pass(500);
+        LiveStatus live;
+        QWidget window;
+        PlaybackController playback{bench.index, bench.view, live, window};
+        QSignalSpy notices(&live, &LiveStatus::noticePosted);
+        FaultTrigger(playback, bench, bench.index, live).holdBestCandidateVotes();
+        QCOMPARE(notices.size(), 1);
+        QVERIFY(bench.lines.isEmpty());
+    }
+
     void bestCandidateHasMostRecentLog() {
         Fixture s;
         s.bench.executeCommand("kill 3");

@@ -96,11 +96,13 @@ private slots:
     void refusesForeignStreamsWithReason() {
         QVERIFY(errorOf("GET / HTTP/1.1\r\n").contains(u"not a Multi-Paxos server"));
         QVERIFY(errorOf(codec::encodeElectionHandshake({3, "127.0.0.1:2888"})).contains(u"runs ZAB"));
-        QVERIFY(errorOf(std::string(MultiPaxosFormats.wireMagic) + encodeFrame(Message{Ask{1}})).contains(u"expected a hello"));
+        QVERIFY(errorOf(std::string(MultiPaxosFormats.wireMagic) + encodeFrame(Message{Ask{1}}))
+                    .contains(u"expected a hello"));
         QVERIFY(errorOf(greeting(Two) + encodeFrame(Message{Prepare{First, 1}})).contains(u"another server"));
         std::string newer = encodeHello(Hello{One, "voters 1"}, MultiPaxosFormats).substr(protocols::BatchHeaderBytes);
         ++newer.at(7);  // the last byte of the version
-        QVERIFY(errorOf(std::string(MultiPaxosFormats.wireMagic) + protocols::encodeRecordBatch(newer)).contains(u"rules version"));
+        QVERIFY(errorOf(std::string(MultiPaxosFormats.wireMagic) + protocols::encodeRecordBatch(newer))
+                    .contains(u"rules version"));
     }
 };
 

@@ -274,8 +274,8 @@ private slots:
         row("empty file", "", "f.scenario:1:1: expected at least one step, found the end of the file");
         row("only comments", "# nothing\n", "f.scenario:2:1: expected at least one step, found the end of the file");
         row("unknown verb", "wait 1s\nkil 3\n",
-            "f.scenario:2:1: expected kill, stop, restart, freeze, thaw, poweroff, slow, skew, drift, cut, heal, "
-            "hold, release, deliver, drop, duplicate, delay, clog, reset, disk, fire, add-server, remove-server, "
+            "f.scenario:2:1: expected kill, stop, restart, poweroff, freeze, thaw, cut, heal, delay, disk, hold, "
+            "release, slow, skew, drift, clog, deliver, drop, duplicate, reset, fire, add-server, remove-server, "
             "propose, conn, client, name or "
             "recipe, found \"kil\"");
         row("bad node", "kill x\n",

@@ -313,6 +313,25 @@ private slots:
         QCOMPARE(prefixes, batch.texts.size() + batch.txns.size() + batch.records.size());
     }
 
+    /// The views could not describe these records.
+    void impossibleEventsAreRejected() {
+        const auto problemWith = [](Protocol protocol, Event event, NodeId node) {
+            EnsembleSettings settings{Membership::ofSize(3, 0)};
+            settings.protocol = protocol;
+            Batch batch;
+            batch.records.push_back({1, {}, 0, node, event});
+            std::string stream;
+            StreamWriter(stream, settings).write(batch);
+            return problem(stream);
+        };
+        const NodeId one{1};
+        QCOMPARE(problemWith(Protocol::Zab, RoleChanged{}, one), QString("none"));
+        QVERIFY(problemWith(Protocol::Eventual, RoleChanged{}, one).endsWith(u"this protocol has no leader"));
+        QVERIFY(problemWith(Protocol::Zab, FaultChanged{FaultKind::Skew, true, one}, one).endsWith(u"invalid fault"));
+        const FaultChanged negativeDelay{FaultKind::ClientLink, true, {}, {}, 0, INT64_MIN};
+        QVERIFY(problemWith(Protocol::Zab, negativeDelay, {}).endsWith(u"invalid fault"));
+    }
+
     void errorsIncludeByteOffset_data() {
         QTest::addColumn<int>("section");
         QTest::addColumn<int>("at");
@@ -337,7 +356,7 @@ private slots:
             << record << record + 25 << QByteArray("\xff") << "byte 158: node is not a member of the ensemble";
         QTest::newRow("event") << record << record + 26 << QByteArray("\xf0") << "byte 159: unknown event type";
         QTest::newRow("event without its node")
-            << record << record + 26 << QByteArray("\x03") << "byte 158: this event type requires a node";
+            << record << record + 26 << QByteArray("\x01") << "byte 158: this event type requires a node";
         QTest::newRow("enumerator") << record << record + 27 << QByteArray("\x04") << "byte 160: invalid enum value";
         QTest::newRow("text") << record << record + 28 << QByteArray("\x02")
                               << "byte 161: reference to an undefined text";

@@ -49,7 +49,7 @@ private slots:
         row(u"delay client ada "_s, {u"500ms"_s, u"ok"_s});
         row(u"cut 1<->l"_s, {u"1<->leader"_s});
         row(u"delay 1->2 200ms p"_s, {u"pareto"_s});
-        row(u"disk 1 s"_s, {u"slow"_s, u"sync"_s, u"short"_s, u"swap"_s});
+        row(u"disk 1 s"_s, {u"slow"_s, u"short"_s, u"sync"_s, u"swap"_s});
         row(u"heal a"_s, {u"all"_s, u"all->"_s, u"all<->"_s});
         row(u"client "_s, {u"ada:"_s});
         row(u"client ada: s"_s, {u"set"_s, u"sync"_s, u"setacl"_s});
