@@ -965,6 +965,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>TopologyText</name>
+    <message numerus="yes">
+        <source>%n client(s)</source>
+        <translation>
+            <numerusform>%n client</numerusform>
+            <numerusform>%n clients</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>TraceZnodeSource</name>
     <message numerus="yes">
         <source>↓ %n below</source>

@@ -6999,6 +6999,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Node %1, the leader, will crash when it receives the next %2.</source>
         <translation>Leader（节点 %1）将在收到下一个 %2 时崩溃。</translation>
     </message>
+    <message>
+        <source>There is no leader.</source>
+        <translation>当前没有 Leader。</translation>
+    </message>
 </context>
 <context>
     <name>FindBar</name>
@@ -16544,6 +16548,12 @@ token (czxid) %4</source>
     <message>
         <source>This state is inferred from the server&apos;s network traffic.</source>
         <translation>此状态根据服务器的网络流量推断。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s)</source>
+        <translation>
+            <numerusform>%n 个客户端</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -48,6 +48,10 @@ void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
 class NodeLabel {
 public:
     NodeLabel(const NodeItem& node, const TopologyLayout& layout) : m_maxWidth(availableWidth(node.id, layout)) {
+        if (layout.isCompact) {
+            addClients(node, layout);
+            return;
+        }
         add(node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
         add(node.detailText, uiFont(FontSize::Body), false);
@@ -100,6 +104,21 @@ private:
             return add(text.mid(space + 1), font, false);
         }
         m_lines.push_back({text, font, fault, QRectF(0, 0, width, std::ceil(metrics.height()) + 1)});
+    }
+
+    /// Adds the only line of a compact view below the node. It ends where the label of a neighbor could begin.
+    void addClients(const NodeItem& node, const TopologyLayout& layout) {
+        const QPointF c = layout.nodeCenters.at(node.id);
+        const QFont font = uiFont(FontSize::Small, node.hasSelectedClient);
+        const QFontMetricsF metrics(font);
+        qreal maxWidth = 110 * layout.scale;
+        for (const auto& [id, other] : layout.nodeCenters)
+            if (id != node.id && std::abs(other.y() - c.y()) < metrics.height())
+                maxWidth = std::min(maxWidth, std::abs(other.x() - c.x()) - 2);
+        const QString text = metrics.elidedText(node.clientsText, Qt::ElideMiddle, maxWidth);
+        const qreal width = metrics.horizontalAdvance(text);
+        m_box = QRectF(c.x() - width / 2, c.y() + layout.nodeRadius + 4, width, metrics.height());
+        if (!text.isEmpty()) m_lines.push_back({text, font, false, m_box});
     }
 
     void place(const NodeItem& node, const TopologyLayout& layout) {

@@ -180,6 +180,8 @@ void TopologyCanvas::refreshScene(bool animate) {
     const SceneInteractionState focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(),
                                       m_input.hoveredItem(), m_pausedByUser && m_index.isLive()};
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
+    if (nodeLayout().isCompact && m_requests)
+        makeCompact(m_scene, clientsAt(m_index.shownState(), *m_requests), m_state.selectedClient());
     m_traffic = m_flights.trafficSummary(m_scene);
     updateLayout(m_index.membership(), animate && !m_reducedMotion);
     if (nodeLayout().hasCards()) addNodeCardData(m_scene, m_index, m_state);
@@ -190,6 +192,7 @@ void TopologyCanvas::refreshScene(bool animate) {
 void TopologyCanvas::repaintChanges(bool animate) {
     if (!isVisible()) return;
     refreshScene(animate);
+    if (nodeLayout().isCompact) return m_scene == m_cache.scene() ? void() : update();
     const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.lastArrivalTime;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
     const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < ReducedMotionStep;
@@ -215,6 +218,7 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     QPainter p(this);
     m_cache.paint(p, m_scene, m_cards, m_layout, camera(), colors, *this);
     m_cards.setPaintedCards(m_scene.cards);
+    if (nodeLayout().isCompact) return;  // There is no space for timers and messages.
     p.save();
     p.setTransform(camera().transform(), true);
     m_clocks.paint(p, m_scene, m_layout, m_time, colors);

@@ -1,6 +1,6 @@
-// The topology view of a run. It shows nodes, links and every message in flight, as the trace records them, and composes
-// each frame from SceneCache, ClientCardLayer, TimerLayer and MessageCardLayer. TopologyInputHandler handles the mouse
-// and the keyboard.
+// The topology view of a run. It shows nodes, links and every message in flight, as the trace records them, and
+// composes each frame from SceneCache, ClientCardLayer, TimerLayer and MessageCardLayer. TopologyInputHandler handles
+// the mouse and the keyboard.
 #pragma once
 
 #include <functional>

@@ -105,8 +105,7 @@ void TopologyInputHandler::clearSelection() {
     m_state.selectRecord(0);
 }
 
-/// Handles a click. Clicking a message or proposal selects its trace record, and clicking a client selects it and
-/// its node.
+/// Handles a click. Clicking a message or proposal selects its trace record, and clicking a client selects its node.
 void TopologyInputHandler::mousePress(const QMouseEvent& event) {
     m_canvas.setFocus(Qt::MouseFocusReason);
     m_isFocusVisible = false;
@@ -118,7 +117,7 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
     }
     const bool isLeft = event.button() == Qt::LeftButton;
     const TopologyCanvas::HitTestResult hit = m_canvas.hitTest(event.position());
-    if (const auto client = m_canvas.clientOf(hit)) m_state.selectClient(client->name);
+
     if (hit.message) {
         m_state.selectRecord(hit.message->sentSeq);
         if (isLeft && event.type() == QEvent::MouseButtonDblClick) m_commands.deliverMessage(*hit.message);

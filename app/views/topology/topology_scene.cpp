@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "app/model/clients/client_info.h"
 #include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
+#include "app/views/topology/topology_text.h"
 
 namespace qs::app {
 
@@ -153,6 +155,24 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     for (const PartitionSide& side : sides)
         addTally(side.nodes, side.status == SideStatus::HasQuorum);
     return s;
+}
+
+void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients, const std::string& selectedClient) {
+    scene.visibleLinks = {};
+    scene.proposals.clear();
+    scene.cards.clear();
+    for (NodeItem& node : scene.nodes) {
+        node.clients.clear();
+        std::vector<std::string> names;
+        for (const PlacedClient& client : clients)
+            if (client.node == node.id && client.connection && !client.name.empty()) names.push_back(client.name);
+        if (names.empty()) continue;
+        node.hasSelectedClient = std::ranges::find(names, selectedClient) != names.end();
+        node.clientsText = node.hasSelectedClient ? clientListName(selectedClient)
+                           : names.size() == 1
+                               ? clientListName(names.front())
+                               : TopologyText::tr("%n client(s)", nullptr, static_cast<int>(names.size()));
+    }
 }
 
 std::string displayedZnodePath(const TraceIndex& index, const ViewState& state) {

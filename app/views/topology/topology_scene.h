@@ -31,6 +31,8 @@ struct NodeItem {
     QString detailText;             ///< Second line of the label, such as "epoch 2". May be empty.
     QStringList faultDescriptions;  ///< Descriptions of the node's disk, slowdown and clock faults.
     std::vector<ClientSymbol> clients;
+    QString clientsText;  ///< Replaces `clients` in a compact view. Set by makeCompact().
+    bool hasSelectedClient = false;
     NodeCardData data;  ///< Set by addNodeCardData().
     bool operator==(const NodeItem&) const = default;
 };
@@ -100,6 +102,10 @@ struct SceneInteractionState {
 /// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
 TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
                          const RequestTracker& requests = {});
+
+/// Removes the tallies and the client cards, for which a compact view has no space. Replaces the symbols of each node's
+/// clients with a name or a count, and prefers the name `selectedClient`.
+void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients, const std::string& selectedClient);
 
 /// Returns the path of the znode whose value the node cards show, or an empty string if nothing has been written.
 std::string displayedZnodePath(const TraceIndex& index, const ViewState& state);

@@ -170,9 +170,10 @@ QString TopologyText::toolTip(DirectedLink link, const TraceIndex& index) {
     const auto [from, to] = link;
     const bool isUnordered = !presenterOf(index).hasOrderedLinks();
     const QString open = isUnordered ? tr("Link %1 → %2: messages may be dropped, duplicated or reordered.")
-                                 : tr("Link %1 → %2: a FIFO channel.");
-    const QString cut = isUnordered ? tr("Link %1 → %2 is cut. Messages are queued.")
-                                : tr("Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.");
+                                     : tr("Link %1 → %2: a FIFO channel.");
+    const QString cut = isUnordered
+                            ? tr("Link %1 → %2 is cut. Messages are queued.")
+                            : tr("Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.");
     const QString text = (index.isLinkCut(from, to) ? cut : open)
                              .arg(nodeDisplayName(from, index.tables()), nodeDisplayName(to, index.tables()));
     return (QStringList{text} + faultBadgeTexts(from, to, index)).join(u'\n');

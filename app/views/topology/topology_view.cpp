@@ -7,6 +7,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/views/topology/card_layout.h"
+#include "app/views/topology/compact_layout.h"
 #include "app/views/topology/paxos_layout.h"
 
 namespace qs::app {
@@ -44,8 +45,9 @@ void TopologyView::setScene(TopologyScene scene, const Membership& members, bool
     update();
 }
 
-void TopologyView::setMinimumScale(qreal scale) {
-    m_minimumScale = scale;
+void TopologyView::setCompact(bool hasClients) {
+    m_isCompact = !hasRoles();
+    m_hasClientLabels = hasClients;
     relayout();
 }
 
@@ -70,11 +72,11 @@ void TopologyView::relayout() {
     const qreal baseHeight = hasRoles() ? PaxosBaseHeight : BaseHeight;
     const QSizeF area = contentsRect().size();
     const qreal ratio = std::min(area.width() / BaseWidth, area.height() / baseHeight) / fontScale();
-    // A scene that does not fit with large fonts, as in presenter mode, shrinks to at most the minimum scale.
-    const qreal space =
-        std::min(area.width() / MinSceneWidth, area.height() / minimumSceneHeight()) / fontScale();
-    const qreal fit = space < 1 ? std::max(std::floor(space * Steps) / Steps, std::min(1.0, m_minimumScale / fontScale()))
-                                : std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
+    // A scene that does not fit with large fonts, as in presenter mode, shrinks to at most the default font size.
+    const qreal space = std::min(area.width() / MinSceneWidth, area.height() / minimumSceneHeight()) / fontScale();
+    const qreal fit = m_isCompact ? 1
+                      : space < 1 ? std::max(std::floor(space * Steps) / Steps, std::min(1.0, 1 / fontScale()))
+                                  : std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
     m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
     m_fitScale = fit;
     placeNodes(false);
@@ -95,8 +97,10 @@ void TopologyView::updateLayout(const Membership& members, bool animate) {
 /// positions.
 void TopologyView::placeNodes(bool animate) {
     m_animation.stop();
-    m_to = hasRoles() ? computePaxosLayout(m_roles, sceneSize(), fontScale())
-                      : computeCardLayout(m_members, m_sides, sceneSize(), fontScale());
+    const qreal labelHeight = m_hasClientLabels ? QFontMetricsF(uiFont(FontSize::Small)).height() : 0;
+    m_to = hasRoles()    ? computePaxosLayout(m_roles, sceneSize(), fontScale())
+           : m_isCompact ? computeCompactLayout(m_members, m_sides, sceneSize(), labelHeight, fontScale())
+                         : computeCardLayout(m_members, m_sides, sceneSize(), fontScale());
     m_from = animate ? m_layout : m_to;
     m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
     m_cards.reset();

@@ -13,9 +13,6 @@ namespace qs::app {
 class TopologyView : public QWidget {
     Q_OBJECT
 public:
-    /// The minimum scale of a view that shares a page with other content.
-    static constexpr qreal SmallViewScale = 0.8;
-
     /// `roles` is empty unless the nodes run Paxos.
     explicit TopologyView(Membership members, PaxosRules roles = {}, QWidget* parent = nullptr);
 
@@ -26,8 +23,9 @@ public:
     const TopologyLayout& nodeLayout() const { return m_to; }
     /// Overrides the theme of the widget's palette.
     void setTheme(const Theme& theme);
-    /// Lets a scene that does not fit shrink until its text has `scale` times the default font size. The default is 1.
-    void setMinimumScale(qreal scale);
+    /// Switches to the layout of compact_layout.h, for a view that shares a page with other content. `hasClients`
+    /// reserves space for NodeItem::clientsText.
+    void setCompact(bool hasClients);
 
     const Camera& camera() const { return m_camera; }
     void setCamera(const Camera& camera);
@@ -72,7 +70,8 @@ private:
     TopologyLayout m_from;
     TopologyLayout m_to;
     QVariantAnimation m_animation;
-    qreal m_minimumScale = 1;
+    bool m_isCompact = false;
+    bool m_hasClientLabels = false;
     qreal m_fitScale = 1;  ///< The magnification of the whole scene.
     Camera m_camera;
     std::optional<Theme> m_theme;

@@ -23,7 +23,7 @@ namespace {
 
 constexpr int ValueHeight = 30;
 constexpr int MinValueWidth = 132;  ///< Keeps the label's width stable as the register value changes.
-constexpr int ValueMargin = 12;  ///< Space around the text of a value label, and below the label.
+constexpr int ValueMargin = 12;     ///< Space around the text of a value label, and below the label.
 constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay offered in a link's context menu.
 
 }  // namespace
@@ -33,7 +33,7 @@ CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* 
     setObjectName(QStringLiteral("comparedPicture"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Nodes"));
-    setMinimumScale(SmallViewScale);
+    setCompact(false);
 }
 
 void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
@@ -69,7 +69,8 @@ QRectF CompareTopologyView::valueArea(std::size_t side) const {
     const QRectF strip(0, contentsRect().bottom(), width(), scaled(ValueHeight));
     const QRectF box = camera().transform().mapRect(sides[side].box);
     if (box.isNull()) return strip.adjusted(strip.width() - scaled(MinValueWidth + 2 * ValueMargin), 0, 0, 0);
-    if (sides.front().box.top() == sides.back().box.top()) return {box.left(), strip.top(), box.width(), strip.height()};
+    if (sides.front().box.top() == sides.back().box.top())
+        return {box.left(), strip.top(), box.width(), strip.height()};
     const qreal share = strip.width() / static_cast<qreal>(sides.size());
     return {share * static_cast<qreal>(side), strip.top(), share, strip.height()};
 }

@@ -67,19 +67,10 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
 }
 
 /// Returns the topology scene without messages, proposals and clients, which change too quickly for the user to follow.
-/// The cards show the register `key`.
-TopologyScene staticSceneOf(const TraceIndex& index, std::uint32_t key) {
-    ViewState view;
-    view.displayZnode(toQString(compare::registerPath(key)));
-    TopologyScene out = buildScene(index, view, {});
-    addNodeCardData(out, index, view);
-    out.visibleLinks = {};
-    out.proposals.clear();
-    out.cards.clear();
-    for (NodeItem& node : out.nodes) {
-        node.clients.clear();
-        node.data.isValueNew = false;
-    }
+TopologyScene staticSceneOf(const TraceIndex& index) {
+    const ViewState noSelection;
+    TopologyScene out = buildScene(index, noSelection, {});
+    makeCompact(out, {}, {});
     for (PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
         side.title = ComparisonStateText::tr("No node is running");
@@ -286,7 +277,7 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const TraceInde
     SystemState out;
     out.plan = system.plan();
     out.registerKey = key;
-    out.scene = staticSceneOf(index, key);
+    out.scene = staticSceneOf(index);
     out.statusText = writeAvailabilityText(index.shownState());
     std::vector<NodeSet> sides;
     sides.reserve(out.scene.sides.size());

@@ -71,8 +71,7 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
     setFocusProxy(m_requests);
     m_overview->setObjectName(u"ensembleSketch"_s);
     m_overview->setMinimumWidth(1);  // The column determines the width.
-    m_overview->setMinimumScale(TopologyView::SmallViewScale);
-    m_overview->setReducedMotion(true);
+    m_overview->setCompact(true);
     m_overview->setRequestTracker(context.run.clients.requests);
     (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);
     auto* middle = new QSplitter(Qt::Vertical);

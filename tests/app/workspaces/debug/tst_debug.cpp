@@ -251,7 +251,7 @@ private slots:
     void fiveNodesFormARing() {
         RunFixture b(5);
         TopologyCanvas sketch(b.run.index, b.run.viewState, b.context.sink);
-        sketch.setMinimumScale(TopologyView::SmallViewScale);
+        sketch.setCompact(true);
         sketch.setFixedSize(320, 160);
         sketch.show();
         std::map<NodeId, int> lefts;
