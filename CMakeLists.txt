@@ -94,8 +94,9 @@ endfunction()
 
 # Returns the library that contains a module. Each module of the engine is a library: engine/protocols/zab becomes
 # engine_protocols_zab. The application has one library per top-level directory: app/views/topology is in app_views.
+# Two modules are kept apart from their siblings, because they need Qt GUI and the command line must not load it.
 function(qs_library_of module result)
-  string(REGEX MATCH "^engine/.*|^app/[a-z]+" directory ${module})
+  string(REGEX MATCH "^engine/.*|^app/(common/theme|model/run|[a-z]+)" directory ${module})
   string(REPLACE "/" "_" ${result} ${directory})
   return(PROPAGATE ${result})
 endfunction()

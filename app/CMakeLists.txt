@@ -13,24 +13,25 @@ if(QS_SANITIZE)
 endif()
 
 set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
-            <QColor> <QCoreApplication> <QDir> <QElapsedTimer> <QPointer> <QTimer>)
-qs_precompile(qt_gui LINKS Qt6::Gui HEADERS ${headers})
+            <QCoreApplication> <QDir> <QElapsedTimer> <QPointer> <QTimer>)
+qs_precompile(qt_core LINKS Qt6::Core HEADERS ${headers})
 qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} <QAbstractItemView> <QAction> <QApplication> <QBoxLayout>
               <QComboBox> <QDialog> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPainterPath> <QPushButton>
               <QToolButton>)
 
-set(precompiled qt_gui)
-qs_module(common USES engine/base engine/base/io engine/trace/* LINKS Qt6::Gui)
+set(precompiled qt_core)
+qs_module(common USES engine/base engine/base/io engine/trace/* LINKS Qt6::Core)
+qs_module(common/theme LINKS Qt6::Gui fmt::fmt)
 
 set(precompiled qt_widgets)
-qs_module(ui/style USES common LINKS Qt6::Widgets)
+qs_module(ui/style USES common common/theme LINKS Qt6::Widgets)
 qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
-set(precompiled qt_gui)
+set(precompiled qt_core)
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
-qs_module(backend/net USES engine/base engine/trace/* engine/client/session LINKS Qt6::Gui Qt6::Network)
+qs_module(backend/net USES engine/base engine/base/platform engine/trace/* engine/client/session LINKS Qt6::Network)
 qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
@@ -58,8 +59,8 @@ qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine
           model/store model/state model/clients)
 qs_module(model/znodes USES engine/base engine/zookeeper/tree engine/trace/command model/store model/clients)
 qs_module(model/text USES engine/base engine/trace/* common model/store model/state model/history model/clients)
-qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
-          model/text)
+qs_module(model/run USES engine/base engine/trace/* common common/theme model/store model/state model/history
+          model/clients model/text)
 if(QS_SANITIZE)
   target_compile_options(app_model PRIVATE -O1)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
@@ -92,11 +93,15 @@ qs_module(views/run/branches USES common ui/* model/*)
 qs_module(views/run/export USES engine/base engine/base/io common ui/* model/* views/playback views/history/sequence
           views/history/timeline views/run/pane LINKS Qt6::Svg GIF::GIF)
 
-set(precompiled qt_gui)
+set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/trace/* engine/client/session engine/server/control
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
-          backend/local backend/cluster backend/daemon backend/recording backend/data_directory backend model/*
-          engine/zookeeper/tree remote)
+          backend/local backend/cluster backend/daemon backend/recording backend/data_directory backend model/store
+          model/state model/clients model/znodes engine/zookeeper/tree remote)
+
+qt_add_executable(quorumscope cli/main.cpp)
+target_link_libraries(quorumscope PRIVATE app_cli qs_allocator)
+qs_use_precompiled(quorumscope qt_core)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator engine/simulation/scenario
@@ -118,13 +123,13 @@ qs_module(workspaces/clusters USES engine/base/platform engine/server/control en
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
           backend/data_directory model/store model/znodes views/znodes/editor views/znodes/browser)
 
-qs_module(shell USES engine/base engine/base/io engine/base/platform engine/trace/command common ui/* backend backend/*
+qs_module(shell USES engine/base engine/base/platform engine/trace/command common ui/* backend backend/*
           model/* views/* cli workspaces/*)
 
-qt_add_executable(quorumscope shell/main.cpp)
-target_link_libraries(quorumscope PRIVATE app_shell qs_allocator)
-qs_use_precompiled(quorumscope qt_widgets)
-qt_add_resources(quorumscope resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
+qt_add_executable(quorumscope-gui shell/main.cpp)
+target_link_libraries(quorumscope-gui PRIVATE app_shell qs_allocator)
+qs_use_precompiled(quorumscope-gui qt_widgets)
+qt_add_resources(quorumscope-gui resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 
 file(GLOB scenarios CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/scenarios/*.scenario
@@ -149,5 +154,5 @@ qt_add_resources(app_workspaces comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/re
 
 # Translations: tests/tidy/translations.py --update updates the .ts files from the sources.
 file(GLOB translations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)
-qt_add_lrelease(app_shell TS_FILES ${translations} QM_FILES_OUTPUT_VARIABLE compiled)
-qt_add_resources(app_shell translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})
+qt_add_lrelease(app_common TS_FILES ${translations} QM_FILES_OUTPUT_VARIABLE compiled)
+qt_add_resources(app_common translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})

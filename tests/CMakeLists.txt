@@ -134,7 +134,7 @@ foreach(directory ${directories})
 endforeach()
 
 # Builds everything that the unit tests need. Used by the sanitizer stages of `installer/bootstrap test --full`.
-add_custom_target(unit_tests DEPENDS quorumscope quorumscope-replica quorumscope-proxy ${programs})
+add_custom_target(unit_tests DEPENDS quorumscope quorumscope-gui quorumscope-replica quorumscope-proxy ${programs})
 
 # Longer runs of randomized tests. MALLOC_PERTURB_ overwrites freed memory, so that a use after free fails reliably.
 set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_EVENTS=1500)

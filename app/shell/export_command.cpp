@@ -10,10 +10,10 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
+#include "app/common/language_manager.h"
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 #include "app/shell/branch_controller.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/theme_manager.h"
 #include "app/views/run/export/export_job.h"
 

@@ -1,47 +1,26 @@
-// The quorumscope entry point. It parses the command line and then starts the GUI, runs a subcommand, or renders a
-// screenshot or worksheet.
+// The entry point of quorumscope-gui, which opens the window or renders a file. Users start it through quorumscope.
 #include <QApplication>
 #include <QFontMetrics>
 #include <QPixmap>
 #include <algorithm>
-#include <csignal>
-#include <cstdio>
-#include <cstring>
 
-#include "app/backend/cluster/cluster_config.h"
-#include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/cli/cluster_commands.h"
-#include "app/cli/daemon_main.h"
 #include "app/cli/diagnostic.h"
-#include "app/cli/headless.h"
-#include "app/cli/options.h"
-#include "app/cli/znode_commands.h"
+#include "app/cli/entry_point.h"
+#include "app/common/language_manager.h"
 #include "app/common/save_file.h"
 #include "app/shell/export_command.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/live_window.h"
 #include "app/shell/settings_file.h"
 #include "app/shell/snapshot_window.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/learn/worksheet.h"
-#include "engine/base/io/standard_streams.h"
-#include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
 namespace {
 
 using namespace qs::app;
-using namespace Qt::StringLiterals;
-
-constexpr const char* Program = "quorumscope";
-
-void setApplicationInfo() {
-    QCoreApplication::setApplicationName(u"quorumscope"_s);
-    QCoreApplication::setOrganizationName(u"Quorumscope"_s);
-    QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
-}
 
 /// Makes the fonts of the relocatable bundle available. Does nothing in other installations. Must be called before the
 /// QApplication is created.
@@ -53,28 +32,6 @@ void useBundledFonts() {
         qputenv("FONTCONFIG_FILE", QByteArray::fromStdString(config.string()));
     // Qt would otherwise embolden the bold instance of the variable Chinese font a second time.
     qputenv("QT_NO_SYNTHESIZED_BOLD", "1");
-}
-
-/// Overwrites the value of a secret zoo.cfg key in a command-line argument, because any user can read arguments with
-/// ps.
-void maskSecret(char* argument) {
-    constexpr std::string_view Prefix = "--set=";
-    char* setting = std::string_view(argument).starts_with(Prefix) ? argument + Prefix.size() : argument;
-    char* equals = std::strchr(setting, '=');
-    if (equals && isSecretSetting(QString::fromLatin1(setting))) std::memset(equals + 1, 'x', std::strlen(equals + 1));
-}
-
-/// Runs a subcommand that needs no display.
-int runInTerminal(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
-    if (options.subcommand == Subcommand::Cluster && options.clusterAction == ClusterAction::Daemon) {
-        const auto cluster = Cluster::open(options.clusterName);
-        return cluster ? runDaemon(*cluster, argc, argv) : failWith(cluster.error().message());
-    }
-    const QCoreApplication application(argc, argv);
-    if (options.subcommand == Subcommand::Run) return runHeadless(options, junit);
-    const LanguageManager language(options.language.isEmpty() ? u"en"_s : options.language);
-    return options.subcommand == Subcommand::Znode ? runZnodeCommand(options.znode, options.printsJson)
-                                                   : runClusterCommand(options);
 }
 
 /// Runs a comparison and writes its report.
@@ -141,55 +98,17 @@ int window(int argc, char** argv, const CommandLineOptions& options) {
     return runGuiApplication(options);
 }
 
-/// A parent may have blocked or ignored signals. That would keep this process and its children from stopping, or hide
-/// how a child has exited.
-void resetSignals() {
-    sigset_t none;
-    ::sigemptyset(&none);
-    ::sigprocmask(SIG_SETMASK, &none, nullptr);
-    std::signal(SIGCHLD, SIG_DFL);
-    std::signal(SIGPIPE, SIG_IGN);  // Writing to a closed pipe returns an error instead of killing the process.
-}
-
-int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
-    resetSignals();
-    const bool isTerminal = options.subcommand == Subcommand::Run || options.subcommand == Subcommand::Znode ||
-                            (options.subcommand == Subcommand::Cluster && options.clusterAction != ClusterAction::Open);
-    if (!isTerminal) useBundledFonts();  // The program that `run` starts must not inherit them.
-    if (!options.reportPath.isEmpty()) return render(argc, argv, options);
-    const bool opensWindow = !isTerminal && options.exportPath.isEmpty() && options.worksheetPath.isEmpty() &&
-                             options.screenshotPath.isEmpty();
-    if (!opensWindow && options.subcommand != Subcommand::Export && isRecordedTrace(options.scenarioPath))
-        return failWith(options.scenarioPath.toStdString() +
-                        ": expected a scenario; a recording can be opened in the window or exported");
-    if (isTerminal) return runInTerminal(argc, argv, options, junit);
+int draw(int argc, char** argv, const CommandLineOptions& options) {
+    useJsonSettings();
+    useBundledFonts();
+    const bool opensWindow = options.reportPath.isEmpty() && options.exportPath.isEmpty() &&
+                             options.worksheetPath.isEmpty() && options.screenshotPath.isEmpty();
     return opensWindow ? window(argc, argv, options) : render(argc, argv, options);
-}
-
-int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
-    const auto* options = std::get_if<CommandLineOptions>(&parsed);
-    const auto* bad = std::get_if<BadArguments>(&parsed);
-    if (!options && !bad) {
-        std::fputs(std::get<TextRequested>(parsed).text.c_str(), stdout);
-        return 0;
-    }
-    JunitFile junit(options ? options->junitReportPath : bad->junitReportPath);
-    if (const int exitCode = exitCodeOf(junit.renameEarlierReport())) return exitCode;
-    return options ? run(argc, argv, *options, junit) : failWith(bad->message.toStdString());
 }
 
 }  // namespace
 
 // NOLINTNEXTLINE(bugprone-exception-escape): An exception is a bug, which should produce a core dump.
 int main(int argc, char** argv) {
-    qs::io::prepareStandardStreams();
-    escapeQtMessages();
-    setApplicationInfo();
-    useJsonSettings();
-    QStringList arguments;
-    for (int i = 0; i < argc; ++i) {
-        arguments.append(QString::fromLocal8Bit(argv[i]));
-        maskSecret(argv[i]);
-    }
-    return qs::io::finishStandardOutput(Program, dispatch(argc, argv, parseArguments(arguments)));
+    return runCommandLine(argc, argv, draw);
 }

@@ -6,9 +6,9 @@
 #include <QMainWindow>
 #include <QPointer>
 
+#include "app/common/language_manager.h"
 #include "app/model/run/live_command_sink.h"
 #include "app/model/run/view_context.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
 #include "app/shell/window_info.h"

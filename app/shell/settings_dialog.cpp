@@ -8,7 +8,7 @@
 #include <QSpinBox>
 #include <limits>
 
-#include "app/shell/language_manager.h"
+#include "app/common/language_manager.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
 #include "app/ui/widgets/builders.h"

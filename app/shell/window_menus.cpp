@@ -1,5 +1,6 @@
 #include "app/shell/window_menus.h"
 
+#include <QActionGroup>
 #include <QApplication>
 #include <QMenu>
 #include <QMenuBar>
@@ -8,10 +9,10 @@
 #include <QTextEdit>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/language_manager.h"
 #include "app/model/store/text.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/guide_window.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/shortcuts_dialog.h"
@@ -36,6 +37,20 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+void addLanguageActions(QMenu& menu, LanguageManager& language) {
+    auto* group = new QActionGroup(&menu);
+    for (const auto& [name, title] : LanguageManager::availableLanguages()) {
+        QAction* action = menu.addAction(title, &language, [&language, name = name] { language.setLanguage(name); });
+        action->setCheckable(true);
+        action->setChecked(name == language.languageName());
+        group->addAction(action);
+    }
+}
+
+}  // namespace
 
 WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, bool hasZnodes)
     : QObject(&window), m_window(window), m_targets(targets) {
@@ -173,7 +188,7 @@ void WindowMenus::addViewMenu() {
     connect(&m_targets.preferences, &Preferences::changed, reducedMotion, refresh);
     refresh();
     m_targets.theme.addActionsTo(*menu.addMenu(tr("&Theme")));
-    m_targets.language.addActionsTo(*menu.addMenu(tr("La&nguage")));
+    addLanguageActions(*menu.addMenu(tr("La&nguage")), m_targets.language);
 }
 
 void WindowMenus::addPanelsTo(QMenu& menu) {

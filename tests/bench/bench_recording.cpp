@@ -7,8 +7,8 @@
 #include <thread>
 
 #include "app/backend/net/port_block.h"
+#include "app/common/language_manager.h"
 #include "app/shell/host_window.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"

@@ -12,8 +12,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/language_manager.h"
 #include "app/shell/host_window.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/theme_manager.h"

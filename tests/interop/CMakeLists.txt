@@ -4,7 +4,7 @@
 # fails the test.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
-target_link_libraries(lock_words PRIVATE app_model app_backend)
+target_link_libraries(lock_words PRIVATE app_model_run app_backend)
 set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_executable(inspect_external inspect_external.cpp)
 target_link_libraries(inspect_external PRIVATE app_workspaces)

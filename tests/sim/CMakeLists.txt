@@ -4,7 +4,7 @@ set(python ${Python3_EXECUTABLE} -B)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(root ${CMAKE_SOURCE_DIR})
 
-qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES app_backend app_model)
+qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES app_backend app_model_run)
 qs_add_test(scrubbing app tst_scrubbing)
 qs_add_test(fuzz_3 sim ${python} ${here}/fuzz.py ${sim} 200)
 qs_add_test(fuzz_4 sim ${sim} fuzz --seeds 1..10 --replicas 4)

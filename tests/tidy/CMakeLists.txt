@@ -11,6 +11,6 @@ set_property(TEST tidy_formatted tidy_checks_can_fail APPEND PROPERTY LABELS cla
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   add_test(NAME tidy_hardening COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/hardening.py ${CMAKE_READELF}
            $<TARGET_FILE:quorumscope> $<TARGET_FILE:quorumscope-replica> $<TARGET_FILE:quorumscope-proxy>
-           $<TARGET_FILE:quorumscope-sim>)
+           $<TARGET_FILE:quorumscope-sim> $<TARGET_FILE:quorumscope-gui>)
   set_tests_properties(tidy_hardening PROPERTIES LABELS tidy)
 endif()

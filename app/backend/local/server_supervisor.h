@@ -8,11 +8,11 @@
 #include <optional>
 
 #include "app/backend/local/local_trace_source.h"
-#include "app/backend/local/port_reservation.h"
 #include "app/backend/local/process_monitor.h"
 #include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_process.h"
 #include "app/backend/local/server_set.h"
+#include "app/backend/net/port_reservation.h"
 #include "app/common/clients.h"
 #include "app/common/server_status.h"
 #include "engine/simulation/executor/membership_manager.h"

@@ -47,11 +47,6 @@ QString nameOf(const client::ServerAddress& server) {
     return u"%1:%2"_s.arg(QString::fromStdString(server.host), QString::number(server.port));
 }
 
-QColor SavedConnection::backgroundColor() const {
-    constexpr std::array<QRgb, Colors.size()> Shades{0, 0xb3261e, 0xa8560b, 0x2b7148, 0x2a66ab, 0x7448a0};
-    return color == Color::None ? QColor() : QColor(Shades.at(static_cast<std::size_t>(color)));
-}
-
 QList<SavedConnection> savedConnections() {
     QSettings settings;
     QList<SavedConnection> out;

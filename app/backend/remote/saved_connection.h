@@ -2,7 +2,6 @@
 // without passwords.
 #pragma once
 
-#include <QColor>
 #include <QList>
 #include <QString>
 #include <array>
@@ -24,8 +23,6 @@ struct SavedConnection {
 
     /// Returns the name, or the address if there is no name.
     QString title() const { return name.isEmpty() ? address : name; }
-    /// Returns a background color that is dark enough for white text, or an invalid color for Color::None.
-    QColor backgroundColor() const;
 };
 
 /// Formats the server as "host:port".

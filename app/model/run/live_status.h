@@ -10,7 +10,7 @@
 #include "app/common/challenge.h"
 #include "app/common/clients.h"
 #include "app/common/speed_settings.h"
-#include "app/common/theme_colors.h"
+#include "app/common/theme/theme_colors.h"
 #include "app/common/usage.h"
 #include "app/model/run/branch_state.h"
 #include "engine/base/text.h"

@@ -3,7 +3,7 @@
 
 #include <QFont>
 
-#include "app/common/theme_colors.h"
+#include "app/common/theme/theme_colors.h"
 
 class QPalette;
 

@@ -5,6 +5,7 @@
 #include "app/backend/remote/saved_connection.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
+#include "app/workspaces/remote/connection_color.h"
 
 namespace qs::app {
 
@@ -109,7 +110,7 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& cl
     const QList<SavedConnection> connections = savedConnections();
     if (!connections.isEmpty()) out.append({{Qt::DisplayRole, tr("Connections")}});
     for (const SavedConnection& each : connections) {
-        const QColor color = each.backgroundColor();
+        const QColor color = backgroundColorOf(each.color);
         out.append({{Qt::DisplayRole, each.title()},
                     {AddressRole, each.address},
                     {DetailsRole, each.name.isEmpty() ? QStringList() : QStringList{each.address}},

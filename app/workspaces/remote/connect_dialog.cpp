@@ -14,6 +14,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/wrapped_label.h"
+#include "app/workspaces/remote/connection_color.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::app {
@@ -51,8 +52,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_name->setPlaceholderText(tr("Optional, e.g. Production"));
     const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
     for (const SavedConnection::Color color : SavedConnection::Colors)
-        m_color->addItem(swatch(SavedConnection{{}, {}, color}.backgroundColor()),
-                         colorNames.value(static_cast<int>(color)));
+        m_color->addItem(swatch(backgroundColorOf(color)), colorNames.value(static_cast<int>(color)));
     m_encrypted->setToolTip(tr("The address must use each server's secureClientPort."));
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);
@@ -135,7 +135,7 @@ void ConnectDialog::populateRecentList() {
     m_saved->clear();
     const QList<SavedConnection> saved = savedConnections();
     for (const SavedConnection& each : saved) {
-        auto* item = new QListWidgetItem(swatch(each.backgroundColor()), each.title(), m_saved);
+        auto* item = new QListWidgetItem(swatch(backgroundColorOf(each.color)), each.title(), m_saved);
         item->setToolTip(each.address);
         item->setData(Qt::UserRole, each.address);
     }

@@ -17,6 +17,7 @@
 #include "app/ui/widgets/second_click.h"
 #include "app/views/topology/topology_view.h"
 #include "app/views/znodes/actions/acl_dialog.h"
+#include "app/workspaces/remote/connection_color.h"
 #include "app/workspaces/remote/remote_scene.h"
 #include "app/workspaces/remote/remote_session_page.h"
 #include "app/workspaces/remote/remote_watch_page.h"
@@ -68,7 +69,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const 
     setObjectName(u"attachWindow"_s);
     setUpActions();
     QHBoxLayout* tools = hbox({{m_state, 1}});
-    if (!connection.backgroundColor().isValid()) tools->addWidget(m_accessLabel);
+    if (!backgroundColorOf(connection.color).isValid()) tools->addWidget(m_accessLabel);
     auto* disconnect = named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
     connect(disconnect, &QAction::triggered, this, &QWidget::close);
     for (QAction* action : {m_allow, m_signIn, disconnect}) {
@@ -80,10 +81,10 @@ RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const 
     inner->setAutoFillBackground(true);
     vbox(inner, {tools, {createTabs(tls), 1}, m_messageLabel});
     auto* whole = new QVBoxLayout(this);
-    const int frame = connection.backgroundColor().isValid() ? FrameWidth : 0;
+    const int frame = backgroundColorOf(connection.color).isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
     whole->setSpacing(0);
-    if (connection.backgroundColor().isValid()) whole->addWidget(createBanner());
+    if (backgroundColorOf(connection.color).isValid()) whole->addWidget(createBanner());
     whole->addWidget(inner, 1);
     m_messageTimer.setSingleShot(true);
     connect(&m_messageTimer, &QTimer::timeout, m_messageLabel, &QLabel::clear);
@@ -217,7 +218,8 @@ void RemoteEnsemblePage::showMessage(const QString& message) {
 
 void RemoteEnsemblePage::paintEvent(QPaintEvent* event) {
     QWidget::paintEvent(event);
-    if (m_connection.backgroundColor().isValid()) QPainter(this).fillRect(rect(), m_connection.backgroundColor());
+    if (backgroundColorOf(m_connection.color).isValid())
+        QPainter(this).fillRect(rect(), backgroundColorOf(m_connection.color));
 }
 
 /// Asks synchronously whether to discard unsaved editor text. Ignoring the close event in order to ask later would

@@ -10,9 +10,9 @@
 #include <QTest>
 #include <functional>
 
+#include "app/common/language_manager.h"
 #include "app/model/clients/gui_client.h"
 #include "app/shell/guide_window.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
 #include "app/shell/settings_dialog.h"
 #include "app/shell/shortcuts_dialog.h"

@@ -4,8 +4,8 @@
 #include <QScreen>
 #include <QTest>
 
+#include "app/common/language_manager.h"
 #include "app/shell/host_window.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/theme_manager.h"

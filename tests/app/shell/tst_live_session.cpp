@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/language_manager.h"
 #include "app/shell/host_window.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"

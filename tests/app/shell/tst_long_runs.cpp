@@ -4,10 +4,10 @@
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/language_manager.h"
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
 #include "app/shell/host_window.h"
-#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"

@@ -8,7 +8,7 @@
 #include <QTest>
 
 #include "app/common/built_in_scenarios.h"
-#include "app/shell/language_manager.h"
+#include "app/common/language_manager.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_controller.h"
 #include "app/ui/widgets/page_button.h"

@@ -24,7 +24,7 @@ private slots:
         QCOMPARE(saved.first().address, u"host:20"_s);
         const SavedConnection found = connectionFor(u"a:1"_s);
         QCOMPARE(found.title(), u"Production"_s);
-        QVERIFY(found.color == SavedConnection::Color::Red && found.backgroundColor().isValid());
+        QVERIFY(found.color == SavedConnection::Color::Red);
         QVERIFY(found.tls == tls);
         saveConnection({u"a:1"_s, u"Test"_s});
         QCOMPARE(savedConnections().size(), 11);

@@ -1,11 +1,8 @@
-#include "app/shell/language_manager.h"
+#include "app/common/language_manager.h"
 
-#include <QAction>
-#include <QActionGroup>
 #include <QCoreApplication>
 #include <QLibraryInfo>
 #include <QLocale>
-#include <QMenu>
 #include <string_view>
 
 namespace qs::app {
@@ -52,16 +49,6 @@ void LanguageManager::setLanguage(const QString& name) {
 
 QList<std::pair<QString, QString>> LanguageManager::availableLanguages() {
     return {{QString(), tr("&System default")}, {u"en"_s, u"&English"_s}, {u"zh_CN"_s, u"简体中文(&C)"_s}};
-}
-
-void LanguageManager::addActionsTo(QMenu& menu) {
-    auto* group = new QActionGroup(&menu);
-    for (const auto& [name, title] : availableLanguages()) {
-        QAction* action = menu.addAction(title, this, [this, name = name] { setLanguage(name); });
-        action->setCheckable(true);
-        action->setChecked(name == m_name);
-        group->addAction(action);
-    }
 }
 
 }  // namespace qs::app

@@ -1,11 +1,9 @@
-// Manages the UI language (English, Simplified Chinese or the system default), its menu entries and the installed
-// translators. Existing widgets keep their text until they are rebuilt.
+// Manages the UI language (English, Simplified Chinese or the system default) and the installed translators.
+// Existing widgets keep their text until they are rebuilt.
 #pragma once
 
 #include <QObject>
 #include <QTranslator>
-
-class QMenu;
 
 namespace qs::app {
 
@@ -28,7 +26,6 @@ public:
     QString languageName() const { return m_name; }
     /// Returns (name, menu title) pairs. Each language's title is written in that language.
     static QList<std::pair<QString, QString>> availableLanguages();
-    void addActionsTo(QMenu& menu);
 
 signals:
     void languageChanged();

@@ -1,4 +1,4 @@
-#include "app/backend/local/port_reservation.h"
+#include "app/backend/net/port_reservation.h"
 
 #include <netinet/in.h>
 #include <sys/socket.h>

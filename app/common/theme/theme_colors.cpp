@@ -1,4 +1,4 @@
-#include "app/common/theme_colors.h"
+#include "app/common/theme/theme_colors.h"
 
 namespace qs::app {
 

@@ -1,0 +1,96 @@
+#include "app/cli/entry_point.h"
+
+#include <csignal>
+#include <cstdio>
+#include <cstring>
+
+#include "app/backend/cluster/cluster_config.h"
+#include "app/backend/recording/recording_files.h"
+#include "app/cli/cluster_commands.h"
+#include "app/cli/daemon_main.h"
+#include "app/cli/diagnostic.h"
+#include "app/cli/headless.h"
+#include "app/cli/znode_commands.h"
+#include "app/common/language_manager.h"
+#include "engine/base/io/standard_streams.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void setApplicationInfo() {
+    QCoreApplication::setApplicationName(u"quorumscope"_s);
+    QCoreApplication::setOrganizationName(u"Quorumscope"_s);
+    QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
+}
+
+/// Overwrites the value of a secret zoo.cfg key in a command-line argument, because any user can read arguments with
+/// ps.
+void maskSecret(char* argument) {
+    constexpr std::string_view Prefix = "--set=";
+    char* setting = std::string_view(argument).starts_with(Prefix) ? argument + Prefix.size() : argument;
+    char* equals = std::strchr(setting, '=');
+    if (equals && isSecretSetting(QString::fromLatin1(setting))) std::memset(equals + 1, 'x', std::strlen(equals + 1));
+}
+
+/// Runs a subcommand that needs no display.
+int runInTerminal(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
+    if (options.subcommand == Subcommand::Cluster && options.clusterAction == ClusterAction::Daemon) {
+        const auto cluster = Cluster::open(options.clusterName);
+        return cluster ? runDaemon(*cluster, argc, argv) : failWith(cluster.error().message());
+    }
+    const QCoreApplication application(argc, argv);
+    if (options.subcommand == Subcommand::Run) return runHeadless(options, junit);
+    const LanguageManager language(options.language.isEmpty() ? u"en"_s : options.language);
+    return options.subcommand == Subcommand::Znode ? runZnodeCommand(options.znode, options.printsJson)
+                                                   : runClusterCommand(options);
+}
+
+/// A parent may have blocked or ignored signals. That would keep this process and its children from stopping, or hide
+/// how a child has exited.
+void resetSignals() {
+    sigset_t none;
+    ::sigemptyset(&none);
+    ::sigprocmask(SIG_SETMASK, &none, nullptr);
+    std::signal(SIGCHLD, SIG_DFL);
+    std::signal(SIGPIPE, SIG_IGN);  // Writing to a closed pipe returns an error instead of killing the process.
+}
+
+int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingCommand draw) {
+    const auto* options = std::get_if<CommandLineOptions>(&parsed);
+    const auto* bad = std::get_if<BadArguments>(&parsed);
+    if (!options && !bad) {
+        std::fputs(std::get<TextRequested>(parsed).text.c_str(), stdout);
+        return 0;
+    }
+    JunitFile junit(options ? options->junitReportPath : bad->junitReportPath);
+    if (const int exitCode = exitCodeOf(junit.renameEarlierReport())) return exitCode;
+    if (!options) return failWith(bad->message.toStdString());
+    resetSignals();
+    const bool isTerminal =
+        options->subcommand == Subcommand::Run || options->subcommand == Subcommand::Znode ||
+        (options->subcommand == Subcommand::Cluster && options->clusterAction != ClusterAction::Open);
+    const bool needsScenario = isTerminal || !options->worksheetPath.isEmpty() || !options->screenshotPath.isEmpty();
+    if (needsScenario && isRecordedTrace(options->scenarioPath))
+        return failWith(options->scenarioPath.toStdString() +
+                        ": expected a scenario; a recording can be opened in the window or exported");
+    return isTerminal ? runInTerminal(argc, argv, *options, junit) : draw(argc, argv, *options);
+}
+
+}  // namespace
+
+int runCommandLine(int argc, char** argv, DrawingCommand draw) {
+    io::prepareStandardStreams();
+    escapeQtMessages();
+    setApplicationInfo();
+    QStringList arguments;
+    for (int i = 0; i < argc; ++i) {
+        arguments.append(QString::fromLocal8Bit(argv[i]));
+        maskSecret(argv[i]);
+    }
+    return io::finishStandardOutput("quorumscope", dispatch(argc, argv, parseArguments(arguments), draw));
+}
+
+}  // namespace qs::app

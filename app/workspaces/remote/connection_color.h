@@ -1,0 +1,17 @@
+// The colors with which users mark their saved connections.
+#pragma once
+
+#include <QColor>
+
+#include "app/backend/remote/saved_connection.h"
+
+namespace qs::app {
+
+/// Returns a background for white text, or an invalid color for Color::None.
+inline QColor backgroundColorOf(SavedConnection::Color color) {
+    constexpr std::array<QRgb, SavedConnection::Colors.size()> Shades{0,        0xb3261e, 0xa8560b,
+                                                                      0x2b7148, 0x2a66ab, 0x7448a0};
+    return color == SavedConnection::Color::None ? QColor() : QColor(Shades.at(static_cast<std::size_t>(color)));
+}
+
+}  // namespace qs::app
