@@ -25,7 +25,7 @@ Result<void> TraceFile::startFile(trace::Recording& recording) {
     const auto contents = recording.contents();
     if (!contents) return contents.error();
     m_size = 0;
-    for (const trace::FileRange& range : std::span(*contents).first(contents->size() - 1)) {  // without the end marker
+    for (const trace::FileRange& range : std::span(*contents).first(contents->size() - 1)) {  // without the trailer
         const auto bytes = range.file->read(range.offset, range.size);
         QS_TRY(bytes ? m_file->write(*bytes) : bytes.error());
         m_size += range.size;
@@ -50,7 +50,7 @@ Result<void> TraceFile::appendNewBlocks(trace::Recording& recording) {
 }
 
 bool TraceFile::close(trace::Recording& recording) {
-    return check(appendNewBlocks(recording)) && check(m_file->write(trace::RecordingEndMarker));
+    return check(appendNewBlocks(recording)) && check(m_file->write(recording.trailer()));
 }
 
 bool TraceFile::check(const Result<void>& written) {

@@ -92,6 +92,14 @@ Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::u
     if (*prefix == RecordingEndMarker) return std::uint64_t{0};
     if (prefix->empty()) return errorHere(UnfinishedText);
     if (prefix->size() < BlockPrefixBytes) return errorHere("the file is truncated");
+    if (prefix->starts_with(VerdictMagic)) {
+        std::size_t size = 0;
+        const auto rest = file->read(offset, MaxVerdictBytes);
+        const auto verdict = rest ? decodeVerdict(*rest, offset, size) : rest.error();
+        QS_TRY(verdict);
+        m_verdict = *verdict;
+        return std::uint64_t{size};
+    }
     const auto layout = decodeBlockLayout(*prefix, offset);
     if (!layout) return layout.error();
     if (offset + layout->totalBytes > file->size()) return errorHere("the file ends inside this block");
@@ -318,8 +326,12 @@ Result<std::vector<FileRange>> Recording::contents() const {
         if (!bytes) return bytes.error();
         out.push_back(rangeInMemory(std::move(bytes).value()));
     }
-    out.push_back(rangeInMemory(std::string(RecordingEndMarker)));
+    out.push_back(rangeInMemory(trailer()));
     return out;
+}
+
+std::string Recording::trailer() const {
+    return (m_verdict ? encodeVerdict(*m_verdict) : std::string()).append(RecordingEndMarker);
 }
 
 // --- BlockReader -----------------------------------------------------------------------------------------------------

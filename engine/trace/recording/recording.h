@@ -74,6 +74,11 @@ public:
     /// killed.
     bool isUnfinished() const;
     void setProblem(Error problem) { m_problem = std::move(problem); }
+    /// Returns why the recorded test run failed, or nullopt if this is not the recording of a failed run.
+    const std::optional<Verdict>& verdict() const { return m_verdict; }
+    void setVerdict(Verdict verdict) { m_verdict = std::move(verdict); }
+    /// Returns the bytes that follow the last block of a saved file.
+    std::string trailer() const;
 
     /// Returns the segment that is being recorded. Requires: the recording was not created by open().
     Segment& currentSegment() { return *m_recent.back(); }
@@ -135,6 +140,7 @@ private:
     SegmentPtr m_lastRead;
     std::vector<Violation> m_violations;
     std::optional<Error> m_problem;
+    std::optional<Verdict> m_verdict;
 };
 
 /// Follows a growing recording, and returns its content as blocks.

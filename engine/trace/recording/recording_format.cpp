@@ -385,6 +385,34 @@ Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_
     return out;
 }
 
+std::string encodeVerdict(const Verdict& verdict) {
+    constexpr std::size_t MaxMessageBytes = 8'192;
+    constexpr std::size_t MaxFaults = 100;
+    constexpr std::size_t MaxCommandBytes = 256;
+    std::string bytes(VerdictMagic);
+    Encoder out(bytes);
+    out.field(verdict.time);
+    out.bytes(verdict.message.substr(0, MaxMessageBytes));
+    const auto faults = std::span(verdict.faults).last(std::min(verdict.faults.size(), MaxFaults));
+    encodeList(out, faults, [&out](const Verdict::InjectedFault& fault) {
+        out.field(fault.time);
+        out.bytes(fault.command.substr(0, MaxCommandBytes));
+    });
+    out.checksum(0);
+    return bytes;
+}
+
+Result<Verdict> decodeVerdict(std::string_view bytes, std::uint64_t offset, std::size_t& size) {
+    if (!bytes.starts_with(VerdictMagic)) return errorAt(offset, "expected a verdict");
+    Decoder in(bytes, VerdictMagic.size(), offset);
+    Verdict out{in.timestamp(), std::string(in.bytes())};
+    decodeList(in, [&] { out.faults.push_back({in.timestamp(), std::string(in.bytes())}); });
+    in.verifyChecksum(0);
+    if (!in.ok()) return in.error();
+    size = in.at();
+    return out;
+}
+
 Result<std::string> encodeBlock(const Segment& segment, const std::optional<SegmentPosition>& from,
                                 Compression compression) {
     const std::string summary = encodeSummary(segment, from.value_or(SegmentPosition()));

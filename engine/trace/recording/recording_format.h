@@ -35,6 +35,24 @@ std::string encodeRecordingHeader(const RecordingHeader& header);
 /// Decodes the header at the start of `bytes`, and stores its length in `size`.
 Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size);
 
+/// Why a test run failed. It is the last part of that run's recording.
+struct Verdict {
+    struct InjectedFault {
+        VirtualTime time;
+        std::string command;
+    };
+    VirtualTime time;  ///< The moment of the failure.
+    std::string message;
+    std::vector<InjectedFault> faults = {};  ///< The latest faults of the run, oldest first.
+};
+inline constexpr std::string_view VerdictMagic = "QRES";
+inline constexpr std::size_t MaxVerdictBytes = 65'536;
+
+/// Shortens the texts and the list of faults, so that the result fits in MaxVerdictBytes.
+std::string encodeVerdict(const Verdict& verdict);
+/// Decodes the verdict at the start of `bytes`, which is at `offset` in the file, and stores its length in `size`.
+Result<Verdict> decodeVerdict(std::string_view bytes, std::uint64_t offset, std::size_t& size);
+
 enum class Compression : std::uint8_t { None, Fast };
 
 /// Returns a block with the segment so far. If `from` is set, the block continues the blocks that hold the segment up
