@@ -68,9 +68,11 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
             simulatorOptions(options, options.clientPort.value_or(SimulatorBackendOptions{}.clientPort));
         out.scenario = play;
         out.acceptsSteps = !play;
+        out.prefersFreePorts = !options.clientPort;
         return AnyBackendOptions(out);
     }
     ClusterPlan plan = clusterPlanOf(options);
+    plan.isTemporary = true;
     if (play) {
         plan.voters = play->config.voterCount;
         plan.observers = play->config.observerCount;

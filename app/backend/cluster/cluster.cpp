@@ -77,12 +77,17 @@ PortClaims claimedPorts() {
     return out;
 }
 
-quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, const std::set<quint16>& closing = {}) {
+/// If `reservation` is not null, it claims the block, so that a cluster in another home cannot choose the same one.
+quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, PortReservation* reservation,
+                           const std::set<quint16>& closing = {}) {
     constexpr int Step = 10;
     for (int first = from; first + count - 1 <= MaxPort; first += Step) {
         const auto next = claimed.lower_bound(static_cast<quint16>(first));
         if (next != claimed.end() && next->first < first + count) continue;
-        if (probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
+        bool isOwn = true;
+        for (int port = first; reservation && isOwn && port < first + count; ++port)
+            isOwn = reservation->claim(static_cast<quint16>(port), PortReservation::Claim::Chosen);
+        if (isOwn && probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
             return static_cast<quint16>(first);
     }
     return 0;
@@ -121,13 +126,28 @@ void removeServerFiles(const QString& directory, std::optional<Error>& failure) 
     removeMatching(directory, files + QStringList{TemporaryFiles}, failure);
 }
 
-Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan) {
+Result<std::vector<ServerPorts>> reserveTemporaryPorts(const ClusterPlan& plan, PortReservation& reservation) {
+    std::vector<ServerPorts> out;
+    for (int i = 0; i < plan.voters + plan.observers; ++i) {
+        const auto client =
+            plan.clientPort != 0 ? static_cast<quint16>(plan.clientPort + i) : reservation.reserveFreePort();
+        out.push_back({client, reservation.reserveFreePort(), reservation.reserveFreePort()});
+        if (client == 0 || out.back().quorumPort == 0 || out.back().electionPort == 0)
+            return plainError(QCoreApplication::translate("Cluster", "there are no free ports"));
+    }
+    return out;
+}
+
+Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan, PortReservation& reservation) {
     constexpr int PeerPortOffset = 100;  // leaves room for the client ports of further clusters
     constexpr int FallbackPeerPort = 2888;
     const int count = plan.voters + plan.observers;
-    const quint16 client = plan.clientPort != 0 ? plan.clientPort : Cluster::suggestPort(count);
-    if (const Text error = portRangeError(client, count); !error.empty()) return Error{{}, error};
+    if (plan.isTemporary && plan.clientPort == 0) return reserveTemporaryPorts(plan, reservation);
     PortClaims claimed = claimedPorts();
+    const quint16 client = plan.clientPort != 0
+                               ? plan.clientPort
+                               : findUnclaimedBlock(count, Cluster::DefaultClientPort, claimed, &reservation);
+    if (const Text error = portRangeError(client, count); !error.empty()) return Error{{}, error};
     if (const PortBlockResult block = probePortBlock(client, count); plan.checksPorts && block.busyPort != 0) {
         const auto owner = claimed.find(block.busyPort);
         if (owner == claimed.end()) return Error{{}, portInUseText(block, count)};
@@ -135,10 +155,11 @@ Result<std::vector<ServerPorts>> choosePorts(const ClusterPlan& plan) {
                               .arg(block.busyPort)
                               .arg(owner->second));
     }
+    if (plan.isTemporary) return reserveTemporaryPorts(plan, reservation);
     for (int i = 0; i < count; ++i)
         claimed.emplace(static_cast<quint16>(client + i), QString());
-    quint16 peers = findUnclaimedBlock(2 * count, client + PeerPortOffset, claimed);
-    if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed);
+    quint16 peers = findUnclaimedBlock(2 * count, client + PeerPortOffset, claimed, &reservation);
+    if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed, &reservation);
     if (client == 0 || peers == 0)
         return Error{{}, makeText<Phrase::NoPortsForServers>(2 * count, FallbackPeerPort, MaxPort)};
     std::vector<ServerPorts> out;
@@ -175,7 +196,7 @@ QString Cluster::nameError(const QString& name) {
 }
 
 quint16 Cluster::suggestPort(int count, quint16 from, const std::set<quint16>& closing) {
-    return findUnclaimedBlock(count, from, claimedPorts(), closing);
+    return findUnclaimedBlock(count, from, claimedPorts(), nullptr, closing);
 }
 
 Result<Cluster> Cluster::open(const QString& name) {
@@ -197,7 +218,9 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     QS_TRY(io::checkTrustedPath(nativePath(root)));
     const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
     if (!lock) return lock.error();
-    const Cluster out(root + u'/' + name);
+    Cluster out(root + u'/' + name);
+    out.m_ports = std::make_shared<PortReservation>();
+    out.m_isTemporary = plan.isTemporary;
     const auto discard = [&out] {
         std::error_code ignored;
         std::filesystem::remove_all(nativePath(out.directory()), ignored);
@@ -260,7 +283,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
                                              "backslashes; set QUORUMSCOPE_HOME to such a directory"));
         QS_TRY(control::findApacheInstallation(apacheHome.toStdString()));
     }
-    const auto ports = choosePorts(plan);
+    const auto ports = choosePorts(plan, *m_ports);
     if (!ports) return ports.error();
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
@@ -300,14 +323,19 @@ Result<ServerEntry> Cluster::createServer(NodeId server, const config::ServerLis
     const ServerEntry& last = set->servers.at(usable.back());
     const auto httpPort = [&](const QUrl& url) { return url.isEmpty() ? 0 : claimNextPort(url.port(), claimed); };
     NewServerConfig plan{directory + u"/data"_s, members, httpPort(last.adminUrl), httpPort(last.metricsUrl)};
-    plan.clientPort = claimNextPort(first.ports.clientPort + server.value - firstId.value - 1, claimed);
+    const auto nextPort = [&](int after) {
+        return m_isTemporary ? m_ports->reserveFreePort() : claimNextPort(after, claimed);
+    };
+    const int previous = first.ports.clientPort + server.value - firstId.value - 1;
+    const bool areConsecutive = last.ports.clientPort - first.ports.clientPort == usable.back().value - firstId.value;
+    plan.clientPort = areConsecutive ? claimNextPort(previous, claimed) : nextPort(previous);
     config::ServerLine& line = plan.members.servers[server] = first.line;
     line.id = server;
     line.isObserver = true;
     if (set->isApache())
         line.quorumAddress.host = line.electionAddress.host = control::ApacheHostPrefix + toString(server);
-    line.quorumAddress.port = claimNextPort(last.ports.electionPort, claimed);
-    line.electionAddress.port = claimNextPort(line.quorumAddress.port, claimed);
+    line.quorumAddress.port = nextPort(last.ports.electionPort);
+    line.electionAddress.port = nextPort(line.quorumAddress.port);
     if (line.clientAddress) line.clientAddress->port = plan.clientPort;
     if (line.clientAddress) plan.clientHost = QString::fromStdString(line.clientAddress->host);
     if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)

@@ -21,11 +21,13 @@
 #include <QCoreApplication>
 #include <QHostAddress>
 #include <QStringList>
+#include <memory>
 #include <optional>
 #include <set>
 
 #include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/file_lock.h"
+#include "app/backend/net/port_reservation.h"
 #include "engine/zookeeper/tree/tree.h"
 
 class QJsonObject;
@@ -48,6 +50,8 @@ struct ClusterPlan {
     decltype(Membership::groups) groups = {};
     std::optional<tree::Tree> restoredTree = {};  ///< The data with which every server starts. Requires ZAB.
     std::optional<int> historyMiB = {};           ///< The limit of the history, if it is not the default.
+    /// The cluster exists only while this process runs, so the kernel chooses all ports that the user has not chosen.
+    bool isTemporary = false;
 };
 
 class Cluster {
@@ -55,6 +59,7 @@ class Cluster {
 public:
     /// Crashed means that the daemon is not running and did not shut down in an orderly way.
     enum class State { Stopped, Running, Crashed };
+    static constexpr quint16 DefaultClientPort = 2181;
 
     /// Returns the directory that contains the clusters: $QUORUMSCOPE_HOME/clusters.
     static QString rootDirectory();
@@ -63,7 +68,7 @@ public:
     static QString nameError(const QString& name);
     /// Returns the first of `count` consecutive client ports that are free and belong to no cluster, or 0 if there are
     /// none. The search starts at `from` and uses steps of 10. Ports in `closing` count as free.
-    static quint16 suggestPort(int count, quint16 from = 2181, const std::set<quint16>& closing = {});
+    static quint16 suggestPort(int count, quint16 from = DefaultClientPort, const std::set<quint16>& closing = {});
     static Result<Cluster> open(const QString& name);
     /// Creates a stopped cluster in `root`. Leaves nothing behind on failure. If the call is interrupted, the
     /// cluster does not exist, and the next call for that name deletes its files.
@@ -115,6 +120,9 @@ private:
     Result<QJsonObject> discardIncompleteServer() const;
 
     QString m_directory;
+    /// The ports that create() has chosen. They stay reserved for as long as a copy of its result exists.
+    std::shared_ptr<PortReservation> m_ports;
+    bool m_isTemporary = false;  ///< See ClusterPlan::isTemporary.
 };
 
 }  // namespace qs::app

@@ -235,6 +235,11 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
         const auto edited = rereadFiles();
         QS_TRY(edited ? edited->checkServers(NodeSet::of(server)) : edited.error());
     }
+    // The server will connect to the ports of all its peers, so none of them may belong to another cluster.
+    for (const auto& [id, entry] : m_set.servers)
+        for (const quint16 port : entry.usedPorts())
+            if (!entry.problem && !m_servers.at(id).claims.claim(port, PortReservation::Claim::Running))
+                return Error{{}, makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, id)};
     if (m_set.ownsData) QS_TRY(m_set.provisioner.prepare(server));
     s.config = readConfig(server);
     s.uptime.start();
@@ -362,7 +367,7 @@ void ServerSupervisor::onStatus(NodeId server) {
 void ServerSupervisor::onExited(NodeId server) {
     m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), m_exitKind);
     const ServerPorts& ports = m_set.servers.at(server).ports;
-    m_servers.at(server).ports.reservePorts({ports.clientPort, ports.quorumPort, ports.electionPort});
+    m_servers.at(server).ports.blockPorts({ports.clientPort, ports.quorumPort, ports.electionPort});
 }
 
 void ServerSupervisor::announceEndpoints() {

@@ -89,6 +89,7 @@ private:
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;
         PortReservation ports;        ///< Reserves the server's ports while it is down.
+        PortReservation claims;       ///< Keeps other clusters off the ports for as long as the server exists.
         bool announcedAlive = false;  ///< Whether the last endpointsChanged signal reported the server as running.
         std::map<std::string, std::string> config;  ///< The result of readConfig() when the server started.
         QElapsedTimer pausedFor;                    ///< valid while a trigger has paused the server

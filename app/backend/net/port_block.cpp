@@ -3,6 +3,7 @@
 #include <QHostAddress>
 #include <QTcpServer>
 
+#include "app/backend/net/port_reservation.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
@@ -12,7 +13,9 @@ quint16 findFreePortBlock(int from, int count, const std::set<quint16>& closing)
     for (int port = from; port <= MaxPort; ++port) {
         const auto number = static_cast<quint16>(port);
         QTcpServer probe;
-        if (!closing.contains(number) && !probe.listen(QHostAddress::LocalHost, number)) start = port + 1;
+        const bool isClaimed = PortReservation::isClaimed(number, PortReservation::Claim::Running);
+        if (!closing.contains(number) && (isClaimed || !probe.listen(QHostAddress::LocalHost, number)))
+            start = port + 1;
         if (port - start + 1 == count) return static_cast<quint16>(start);
     }
     return 0;

@@ -55,6 +55,14 @@ PortBlockResult Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
     return out;
 }
 
+bool Gateway::listenOnFreePorts() {
+    m_reservation.emplace();
+    for (std::size_t i = 0; i < m_ports.size(); ++i)
+        if (const quint16 port = m_reservation->reserveFreePort(); port == 0 || !openPort(i, port)) return false;
+    emit endpointsChanged(endpoints());
+    return true;
+}
+
 bool Gateway::openPort(std::size_t index, int number) {
     Port& port = m_ports[index];
     port.number = static_cast<quint16>(number);
@@ -75,7 +83,7 @@ quint16 Gateway::openBlock(quint16 first) {
 
 void Gateway::addReplica() {
     const bool isListening = m_ports.back().server != nullptr;
-    const int number = m_ports.back().number + 1;
+    const int number = m_reservation ? m_reservation->reserveFreePort() : m_ports.back().number + 1;
     m_ports.emplace_back();
     if (isListening && number <= MaxPort) openPort(m_ports.size() - 1, number);
     emit endpointsChanged(endpoints());

@@ -16,6 +16,7 @@
 #include "app/backend/api/backend.h"
 #include "app/backend/net/peer_program.h"
 #include "app/backend/net/port_block.h"
+#include "app/backend/net/port_reservation.h"
 #include "app/backend/simulator/external_connection.h"
 
 class QTcpServer;
@@ -38,6 +39,8 @@ public:
 
     /// Opens one port per replica, starting at `first`.
     PortBlockResult listen(quint16 first, BusyPortPolicy busyPortPolicy);
+    /// Opens one port per replica, and lets the kernel choose the ports. Returns false if there are too few.
+    bool listenOnFreePorts();
     /// Closes all ports and resets all connections without notifying the simulator.
     void closeAll();
     /// Reserves the connection IDs up to `upTo` for a scenario's connections.
@@ -118,6 +121,7 @@ private:
 
     const QHostAddress m_address;
     std::vector<Port> m_ports;
+    std::optional<PortReservation> m_reservation;  ///< Set if the kernel chooses the ports.
     std::map<ConnectionId, Client> m_clients;
     /// The next connection ID. IDs are odd, because simulated clients use the even ones.
     std::uint32_t m_nextConnection = 1;

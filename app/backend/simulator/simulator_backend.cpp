@@ -149,6 +149,7 @@ bool SimulatorBackend::openPorts() {
     connect(m_gateway.get(), &Gateway::commandsAvailable, this, &SimulatorBackend::onRequestsPending);
     if (m_options.scenario) m_gateway->reserveConnectionIds(lastExternalConnection(*m_options.scenario));
     if (m_options.clientPort == 0 || !traitsOf(simulator().config().protocol).hasZnodes) return true;
+    if (m_options.prefersFreePorts && m_gateway->listenOnFreePorts()) return true;
     Text error = portRangeError(m_options.clientPort, nodes);
     if (error.empty()) {
         const PortBlockResult block = m_gateway->listen(m_options.clientPort, m_options.busyPortPolicy);

@@ -36,7 +36,8 @@ struct SimulatorBackendOptions {
     BusyPortPolicy busyPortPolicy = BusyPortPolicy::NextBlock;
     /// The initial speed. For a saved run, the speed and manualDelivery settings take effect after the replay.
     SpeedSettings speed;
-    Challenge challenge = {};  ///< the challenge that the user is playing; the simulator ignores it
+    Challenge challenge = {};       ///< the challenge that the user is playing; the simulator ignores it
+    bool prefersFreePorts = false;  ///< The kernel chooses the ports. `clientPort` applies only if that fails.
 };
 
 const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& options);
