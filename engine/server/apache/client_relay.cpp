@@ -50,6 +50,12 @@ void ClientRelay::applyFault() {
     readRequests();
 }
 
+void ClientRelay::admit(ConnectionId connection) {
+    if (connection != m_id || m_stage != Stage::Held || isClosed()) return;
+    m_stage = Stage::New;
+    readRequests();
+}
+
 void ClientRelay::drop(Text reason) {
     m_closeReason = std::move(reason);
     close(Server);
@@ -129,8 +135,11 @@ void ClientRelay::onConnectRequest(const codec::ConnectRequest& request) {
     if (m_stage == Stage::Held) return;
     setRemoteHeld(false);
     applyFault();
-    m_isTraced = true;
+    if (std::exchange(m_isTraced, true)) return;  // The client has just been admitted.
     record(trace::ClientConnected{m_id, true});
+    if (m_session || !m_settings.requestAdmission) return;
+    m_stage = Stage::Held;
+    m_settings.requestAdmission(m_id);
 }
 
 void ClientRelay::onRequest(const codec::DecodedRequest& frame) {

@@ -14,6 +14,7 @@ namespace qs::apache {
 struct ClientSettings {
     trace::TraceLevel traceLevel = trace::TraceLevel::Protocol;
     std::map<SessionId, control::SetClientFault> faults;
+    std::function<void(ConnectionId)> requestAdmission;  ///< Empty unless control::RequireAdmission is in effect.
 };
 
 class ClientRelay final : public Relay {
@@ -24,6 +25,8 @@ public:
 
     /// Returns the session that the client has or asks to resume, or a null ID.
     SessionId session() const { return m_session; }
+    /// Forwards the connect request if this is that connection, and it waits for admission.
+    void admit(ConnectionId connection);
     /// Applies the session's current fault.
     void applyFault();
     /// Whether the relay can be deleted. A cut link holds back the end of a connection too.
@@ -45,7 +48,7 @@ private:
     };
     enum class Stage : std::uint8_t {
         New,         ///< The connect request is incomplete.
-        Held,        ///< A cut link holds the connect request.
+        Held,        ///< The connect request waits for admission, or for the end of a cut.
         Connecting,  ///< The server has not responded to the connect request yet.
         Open,
         Opaque,  ///< The connection carries a four-letter word, or bytes that cannot be decoded.

@@ -74,6 +74,16 @@ void Proxy::execute(const control::ControlCommand& command) {
             if (!c.isCut && c.delay.us == 0) m_clientSettings.faults.erase(c.session);
             forEachConnectionOf(c.session, &ClientRelay::applyFault);
         },
+        [&](const control::RequireAdmission&) {
+            m_clientSettings.requestAdmission = [this](ConnectionId connection) {
+                sendTrace();
+                m_supervisor.requestAdmission(connection);
+            };
+        },
+        [&](const control::AdmitClient& c) {
+            for (const auto& client : m_clients)
+                client->admit(c.connection);
+        },
         [](const control::SetDiskFault&) {},  // The supervisor refuses disk faults.
         [&](const control::SetReadTracing& c) {
             m_clientSettings.traceLevel = c.isOn ? trace::TraceLevel::Full : trace::TraceLevel::Protocol;

@@ -11,6 +11,7 @@ namespace qs::control {
 namespace {
 
 constexpr std::string_view DonePrefix = "DONE ";
+constexpr std::string_view ClientPrefix = "CLIENT ";
 constexpr std::string_view TracePrefix = "TRACE ";
 
 /// Parses a number from 0 to `max`. `what` names the number in the error message.
@@ -23,6 +24,10 @@ Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t max, cons
 
 std::string formatDoneLine(std::uint64_t commandCount) {
     return fmt::format("{}{}", DonePrefix, commandCount);
+}
+
+std::string formatClientLine(ConnectionId connection) {
+    return fmt::format("{}{}", ClientPrefix, connection.value);
 }
 
 std::string formatTraceLine(std::string_view sections) {
@@ -46,6 +51,12 @@ Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
         if (!commandCount) return commandCount.error();
         m_offset += end + 1;
         return std::optional<Message>(CommandsCompleted{*commandCount});
+    }
+    if (line.starts_with(ClientPrefix)) {
+        const auto connection = parseNumber(line.substr(ClientPrefix.size()), UINT32_MAX, "a connection");
+        if (!connection) return connection.error();
+        m_offset += end + 1;
+        return std::optional<Message>(ClientWaiting{{static_cast<std::uint32_t>(*connection)}});
     }
     if (line == PausedLine) {
         m_offset += end + 1;

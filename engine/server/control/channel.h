@@ -1,5 +1,6 @@
 // The control channel carries output from a replica to its supervisor, the process that started it.
-//   channel = (status '\n' | "DONE" SPACE count '\n' | "PAUSED\n" | "TRACE" SPACE length '\n' bytes)*
+//   channel = (status '\n' | "DONE" SPACE count '\n' | "PAUSED\n" | "CLIENT" SPACE connection '\n'
+//             | "TRACE" SPACE length '\n' bytes)*
 // Status lines are described in status.h. The count is the number of control commands (control_command.h) handled since
 // startup, including malformed ones. The bytes are trace stream sections (engine/trace/stream/stream_writer.h), and a
 // stream header starts a new stream. The records differ from those in an ensemble trace:
@@ -32,6 +33,9 @@ inline constexpr std::string_view PausedLine = "PAUSED";
 
 /// Returns the DONE line without a trailing newline.
 std::string formatDoneLine(std::uint64_t commandCount);
+/// Returns the line for a client that waits for AdmitClient, without a trailing newline. It follows the ClientConnected
+/// record.
+std::string formatClientLine(ConnectionId connection);
 /// Returns the TRACE line that precedes `sections`, which must not be empty, without a trailing newline.
 std::string formatTraceLine(std::string_view sections);
 
@@ -44,7 +48,10 @@ public:
         std::uint64_t commandCount = 0;
     };
     struct Paused {};
-    using Message = std::variant<Status, CommandsCompleted, Paused, TraceSections>;
+    struct ClientWaiting {
+        ConnectionId connection;
+    };
+    using Message = std::variant<Status, CommandsCompleted, Paused, TraceSections, ClientWaiting>;
 
     void feed(std::string_view bytes) { m_in += bytes; }
     /// Reads the next line or trace frame. Returns nullopt if more bytes are needed, or an error if the

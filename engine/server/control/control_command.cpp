@@ -93,6 +93,8 @@ ControlCommand read(CommandReader& reader) {
         return SetTrigger{reader.optionalWord(), reader.optionalWord(), reader.hexBytes(),
                           reader.either("before", "after") == "after"};
     if (verb == "resume") return Resume{};
+    if (verb == "require-admission") return RequireAdmission{};
+    if (verb == "admit") return AdmitClient{{static_cast<std::uint32_t>(reader.number("a connection", 0, UINT32_MAX))}};
     if (verb == "reconfig")
         return Reconfigure{static_cast<std::uint64_t>(reader.number("a version", 0, INT64_MAX)), reader.word()};
     reader.fail("a control command", verb);
@@ -130,6 +132,8 @@ std::string toLine(const ControlCommand& command) {
                           },
                           [](const SetReadTracing& o) { return std::string(o.isOn ? "trace full" : "trace protocol"); },
                           [](const SetTrigger& o) { return triggerLine(o); },
+                          [](const RequireAdmission&) { return std::string("require-admission"); },
+                          [](const AdmitClient& o) { return fmt::format("admit {}", o.connection.value); },
                           [](const Resume&) { return std::string("resume"); },
                           [](const Reconfigure& o) { return fmt::format("reconfig {} {}", o.fromVersion, o.members); },
                       },

@@ -4,7 +4,7 @@
 //         | "expire" SESSION | "drop" SESSION | "client" SESSION ("open" | "cut") MICROSECONDS
 //         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR) | "trace" ("protocol" | "full")
 //         | "trigger" (EVENTS | "-") (KIND | "-") (HEX_PATH | "-") ("before" | "after") | "resume"
-//         | "reconfig" VERSION MEMBERS | "drop-response" SESSION
+//         | "reconfig" VERSION MEMBERS | "drop-response" SESSION | "require-admission" | "admit" CONNECTION
 // "in" is the direction from peer SID to the replica. To cut one direction, send the command to both ends.
 #pragma once
 
@@ -89,8 +89,18 @@ struct Reconfigure {
     std::string members;
     bool operator==(const Reconfigure&) const = default;
 };
-using ControlCommand = std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault,
-                                    SetDiskFault, SetReadTracing, SetTrigger, Resume, Reconfigure, DropResponse>;
+/// Makes the replica report each request for a new session (see channel.h), and hold it until AdmitClient arrives. The
+/// supervisor can thus identify a client before that client has done anything.
+struct RequireAdmission {
+    bool operator==(const RequireAdmission&) const = default;
+};
+struct AdmitClient {
+    ConnectionId connection;
+    bool operator==(const AdmitClient&) const = default;
+};
+using ControlCommand =
+    std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault, SetDiskFault, SetReadTracing,
+                 SetTrigger, Resume, Reconfigure, DropResponse, RequireAdmission, AdmitClient>;
 
 /// Environment variable with the commands that a replica applies at startup, separated by ';'.
 inline constexpr const char* CommandsEnvVar = "QUORUMSCOPE_ORDERS";

@@ -240,8 +240,7 @@ void TraceCollector::writeNextRecord(Run& run) {
         if constexpr (std::is_same_v<Field, trace::TextRef>) field = mergedText(run, field);
         if constexpr (std::is_same_v<Field, trace::TxnRef>) field = mergedTxn(run, field);
         if constexpr (std::is_same_v<Field, ConnectionId>) {
-            const auto client = m_clients.find({run.node, field});
-            field = client == m_clients.end() ? ConnectionId{} : client->second;
+            field = mergedConnection(run.node, field);
         }
     };
     if (auto* e = std::get_if<trace::ClientConnected>(&record.event)) {
@@ -430,6 +429,11 @@ std::uint64_t TraceCollector::onStarted(NodeId node) {
     std::erase_if(m_clients, [node](const auto& client) { return client.first.first == node; });
     std::erase_if(m_closedClients, [node](const auto& client) { return client.first == node; });
     return writeEvent(node, Event{trace::NodeStarted{++m_incarnations[node]}});
+}
+
+ConnectionId TraceCollector::mergedConnection(NodeId server, ConnectionId connection) const {
+    const auto client = m_clients.find({server, connection});
+    return client == m_clients.end() ? ConnectionId{} : client->second;
 }
 
 std::optional<std::pair<NodeId, std::uint16_t>> TraceCollector::clientEndpoint(ConnectionId client) const {

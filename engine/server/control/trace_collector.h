@@ -55,6 +55,9 @@ public:
     /// Returns the server and source port of `client`, a connection in the merged trace, or nullopt if it does not
     /// exist.
     std::optional<std::pair<NodeId, std::uint16_t>> clientEndpoint(ConnectionId client) const;
+    /// Returns the ID in the merged trace of a server's client connection, or a null ID if the trace does not have it
+    /// yet.
+    ConnectionId mergedConnection(NodeId server, ConnectionId connection) const;
     /// Records that the internal client `name` is about to send a request. `cause` is the ID that addEvent() returned
     /// for the triggering command. If several requests are pending, all are attributed to the latest command.
     void expectClientRequest(const std::string& name, std::uint64_t cause) {

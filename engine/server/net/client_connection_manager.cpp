@@ -106,6 +106,7 @@ void ClientConnectionManager::onAccepted(const StreamPtr& stream) {
 void ClientConnectionManager::onEnd(ConnectionId connection) {
     Link& link = m_links.at(connection);
     markEnded(link);
+    if (link.awaitsAdmission) link.waiting.clear();  // Nobody would use the session.
     if (link.needsSlice || !link.waiting.empty()) return resumeLater(connection);
     removeConnection(connection);
     m_onInput(replica::ClientClosed{connection});
@@ -169,15 +170,22 @@ void ClientConnectionManager::attachFault(Link& link, Fault& fault) {
     link.isCut = fault.command.isCut;
 }
 
-/// Inspects the connect request before the replica sees it, to detect a reconnecting client whose session has an
-/// injected fault. Returns true if these bytes identify a client whose link is delayed.
-bool ClientConnectionManager::identifyFaultedSession(Link& link, std::string_view bytes) {
+void ClientConnectionManager::admit(ConnectionId connection) {
+    if (const auto it = m_links.find(connection); it != m_links.end()) it->second.awaitsAdmission = false;
+    resumeLater(connection);
+}
+
+/// Inspects the connect request before the replica sees it, to detect a new session, or a reconnecting client whose
+/// session has an injected fault. Returns true if these bytes identify a client whose link is delayed.
+bool ClientConnectionManager::inspectConnectRequest(ConnectionId connection, Link& link, std::string_view bytes) {
     constexpr std::size_t Begin = 20;  // after the length, version, zxid and timeout
     constexpr std::size_t End = Begin + sizeof(std::uint64_t);
     if (link.handshake.size() >= End) return false;
     link.handshake += bytes.substr(0, End - link.handshake.size());
     if (link.handshake.size() < End) return false;
     const SessionId session{codec::JuteReader(std::string_view(link.handshake).substr(Begin)).readInt64()};
+    link.awaitsAdmission = m_requiresAdmission && !session;
+    if (link.awaitsAdmission) m_admissionRequests.push_back(connection);
     const auto fault = m_faults.find(session);
     if (fault == m_faults.end()) return false;
     attachFault(link, fault->second);
@@ -188,7 +196,7 @@ void ClientConnectionManager::onClientData(ConnectionId connection, std::string_
     Link& link = m_links.at(connection);
     // Apply a simulated link delay to the connect request as well. Otherwise, reconnecting would keep the delayed
     // client's session alive.
-    if (!m_faults.empty() && !link.handshakeDone && identifyFaultedSession(link, bytes))
+    if (!link.handshakeDone && inspectConnectRequest(connection, link, bytes))
         return link.stream->redeliverAfterReadDelay(bytes);
     if (link.handshakeDone) {
         link.lastActivity = std::chrono::steady_clock::now();

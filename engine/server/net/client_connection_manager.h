@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "engine/base/fair_queue.h"
@@ -42,6 +43,11 @@ public:
     void dropConnection(SessionId session);
     /// Simulates a fault between the session's client and this server.
     void setFault(const control::SetClientFault& command);
+    /// See control::RequireAdmission.
+    void requireAdmission() { m_requiresAdmission = true; }
+    /// Returns the connections that have started to wait for admit() since the last call.
+    std::vector<ConnectionId> takeAdmissionRequests() { return std::exchange(m_admissionRequests, {}); }
+    void admit(ConnectionId connection);
     /// Connection counts since startup or the last resetCounts().
     struct ConnectionCounts {
         std::uint64_t refusedConnections = 0;  ///< connections refused because of maxClientCnxns or the open file limit
@@ -75,15 +81,17 @@ private:
         std::size_t events = 0;      ///< bytes of watch events queued while the client is not reading its responses
         std::string handshake = {};  ///< first bytes of a connection whose session is not known yet
         bool isCut = false;          ///< the link to the client is cut, so its requests are held
-        Time slowSince = {};         ///< when the client was last throttled for not reading its responses
+        bool awaitsAdmission = false;
+        Time slowSince = {};  ///< when the client was last throttled for not reading its responses
         /// Moving average of the replica's processing time per input from this client. The initial value is high enough
         /// to queue a new client behind clients whose requests are known to be cheap.
         std::chrono::nanoseconds averageCost = std::chrono::microseconds(64);
         int sampleCount = 1;  ///< weight of `averageCost` relative to the next sample
-        bool held() const { return slow || throttled || needsSlice || isCut; }
+        bool held() const { return slow || throttled || needsSlice || isCut || awaitsAdmission; }
         /// Returns true if this client has work that can be done now.
         bool isDue() const {
-            return !slow && !throttled && !isCut && !awaitsDeferredWork && (needsSlice || ended || !waiting.empty());
+            return !slow && !throttled && !isCut && !awaitsAdmission && !awaitsDeferredWork &&
+                   (needsSlice || ended || !waiting.empty());
         }
     };
     /// A simulated fault on a client's link, and the connections that it affects. Connections that the server has
@@ -94,7 +102,7 @@ private:
     };
 
     static bool usesReservedDescriptor(Stream& client);
-    bool identifyFaultedSession(Link& link, std::string_view bytes);
+    bool inspectConnectRequest(ConnectionId connection, Link& link, std::string_view bytes);
     static void attachFault(Link& link, Fault& fault);
     static void apply(const control::SetClientFault& command, Stream& stream);
     void onAccepted(const StreamPtr& stream);
@@ -137,6 +145,8 @@ private:
     std::map<std::string, int> m_countByAddress;  ///< number of connections from each address
     std::vector<StreamPtr> m_unflushed;           ///< streams that flush() must write, even after close()
     std::set<ConnectionId> m_throttled;
+    bool m_requiresAdmission = false;
+    std::vector<ConnectionId> m_admissionRequests;
     std::uint32_t m_last = 0;
     ConnectionCounts m_counts;
     bool m_loggedRefusal = false;  ///< a refused connection has been logged in this interval

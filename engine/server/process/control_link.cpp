@@ -111,6 +111,11 @@ void ControlLink::sendTrace(const std::string& sections) {
     writeBlocking();
 }
 
+void ControlLink::requestAdmission(ConnectionId connection) {
+    m_out += control::formatClientLine(connection) + '\n';
+    if (!m_waiting) write();
+}
+
 void ControlLink::writeBlocking() {
     for (write(); m_written < m_out.size() && !m_closed; write()) {
         pollfd channel{m_descriptor.native_handle(), POLLOUT, 0};

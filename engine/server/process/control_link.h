@@ -42,6 +42,8 @@ public:
     /// Sends trace sections, blocking until they are all written or the channel closes. Written sections are delivered
     /// even if this process is killed.
     void sendTrace(const std::string& sections);
+    /// See control::RequireAdmission.
+    void requestAdmission(ConnectionId connection);
     /// Reports a pause, and blocks the event loop while `isPaused` returns true. Control commands are still executed.
     void pause(const std::function<bool()>& isPaused);
 

@@ -67,6 +67,7 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, server::S
         supervisor.traceLevel = *level;
         supervisor.onStatus = [link](const control::Status& status) { link->sendStatus(status); };
         supervisor.onTrace = [link](const std::string& sections) { link->sendTrace(sections); };
+        supervisor.requestAdmission = [link](ConnectionId connection) { link->requestAdmission(connection); };
         supervisor.pause = [link](const std::function<bool()>& isPaused) { link->pause(isPaused); };
     }
     auto server = server::Server::start(loop, config, self, history, std::move(supervisor));

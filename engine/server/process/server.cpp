@@ -137,6 +137,8 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    [&](const control::DropClient& o) { m_clients.dropConnection(o.session); },
                    [&](const control::DropResponse& o) { feed(replica::DropResponse{o.session}); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
+                   [&](const control::RequireAdmission&) { m_clients.requireAdmission(); },
+                   [&](const control::AdmitClient& o) { m_clients.admit(o.connection); },
                    [&](const control::SetDiskFault& o) { disk().setFault(o.kind, o.factor); },
                    [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
                    [&](const control::SetTrigger& o) {
@@ -334,6 +336,8 @@ void Server::pauseAtTrigger() {
 
 void Server::flush() {
     flushTrace();
+    for (const ConnectionId connection : m_clients.takeAdmissionRequests())
+        m_supervisor.requestAdmission(connection);
     pauseAtTrigger();
     flushProtocol();
     m_clients.flush();

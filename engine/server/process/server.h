@@ -35,6 +35,7 @@ public:
         std::function<void(const std::function<bool()>&)> pause = {};
         trace::TraceLevel traceLevel = trace::TraceLevel::Off;
         std::vector<control::ControlCommand> startupCommands = {};  ///< applied at startup
+        std::function<void(ConnectionId)> requestAdmission = {};    ///< See control::RequireAdmission.
     };
 
     /// How much of the log a ZAB server keeps in memory: only the newest transactions, which followers may need, or
