@@ -105,7 +105,7 @@ public:
     virtual void stop() = 0;
     /// Emits exactly one commandFinished() per command, in submission order.
     virtual void execute(const command::Command& command, trace::CommandSource source) = 0;
-    /// Emits one statusReported(), in order with the responses to commands.
+    /// Emits one statusReported(), in order with the responses to commands. The simulator first emits its whole trace.
     virtual void reportStatus() = 0;
     /// Returns why this backend can never execute the command, or an empty text if it can. Thread-safe.
     virtual Text unsupportedReason(const command::Command&) const { return {}; }

@@ -1,6 +1,9 @@
 #include "app/backend/local/external_client_names.h"
 
 #include <algorithm>
+#include <utility>
+
+#include "engine/trace/command/command.h"
 
 namespace qs::app {
 
@@ -18,15 +21,14 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
             const auto connection = m_connections.find(opened->connection);
             if (connection == m_connections.end()) continue;
             connection->second.session = opened->session;
-            connection->second.isolatedAtOpen = m_isolated;
+            const std::string name = std::exchange(connection->second.pendingName, {});
+            if (!name.empty()) assignName(opened->connection, name);
             if (!m_names.contains(opened->session)) unnamed.push_back(opened->connection);
-        } else if (const auto* link = trace::asFault(r, FaultKind::ClientLink)) {
-            m_isolated.erase(tables.text(link->text));
-            if (!link->clientFault().unreachableNodes.empty()) m_isolated.insert(tables.text(link->text));
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
             const tree::TxnPtr& txn = tables.txn(committed->txn);
             if (!txn || !std::holds_alternative<tree::CloseSessionTxn>(txn->body)) continue;
             m_open.erase(txn->session);
+            m_programSessions.erase(txn->session);
             forget(txn->session);
         }
     }
@@ -39,22 +41,20 @@ void ExternalClientNames::forget(SessionId session) {
     if (const auto named = m_names.extract(session)) m_byName.erase(named.mapped());
 }
 
-std::string ExternalClientNames::assignName(ConnectionId connection, const PeerProgram& program,
-                                            const ProgramNames::NameStatusLookup& statusOf) {
+void ExternalClientNames::assignName(ConnectionId connection, const std::string& name) {
     const SessionId session = m_connections.at(connection).session;
-    if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
-    // A session that was opened before a client was isolated must not take over that client's name. Such a session can
-    // still be unnamed here, because the trace is processed with a delay.
-    std::string name = m_programs.chooseName(program, [&](const std::string& each) {
-        command::ClientNameStatus use = statusOf(each);
-        if (use.isExternal && !m_connections.at(connection).isolatedAtOpen.contains(each))
-            use.fault.unreachableNodes = {};
-        return use;
-    });
-    forget(sessionOf(name));
+    if (!session) {
+        m_connections.at(connection).pendingName = name;
+        return;
+    }
+    releaseName(name);
     m_names[session] = name;
     m_byName[name] = session;
-    return name;
+    if (command::isProgramName(name)) m_programSessions.insert(session);
+}
+
+bool ExternalClientNames::isPending(const std::string& name) const {
+    return std::ranges::any_of(m_connections, [&](const auto& each) { return each.second.pendingName == name; });
 }
 
 std::string ExternalClientNames::rename(ConnectionId connection, const std::string& name) {

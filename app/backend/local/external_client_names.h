@@ -16,17 +16,23 @@ class ExternalClientNames {
 public:
     explicit ExternalClientNames(ProgramNames programs = ProgramNames()) : m_programs(std::move(programs)) {}
 
-    /// Processes the next trace records. Returns the connections whose sessions have no name yet.
+    /// Processes the next trace records. Returns the connections that have resumed a session without a name.
     std::vector<ConnectionId> update(const trace::Batch& batch, const trace::Tables& tables);
-    /// Assigns a name to the connection's client and returns the name, which ProgramNames chooses. The connection must
-    /// have been returned by update().
-    std::string assignName(ConnectionId connection, const PeerProgram& program,
-                           const ProgramNames::NameStatusLookup& statusOf);
+    ProgramNames& programs() { return m_programs; }
+    /// Names the connection's session, or the session that it is about to open. Requires: hasConnection(connection).
+    void assignName(ConnectionId connection, const std::string& name);
+    /// Takes the name away from its session, if any.
+    void releaseName(const std::string& name) { forget(sessionOf(name)); }
     /// Renames the client and returns its previous name. Requires isConnected(connection) and !isReserved(name).
     std::string rename(ConnectionId connection, const std::string& name);
 
     bool contains(const std::string& name) const { return m_byName.contains(name); }
+    /// Returns true if a connection that is still opening its session has the name.
+    bool isPending(const std::string& name) const;
+    bool hasConnection(ConnectionId connection) const { return m_connections.contains(connection); }
     std::set<std::string> names() const;
+    /// Returns the open sessions of the program under test, including those that have lost their name to a newer one.
+    const std::set<SessionId>& programSessions() const { return m_programSessions; }
     /// Returns true if the name is in use or reserved for a program that may reconnect.
     bool isReserved(const std::string& name) const { return contains(name) || m_programs.isReserved(name); }
     /// Returns true if the connection is open and its client has a name.
@@ -43,9 +49,8 @@ public:
 private:
     struct Connection {
         NodeId node;
-        SessionId session;  ///< null until the client opens a session
-        /// Names of the clients that were isolated when this session was opened.
-        std::set<std::string> isolatedAtOpen = {};
+        SessionId session;             ///< null until the client opens a session
+        std::string pendingName = {};  ///< the name for the session that is being opened
     };
 
     void forget(SessionId session);
@@ -53,8 +58,8 @@ private:
     std::map<ConnectionId, Connection> m_connections;  ///< open external connections
     std::map<SessionId, std::string> m_names;          ///< names of open sessions
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
-    std::set<SessionId> m_open;        ///< sessions that a client has opened or resumed and that have not ended
-    std::set<std::string> m_isolated;  ///< isolated clients, according to the trace so far
+    std::set<SessionId> m_open;  ///< sessions that a client has opened or resumed and that have not ended
+    std::set<SessionId> m_programSessions;
     ProgramNames m_programs;
 };
 

@@ -67,6 +67,15 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
         m_responses.deliverReady();
         m_servers.applyBackpressure();
     });
+    connect(&m_servers, &ServerSupervisor::admissionRequested, this, [this](NodeId server, ConnectionId connection) {
+        if (!m_target) return;
+        m_target->admission().add(server, connection);
+        m_admissionTimer.start();  // The client should not have to wait for the next frame.
+    });
+    m_admissionTimer.setSingleShot(true);
+    connect(&m_admissionTimer, &QTimer::timeout, this, [this] {
+        if (!isConsumerBehind()) m_servers.catchUp();
+    });
     connect(&m_membershipTimer, &QTimer::timeout, this, [this] { m_target->advanceMembership(); });
 }
 
@@ -99,6 +108,7 @@ void LocalBackend::start() {
 void LocalBackend::stop() {
     m_stopped = true;
     m_frameTimer.stop();
+    m_admissionTimer.stop();
     m_membershipTimer.stop();
     if (m_clients) m_clients->closeAll(QDeadlineTimer(CloseSessionsTimeoutMs));
     m_target.reset();
@@ -142,8 +152,6 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
-    m_servers.readReports();
-    m_servers.detectStopSignals();
     respond(command::formatRedacted(command),
             m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
 }
@@ -181,12 +189,13 @@ void LocalBackend::setReadTracing(bool on) {
 }
 
 void LocalBackend::reportStatus() {
-    m_servers.readReports();
+    m_servers.catchUp();
     m_servers.detectStopSignals();
-    m_responses.enqueue([this] {
+    const auto report = [this](auto...) {
         emit statusReported(m_servers.empty() ? u"the cluster is not running"_s
                                               : QString::fromStdString(m_servers.statusText()));
-    });
+    };
+    m_responses.enqueue(report, report);
 }
 
 }  // namespace qs::app

@@ -59,6 +59,7 @@ private:
     std::optional<LocalClients> m_clients;     ///< Set while the cluster is running.
     std::optional<LocalFaultTarget> m_target;  ///< Set while the cluster is running.
     QTimer m_frameTimer{this};
+    QTimer m_admissionTimer{this};
     QTimer m_membershipTimer{this};
     bool m_stopped = false;
 };

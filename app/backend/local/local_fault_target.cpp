@@ -1,7 +1,6 @@
 #include "app/backend/local/local_fault_target.h"
 
 #include "app/backend/local/unsupported_commands.h"
-#include "app/backend/net/peer_program.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/executor/executor.h"
 
@@ -31,6 +30,16 @@ std::vector<std::pair<NodeId, control::ControlCommand>> controlCommandsFor(const
 
 }  // namespace
 
+LocalFaultTarget::LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& traceSource, LocalClients& clients)
+    : m_servers(servers),
+      m_trace(traceSource),
+      m_clients(clients),
+      m_admission(servers, traceSource, m_external, [this](const std::string& name) {
+          const executor::ClientInfo info = client(name);
+          return command::ClientNameStatus{info.startCommand != nullptr, info.isExternal || m_external.isPending(name),
+                                           info.fault};
+      }) {}
+
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
     if (const Text reason = localUnsupportedReason(command, m_servers.serverSet().coverage()); !reason.empty())
         return Error{{}, reason};
@@ -41,6 +50,10 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     if (request && request->isPasswordHashed && client(request->client).startCommand &&
         !recipes().contains(request->client))
         return Error{{}, makeText<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')))};
+    // A client knows of its session before the published trace does.
+    const bool needsSessions = isOneOf<command::ExpireSession>(command) || !command::faultedClientOf(command).empty();
+    needsSessions ? m_servers.catchUp() : m_servers.readReports();
+    m_servers.detectStopSignals();
     Result<Text> response = executor::CommandExecutor(*this, command, source).execute();
     m_trace.setCause(0);
     return response;
@@ -150,13 +163,6 @@ std::set<std::string> LocalFaultTarget::clientNames() const {
     return out;
 }
 
-/// Returns true if the session is open. Publishes the latest trace records first, because a client may learn its
-/// session ID before the trace reports the session.
-bool LocalFaultTarget::hasSession(SessionId session) {
-    if (!m_external.isSessionOpen(session)) m_trace.publish(monotonicNow());
-    return m_external.isSessionOpen(session);
-}
-
 void LocalFaultTarget::submit(const command::ClientRequest& request) {
     m_trace.collector().expectClientRequest(request.client, m_trace.cause());
     m_clients.sendRequest(request);
@@ -188,17 +194,7 @@ void LocalFaultTarget::expire(SessionId session) {
 }
 
 void LocalFaultTarget::trackClients(const trace::Batch& batch) {
-    for (const ConnectionId unnamed : m_external.update(batch, m_trace.collector().tables())) {
-        const auto from = m_trace.collector().clientEndpoint(unnamed);
-        PeerProgram program;
-        if (from && m_external.connectionCount() <= MaxConnectionsForLookup)
-            program = findPeerProgram(from->second, m_servers.clientPort(from->first));
-        const std::string name = m_external.assignName(unnamed, program, [this](const std::string& candidate) {
-            const executor::ClientInfo info = client(candidate);
-            return command::ClientNameStatus{info.startCommand != nullptr, info.isExternal, info.fault};
-        });
-        record(command::format(command::NameClient{unnamed, name}), trace::CommandSource::ExternalClient);
-    }
+    m_admission.update(batch);
     for (auto& [name, fault] : m_clientFaults) {
         const SessionId session = client(name).session;
         if (session && fault.sessions.insert(session).second) sendFault(m_servers, session, fault);

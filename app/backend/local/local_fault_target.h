@@ -2,7 +2,7 @@
 // new client sessions.
 #pragma once
 
-#include "app/backend/local/external_client_names.h"
+#include "app/backend/local/client_admission.h"
 #include "app/backend/local/local_clients.h"
 #include "app/backend/local/server_supervisor.h"
 #include "engine/simulation/executor/fault_target.h"
@@ -11,15 +11,15 @@ namespace qs::app {
 
 class LocalFaultTarget final : executor::FaultTarget {
 public:
-    LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& traceSource, LocalClients& clients)
-        : m_servers(servers), m_trace(traceSource), m_clients(clients) {}
+    LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& traceSource, LocalClients& clients);
 
     Result<Text> execute(const command::Command& command, trace::CommandSource source);
     /// Returns the faults of links, disks and clients, each as the command that injects it.
     QStringList activeFaults() const;
     /// Takes the next step of the pending membership changes.
     void advanceMembership();
-    /// Names each external client that has opened a session, and applies client faults to new sessions.
+    ClientAdmission& admission() { return m_admission; }
+    /// Names and admits external clients, and applies client faults to new sessions.
     void trackClients(const trace::Batch& batch);
     /// Records why a request of a built-in client ended without a response.
     void recordAbandonedRequest(const client::ResponseWithClientName& response);
@@ -52,7 +52,7 @@ private:
     executor::ClientInfo client(const std::string& name) const override;
     std::set<std::string> clientNames() const override;
     const recipes::RecipeClients& recipes() const override { return m_clients.recipes(); }
-    bool hasSession(SessionId session) override;
+    bool hasSession(SessionId session) override { return m_external.isSessionOpen(session); }
     bool isOpen(ConnectionId connection) const override { return m_external.isConnected(connection); }
     bool isNameTaken(const std::string& name, trace::CommandSource) const override {
         return client(name).startCommand || m_external.isReserved(name);
@@ -77,6 +77,7 @@ private:
     LocalTraceSource& m_trace;
     LocalClients& m_clients;
     ExternalClientNames m_external;
+    ClientAdmission m_admission;
     trace::ActiveFaults m_faults;  ///< The faults of nodes and links.
     std::map<std::string, SessionFault> m_clientFaults;
 };

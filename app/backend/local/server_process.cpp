@@ -215,6 +215,8 @@ std::size_t ServerProcess::readSome() {
             emit commandsAcknowledged(done->commandCount);
         } else if (std::holds_alternative<control::ChannelReader::Paused>(**message)) {
             emit paused();
+        } else if (const auto* client = std::get_if<control::ChannelReader::ClientWaiting>(&**message)) {
+            emit admissionRequested(client->connection);
         } else {
             emit traceReceived(std::get<control::ChannelReader::TraceSections>(**message).bytes);
         }

@@ -41,6 +41,7 @@ public:
     /// Sends a control command and returns the number of commands sent since the child started. A frozen child executes
     /// the command when it is thawed. The command is dropped if the channel is full. The child must be running.
     std::uint64_t sendCommand(const control::ControlCommand& controlCommand);
+    std::uint64_t sentCommandCount() const { return m_commandsSent; }
     /// Sends SIGKILL and waits for the child to exit.
     void kill();
     /// Suspends the child process, which must be running.
@@ -57,6 +58,8 @@ signals:
     void statusChanged();
     /// A trigger has paused the child.
     void paused();
+    /// See control::RequireAdmission.
+    void admissionRequested(qs::ConnectionId connection);
     /// The child has executed its first `count` control commands.
     void commandsAcknowledged(std::uint64_t count);
     /// The child has sent trace sections (engine/server/control/channel.h). All sections are delivered before

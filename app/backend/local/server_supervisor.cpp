@@ -60,6 +60,8 @@ void ServerSupervisor::createServer(NodeId server) {
         if (!m_trigger.events.empty()) m_servers.at(server).pausedFor.start();
         emit serverPaused(server);
     });
+    connect(child, &ServerProcess::admissionRequested, this,
+            [this, server](ConnectionId connection) { emit admissionRequested(server, connection); });
     connect(child, &ServerProcess::commandsAcknowledged, this,
             [this, server](std::uint64_t count) { m_responses.acknowledge(server, count); });
     const auto onExit = [this, server, log = entry.logPath.toStdString()](const Text& reason) {
@@ -247,6 +249,7 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
     s.isStoppedExternally = false;
     if (!m_trigger.events.empty()) faults.emplace_back(m_trigger);
     if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
+    faults.emplace_back(control::RequireAdmission{});
     s.ports.release();
     m_trace.onServerStarting(server);
     const Result<void> started = s.process->start(faults);
@@ -337,6 +340,18 @@ void ServerSupervisor::resume(NodeId server) {
     if (found == m_servers.end() || !found->second.process->isAlive()) return;
     found->second.pausedFor.invalidate();
     found->second.process->sendCommand(control::Resume{});
+}
+
+bool ServerSupervisor::admit(NodeId server, ConnectionId connection) {
+    if (!m_servers.contains(server) || !process(server).isAlive()) return true;
+    const std::uint64_t before = process(server).sentCommandCount();
+    return m_servers.at(server).process->sendCommand(control::AdmitClient{connection}) > before;
+}
+
+void ServerSupervisor::catchUp() {
+    const VirtualTime now = monotonicNow();
+    readReports();
+    if (!m_servers.empty()) m_trace.publish(now);
 }
 
 void ServerSupervisor::applyBackpressure() {

@@ -68,15 +68,21 @@ public:
     /// Also applies to servers that start later.
     void setTrigger(const control::SetTrigger& trigger);
     void resume(NodeId server);
+    /// Returns false if the server is too busy to receive the command, so that the caller must try again.
+    bool admit(NodeId server, ConnectionId connection);
     /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
     void applyBackpressure();
     /// Handles the trace records and status reports that the servers have sent so far.
     void readReports();
+    /// Publishes the trace up to the present. A server reports each step before it responds, so the trace then has
+    /// everything that a client has seen.
+    void catchUp();
     void announceEndpoints();
 
 signals:
     void leaderChanged(qs::NodeId leader);
     void serverPaused(qs::NodeId server);
+    void admissionRequested(qs::NodeId server, qs::ConnectionId connection);
     void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
     void messageLogged(const qs::Text& line);

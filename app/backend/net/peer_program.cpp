@@ -16,6 +16,8 @@ namespace {
 
 /// Columns of /proc/net/tcp.
 enum Column { Local = 1, Remote = 2, Inode = 9 };
+/// Indices into the result of statFieldsOf().
+enum StatField { StateField = 0, ParentField = 1, StartTimeField = 19 };
 /// Maximum number of bits in a PID (Linux PID_MAX_LIMIT).
 constexpr int IdBits = 22;
 
@@ -28,21 +30,34 @@ QByteArray inodeBetween(quint16 from, quint16 to) {
     for (const auto& name : {u"/proc/net/tcp"_s, u"/proc/net/tcp6"_s}) {
         QFile table(name);
         if (!table.open(QIODevice::ReadOnly)) continue;
-        for (const QByteArray& line : table.readAll().split('\n')) {
+        const QByteArray port = QString::asprintf(":%04X ", from).toLatin1();
+        for (QByteArray line = table.readLine(); !line.isEmpty(); line = table.readLine()) {
+            if (!line.contains(port)) continue;
             const QList<QByteArray> columns = line.simplified().split(' ');
-            if (columns.size() > Inode && portOf(columns[Local]) == from && portOf(columns[Remote]) == to)
+            if (columns.size() > Inode && columns[Inode] != "0" && portOf(columns[Local]) == from &&
+                portOf(columns[Remote]) == to)
                 return columns[Inode];
         }
     }
     return {};
 }
 
-bool ownsSocket(const QString& process, const std::string& socket) {
+bool ownsSocket(qint64 pid, const std::string& socket) {
     std::error_code error;
-    const std::filesystem::directory_iterator all("/proc/" + process.toStdString() + "/fd", error);
-    return std::any_of(begin(all), end(all), [&](const std::filesystem::directory_entry& each) {
-        return std::filesystem::read_symlink(each.path(), error) == socket;
-    });
+    std::error_code ignored;
+    std::filesystem::directory_iterator each("/proc/" + std::to_string(pid) + "/fd", error);
+    for (; !error && each != end(each); each.increment(error))
+        if (std::filesystem::read_symlink(each->path(), ignored) == socket) return true;
+    return false;
+}
+
+/// Returns the highest IDs first, because a client is usually a recent process.
+std::vector<qint64> allPids() {
+    std::vector<qint64> out;
+    for (const QString& name : QDir(u"/proc"_s).entryList(QDir::Dirs, QDir::Unsorted))
+        if (const qint64 pid = name.toLongLong()) out.push_back(pid);
+    std::ranges::sort(out, std::greater());
+    return out;
 }
 
 QByteArray readProcFile(qint64 id, const char* name) {
@@ -50,12 +65,10 @@ QByteArray readProcFile(qint64 id, const char* name) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// Returns the value for PeerProgram::processKey, or 0 if the process has exited.
-qint64 processKey(qint64 id) {
-    constexpr int StartTime = 19;  // counted from the state field, which follows the name
-    const QByteArray stat = readProcFile(id, "stat");
-    const QList<QByteArray> fields = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
-    return fields.size() <= StartTime || fields[0] == "Z" ? 0 : fields[StartTime].toLongLong() << IdBits | id;
+/// Returns the fields of /proc/PID/stat that follow the name.
+QList<QByteArray> statFieldsOf(qint64 pid) {
+    const QByteArray stat = readProcFile(pid, "stat");
+    return stat.mid(stat.lastIndexOf(')') + 2).split(' ');
 }
 
 /// Returns the process name. Linux truncates it, so a long name is completed from the command line, which has the
@@ -87,22 +100,53 @@ std::string nameOf(qint64 id) {
 }  // namespace
 
 PeerProgram findPeerProgram(quint16 from, quint16 to) {
-    const QByteArray inode = inodeBetween(from, to);
+    QByteArray inode = inodeBetween(from, to);
+    if (inode.isEmpty()) inode = inodeBetween(from, to);  // A read can skip a row if the table changes meanwhile.
     if (inode.isEmpty()) return {};
     const std::string socket = "socket:[" + inode.toStdString() + "]";
-    for (const QString& process : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
-        if (!ownsSocket(process, socket)) continue;
-        const qint64 id = process.toLongLong();
+    for (const qint64 id : allPids()) {
+        if (!ownsSocket(id, socket)) continue;
+        if (ownsSocket(statFieldsOf(id).value(ParentField).toLongLong(), socket))
+            continue;  // It has only inherited it.
         const QByteArray line = readProcFile(id, "cmdline");
         const QByteArray directory = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(id)).toUtf8();
-        return {nameOf(id), processKey(id),
+        return {nameOf(id), processKeyOf(id),
                 QCryptographicHash::hash(directory + '\0' + line, QCryptographicHash::Sha256)};
     }
     return {};
 }
 
+qint64 processKeyOf(qint64 pid) {
+    const QList<QByteArray> fields = statFieldsOf(pid);
+    if (fields.size() <= StartTimeField || fields[StateField] == "Z") return 0;
+    return fields[StartTimeField].toLongLong() << IdBits | pid;
+}
+
+int pidOf(qint64 processKey) {
+    return static_cast<int>(processKey % (1 << IdBits));
+}
+
 bool isProcessRunning(qint64 process) {
-    return processKey(process % (1 << IdBits)) == process;
+    return processKeyOf(pidOf(process)) == process;
+}
+
+bool ProgramUnderTest::contains(qint64 process) const {
+    if (process == 0) return hasPrivatePorts;
+    const QByteArray marker = QByteArray(RunEnvVar) + '=' + QByteArray::number(run);
+    // A process that is older than both the root and the run cannot descend from either.
+    const qint64 earliestStart = (root == 0 ? run : std::min(root, run)) >> IdBits;
+    while (process != 0 && process >> IdBits >= earliestStart) {
+        if (process == root || readProcFile(pidOf(process), "environ").split('\0').contains(marker)) return true;
+        process = processKeyOf(statFieldsOf(pidOf(process)).value(ParentField).toLongLong());
+    }
+    return false;
+}
+
+std::vector<qint64> ProgramUnderTest::processes() const {
+    std::vector<qint64> out;
+    for (const qint64 pid : allPids())
+        if (const qint64 process = processKeyOf(pid); process != 0 && contains(process)) out.push_back(process);
+    return out;
 }
 
 }  // namespace qs::app

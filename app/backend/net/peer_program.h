@@ -3,11 +3,34 @@
 
 #include <QByteArray>
 #include <string>
+#include <vector>
 
 namespace qs::app {
 
 /// findPeerProgram() is expensive, so it is skipped when the number of external connections exceeds this limit.
+/// See ProgramNames::needsLookup().
 inline constexpr std::size_t MaxConnectionsForLookup = 16;
+
+/// `quorumscope run` sets this environment variable of its program to its own process key. It identifies the processes
+/// that have lost their parent.
+inline constexpr const char* RunEnvVar = "QUORUMSCOPE_RUN";
+
+/// The processes whose sessions are named `program`. Both numbers are process keys (PeerProgram::processKey).
+struct ProgramUnderTest {
+    qint64 root = 0;  ///< This process and its descendants belong to the program. 0 if there is no program.
+    qint64 run = 0;   ///< So do the processes that have this value in RunEnvVar, and their descendants.
+    /// Only the program knows the ports. It therefore also owns the connections whose process cannot be found, such as
+    /// those from a container.
+    bool hasPrivatePorts = false;
+    /// The clients of one process stand for different machines, so isolating one does not isolate the next.
+    bool isTestRunner = false;
+
+    /// `process` is a process key, or 0 if the process is unknown.
+    bool contains(qint64 process) const;
+    /// Returns the keys of the program's running processes.
+    std::vector<qint64> processes() const;
+    bool operator==(const ProgramUnderTest&) const = default;
+};
 
 struct PeerProgram {
     std::string name;  ///< the process name, sanitized for use as a client name; empty if unknown
@@ -21,6 +44,9 @@ struct PeerProgram {
 /// such program or it belongs to another user. Scans the file descriptors of all processes, which takes a few
 /// milliseconds.
 PeerProgram findPeerProgram(quint16 from, quint16 to);
+/// Returns the value for PeerProgram::processKey, or 0 if the process has exited.
+qint64 processKeyOf(qint64 pid);
+int pidOf(qint64 processKey);
 /// Returns true if the process identified by PeerProgram::processKey is still running.
 bool isProcessRunning(qint64 process);
 

@@ -2,9 +2,14 @@
 
 #include <algorithm>
 
+#include "engine/trace/command/command.h"
+
 namespace qs::app {
 
 std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
+    if (m_tested.root != 0 && m_tested.contains(program.processKey))
+        return m_testedProcesses.insert_or_assign(testedName(program.processKey, statusOf), program.processKey)
+            .first->first;
     const std::string wanted = program.name.empty() ? "client" : program.name;
     if (program.processKey == 0) return newName(wanted, statusOf);
     auto holder = std::ranges::find(m_holders, reusableName(program.processKey, statusOf), &Holder::name);
@@ -20,10 +25,34 @@ std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatu
     return holder->name;
 }
 
+/// Returns the name under which the process is isolated, or else the first name that no running process is using.
+std::string ProgramNames::testedName(qint64 process, const NameStatusLookup& statusOf) const {
+    for (const auto& [name, holder] : m_testedProcesses)
+        if (holder == process && !m_tested.isTestRunner && !statusOf(name).fault.unreachableNodes.empty()) return name;
+    for (std::size_t number = 1;; ++number) {
+        std::string name = command::programName(number);
+        const command::ClientNameStatus use = statusOf(name);
+        const auto holder = m_testedProcesses.find(name);
+        const bool hasExited = holder != m_testedProcesses.end() && !m_isRunning(holder->second);
+        if (!use.isBuiltIn && (!use.isExternal || hasExited)) return name;
+    }
+}
+
+std::vector<std::string> ProgramNames::releaseExitedPrograms() {
+    std::vector<std::string> out;
+    std::erase_if(m_holders, [&](const Holder& each) {
+        if (m_isRunning(each.process)) return false;
+        m_used.erase(out.emplace_back(each.name));
+        return true;
+    });
+    m_counts.clear();
+    return out;
+}
+
 std::string ProgramNames::newName(const std::string& wanted, const NameStatusLookup& statusOf) {
     const auto isFree = [&](const std::string& name) {
         const command::ClientNameStatus use = statusOf(name);
-        return !use.isBuiltIn && !use.isExternal && !m_used.contains(name);
+        return !use.isBuiltIn && !use.isExternal && !m_used.contains(name) && !command::isProgramName(name);
     };
     int& count = m_counts.try_emplace(wanted, 1).first->second;
     std::string name = wanted;

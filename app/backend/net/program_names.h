@@ -1,6 +1,6 @@
 // Assigns names to external client programs, for both the simulator and local clusters. A program keeps its name and
 // its injected faults for the whole run, even after its session or process has ended. Programs are identified by
-// PeerProgram::launchHash.
+// PeerProgram::launchHash. The sessions of the program under test are numbered instead (command::programName()).
 #pragma once
 
 #include <functional>
@@ -21,6 +21,13 @@ public:
 
     explicit ProgramNames(IsRunningPredicate isRunning = isProcessRunning) : m_isRunning(std::move(isRunning)) {}
 
+    void setProgramUnderTest(const ProgramUnderTest& program) { m_tested = program; }
+    /// Returns true if chooseName() should get the result of findPeerProgram(), given the number of connections.
+    bool needsLookup(std::size_t connectionCount) const {
+        return connectionCount <= MaxConnectionsForLookup || (m_tested.root != 0 && !m_tested.hasPrivatePorts);
+    }
+    /// Makes the names of the programs that have exited available again, and returns them.
+    std::vector<std::string> releaseExitedPrograms();
     /// Returns the name for a new session of the program. In order of preference, this is:
     /// 1. the latest name of the same process,
     /// 2. the name of an exited process with the same launch hash, or
@@ -44,13 +51,16 @@ private:
         std::uint64_t assignedAt = 0;  ///< value of m_assignments when the name was last assigned
     };
 
+    std::string testedName(qint64 process, const NameStatusLookup& statusOf) const;
     std::string newName(const std::string& wanted, const NameStatusLookup& statusOf);
 
     IsRunningPredicate m_isRunning;
-    std::vector<Holder> m_holders;        ///< names of programs with a known process, oldest first
-    std::set<std::string> m_used;         ///< all names that were ever in m_holders or involved in a rename
-    std::map<std::string, int> m_counts;  ///< last numeric suffix used for each program name
-    std::uint64_t m_assignments = 0;      ///< number of names assigned so far
+    ProgramUnderTest m_tested;
+    std::map<std::string, qint64> m_testedProcesses;  ///< the last process of m_tested that has used each name
+    std::vector<Holder> m_holders;                    ///< names of programs with a known process, oldest first
+    std::set<std::string> m_used;                     ///< all names that were ever in m_holders or involved in a rename
+    std::map<std::string, int> m_counts;              ///< last numeric suffix used for each program name
+    std::uint64_t m_assignments = 0;                  ///< number of names assigned so far
 };
 
 }  // namespace qs::app

@@ -145,7 +145,7 @@ QList<ExternalClient> Gateway::clients() const {
 
 PeerProgram Gateway::programOf(ConnectionId connection) const {
     const auto it = m_clients.find(connection);
-    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MaxConnectionsForLookup) return {};
+    if (it == m_clients.end() || !it->second.socket) return {};
     return findPeerProgram(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 

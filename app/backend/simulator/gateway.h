@@ -47,8 +47,7 @@ public:
     void reserveConnectionIds(ConnectionId upTo);
     QList<ReplicaEndpoint> endpoints() const;
     QList<ExternalClient> clients() const;
-    /// Returns the program that owns the connection. The result is empty if there are more than MaxConnectionsForLookup
-    /// connections.
+    /// Returns the program that owns the connection. See findPeerProgram().
     PeerProgram programOf(ConnectionId connection) const;
     /// Returns the number of connections with queued commands.
     int pendingConnectionCount() const;

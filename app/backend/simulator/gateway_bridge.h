@@ -13,7 +13,10 @@ namespace qs::app {
 class GatewayBridge {
 public:
     /// `gateway` and `run` must outlive the bridge.
-    GatewayBridge(Gateway& gateway, SimulatorRun& run) : m_gateway(gateway), m_run(run) {}
+    GatewayBridge(Gateway& gateway, SimulatorRun& run, const ProgramUnderTest& program)
+        : m_gateway(gateway), m_run(run) {
+        m_programs.setProgramUnderTest(program);
+    }
 
     /// Handles a command that affects an external client's socket or name. Returns the result, or nullopt if the
     /// simulation should execute the command.
@@ -24,6 +27,7 @@ public:
     void updateGateway();
 
 private:
+    PeerProgram programOf(ConnectionId connection) const;
     void nameClient(const command::SendClientBytes& handshake);
 
     Gateway& m_gateway;

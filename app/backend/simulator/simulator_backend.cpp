@@ -142,7 +142,7 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
 bool SimulatorBackend::openPorts() {
     const int nodes = simulator().membership().allMembers().size();
     m_gateway = std::make_unique<Gateway>(nodes, m_options.listenAddress);
-    m_bridge.emplace(*m_gateway, *m_run);
+    m_bridge.emplace(*m_gateway, *m_run, m_options.program);
     connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
     connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
     connect(m_gateway.get(), &Gateway::messageLogged, this, &Backend::messageLogged);
@@ -204,7 +204,10 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
 
 void SimulatorBackend::reportStatus() {
     QString text = QStringLiteral("the cluster is not running");
-    guarded([&] { text = QString::fromStdString(simulator().status()); });
+    guarded([&] {
+        flush();
+        text = QString::fromStdString(simulator().status());
+    });
     emit statusReported(text);
 }
 

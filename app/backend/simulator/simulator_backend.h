@@ -38,6 +38,7 @@ struct SimulatorBackendOptions {
     SpeedSettings speed;
     Challenge challenge = {};       ///< the challenge that the user is playing; the simulator ignores it
     bool prefersFreePorts = false;  ///< The kernel chooses the ports. `clientPort` applies only if that fails.
+    ProgramUnderTest program = {};
 };
 
 const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& options);

@@ -311,14 +311,18 @@ void ClientNetwork::forgetFormerSessions(const std::string& client) {
 
 /// Checks the session tables in the znode trees, because not every session end is reported. The AP store has no
 /// sessions.
+bool ClientNetwork::hasOpenConnection(const std::string& name) const {
+    return std::ranges::any_of(
+        m_links, [&](const auto& l) { return l.second.clientName == name && l.second.isOpenExternally(); });
+}
+
 bool ClientNetwork::isExternal(const std::string& name) const {
     if (name.empty() || m_clients->find(name)) return false;
-    const auto hasName = [&](const auto& l) { return l.second.clientName == name && l.second.isOpenExternally(); };
     const auto hasSession = [session = sessionOf(name)](const auto& each) {
         const tree::Tree* tree = each.second.process ? each.second.process->tree() : nullptr;
         return session && tree && tree->sessions().find(session);
     };
-    return std::ranges::any_of(m_links, hasName) || std::ranges::any_of(m_nodes->all(), hasSession);
+    return hasOpenConnection(name) || std::ranges::any_of(m_nodes->all(), hasSession);
 }
 
 ConnectionId ClientNetwork::externalConnection(const std::string& name) const {

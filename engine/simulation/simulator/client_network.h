@@ -77,6 +77,8 @@ public:
     void trackSessions(const trace::EmittedEvent& emitted);
     /// Whether an external client with this name has a session or a connection.
     bool isExternal(const std::string& name) const;
+    /// Returns true if an external client with this name has a connection, even one that no node has seen yet.
+    bool hasOpenConnection(const std::string& name) const;
     /// Returns the newest open connection of the external client, if any.
     ConnectionId externalConnection(const std::string& name) const;
     /// Returns the session of a built-in or external client, if any.

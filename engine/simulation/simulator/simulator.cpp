@@ -193,7 +193,11 @@ std::vector<std::string> Simulator::clientNames() const {
 
 command::ClientNameStatus Simulator::clientNameStatus(const std::string& name) const {
     const ClientNetwork& network = m_simulation->clientNetwork;
-    return {m_simulation->clients.find(name) != nullptr, network.isExternal(name), network.faultOf(name)};
+    // A client can open its next session before all followers have learned that the previous one has ended.
+    const tree::Tree* newest = leader() && traitsOf(config().protocol).hasLeader ? treeOf(leader()) : nullptr;
+    const bool hasEnded = newest && network.sessionOf(name) && !newest->sessions().find(network.sessionOf(name));
+    const bool isInUse = hasEnded ? network.hasOpenConnection(name) : network.isExternal(name);
+    return {m_simulation->clients.find(name) != nullptr, isInUse, network.faultOf(name)};
 }
 
 bool Simulator::hasSessionName(SessionId session) const {

@@ -1,5 +1,7 @@
 #include "engine/trace/command/command.h"
 
+#include "engine/base/overload.h"
+
 namespace qs::command {
 
 Command::Command() = default;
@@ -85,6 +87,21 @@ bool injects(const Command& command, FaultKind kind) {
 bool clears(const Command& command, FaultKind kind) {
     const auto* set = std::get_if<SetFault>(&command);
     return set && set->fault.kind == kind && !set->fault.on;
+}
+
+std::string faultedClientOf(const Command& command) {
+    if (const auto* reset = std::get_if<ResetClient>(&command)) return reset->client;
+    if (const auto* drop = std::get_if<DropResponse>(&command)) return drop->client;
+    if (const auto* expire = std::get_if<ExpireSession>(&command)) return expire->client;
+    const auto* set = std::get_if<SetFault>(&command);
+    return set && set->fault.type().scope == FaultScope::Client ? set->fault.text : std::string();
+}
+
+bool injectsFault(const Command& command) {
+    if (const auto* set = std::get_if<SetFault>(&command)) return set->fault.on;
+    if (const auto* disk = std::get_if<DiskFault>(&command)) return disk->kind != DiskFault::Kind::Sync;
+    return isOneOf<Kill, Stop, PowerOff, RemoveServer, Drop, Duplicate, Reset, ResetClient, DropResponse,
+                   ExpireSession>(command);
 }
 
 }  // namespace qs::command

@@ -445,7 +445,14 @@ Result<NodeSelection> parseNodeSelection(std::string_view text, const NodeBindin
 /// Whether `word` is a role keyword such as "leader" or "followers". A scenario cannot use a role keyword as a node
 /// name.
 bool isRoleKeyword(std::string_view word);
-/// Whether `word` is a valid client name: one or more letters, digits, underscores or hyphens.
+/// Whether `word` is a valid client name: one or more letters, digits, underscores or hyphens, or a program name.
 bool isValidClientName(std::string_view word);
+/// Returns the name of a session of the program under test: "program" for number 1, then "program#2" and so on.
+std::string programName(std::size_t number);
+bool isProgramName(std::string_view word);
+/// Returns the name of the client whose fault the command injects or clears, or an empty string if there is none.
+std::string faultedClientOf(const Command& command);
+/// Whether the command injects a lasting or one-time fault into a server, a link or a client's connection.
+bool injectsFault(const Command& command);
 
 }  // namespace qs::command

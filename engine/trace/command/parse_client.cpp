@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/base/parse_integer.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/command/parser.h"
 #include "engine/zookeeper/tree/acl.h"
@@ -25,7 +26,19 @@ bool isAllowedInMulti(ClientVerb verb) {
 
 }  // namespace
 
+std::string programName(std::size_t number) {
+    return number == 1 ? "program" : "program#" + std::to_string(number);
+}
+
+bool isProgramName(std::string_view word) {
+    const std::size_t sign = word.find('#');
+    const auto number =
+        sign == std::string_view::npos ? 1 : parseInteger<std::size_t>(word.substr(sign + 1)).value_or(0);
+    return number > 0 && word == programName(number);
+}
+
 bool isValidClientName(std::string_view word) {
+    if (isProgramName(word)) return true;
     return !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
     });

@@ -3,7 +3,6 @@
 #include <QTest>
 
 #include "app/backend/local/external_client_names.h"
-#include "tests/support/fault_events.h"
 
 namespace tst_external_client_names {
 
@@ -31,7 +30,9 @@ struct Fixture {
         return connection;
     }
     std::string connectProgram(SessionId session, qint64 process, const QByteArray& start = {}) {
-        return names.assignName(open(session), {"python3", process, start}, useOf);
+        std::string name = names.programs().chooseName({"python3", process, start}, useOf);
+        names.assignName(open(session), name);
+        return name;
     }
     void closeSession(SessionId session) {
         trace::Batch batch;
@@ -41,15 +42,6 @@ struct Fixture {
         batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
         tables.append(batch.texts, batch.txns);
         add(batch, trace::Committed{trace::TxnRef{static_cast<std::uint32_t>(tables.txnCount() - 1)}, {}, 0});
-        names.update(batch, tables);
-    }
-    void cut(const std::string& name) {
-        faults[name].unreachableNodes.insert(NodeId{1});
-        trace::Batch batch;
-        batch.texts.push_back(name);
-        tables.append(batch.texts, batch.txns);
-        const trace::TextRef client{static_cast<std::uint32_t>(tables.textCount() - 1)};
-        add(batch, test::clientLinkEvent(client, faults[name].unreachableNodes.bits(), {}));
         names.update(batch, tables);
     }
     static void add(trace::Batch& batch, const trace::Event& event) {
@@ -85,9 +77,8 @@ private slots:
 
     void keepsUserAssignedName() {
         Fixture b;
-        const ConnectionId connection = b.open(SessionId{1});
-        b.names.assignName(connection, {"python3", 100}, b.useOf);
-        b.names.rename(connection, "billing");
+        b.connectProgram(SessionId{1}, 100);
+        b.names.rename(ConnectionId{1}, "billing");
         b.closeSession(SessionId{1});
         QCOMPARE(b.connectProgram(SessionId{2}, 100), std::string("billing"));
     }
@@ -141,10 +132,24 @@ private slots:
         b.connectProgram(SessionId{1}, 100);
         QCOMPARE(b.connectProgram(SessionId{2}, 100), std::string("python3-2"));
         b.closeSession(SessionId{2});
-        const ConnectionId before = b.open(SessionId{3});
-        b.cut("python3");
-        QCOMPARE(b.names.assignName(before, {"python3", 100}, b.useOf), std::string("python3-2"));
+        b.faults["python3"].unreachableNodes.insert(NodeId{1});
         QCOMPARE(b.connectProgram(SessionId{4}, 100), std::string("python3"));
+    }
+
+    void numbersOpenSessionsOfProgramUnderTest() {
+        Fixture b;
+        const qint64 self = processKeyOf(QCoreApplication::applicationPid());
+        b.names.programs().setProgramUnderTest({self, self});
+        QCOMPARE(b.connectProgram(SessionId{1}, self), std::string("program"));
+        QCOMPARE(b.connectProgram(SessionId{2}, self), std::string("program#2"));
+        QCOMPARE(b.connectProgram(SessionId{3}, 0), std::string("python3"));
+        b.closeSession(SessionId{1});
+        QCOMPARE(b.connectProgram(SessionId{4}, self), std::string("program"));
+        b.faults["program#2"].unreachableNodes.insert(NodeId{1});
+        QCOMPARE(b.connectProgram(SessionId{5}, self), std::string("program#2"));
+        b.names.programs().setProgramUnderTest({.root = self, .run = self, .isTestRunner = true});
+        QCOMPARE(b.connectProgram(SessionId{6}, self), std::string("program#3"));
+        QCOMPARE(b.names.programSessions().size(), 4U);
     }
 
     /// Programs on other machines have no local process ID.

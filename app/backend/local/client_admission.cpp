@@ -1,0 +1,43 @@
+#include "app/backend/local/client_admission.h"
+
+#include <utility>
+
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+void ClientAdmission::update(const trace::Batch& batch) {
+    for (const ConnectionId resumed : m_names.update(batch, m_trace.collector().tables()))
+        if (!m_names.isConnected(resumed))
+            assignName(resumed, m_names.programs().chooseName(findProgram(resumed), m_statusOf));
+    for (WaitingClient& client : std::exchange(m_waiting, {}))
+        if (!tryToAdmit(client) && !client.deadline.hasExpired()) m_waiting.push_back(std::move(client));
+}
+
+/// The name depends on the sessions that are open, so the trace must first have reached the client's connection.
+bool ClientAdmission::tryToAdmit(WaitingClient& client) {
+    const ConnectionId connection = m_trace.collector().mergedConnection(client.server, client.connection);
+    if (!connection) return false;
+    if (m_names.hasConnection(connection) && !client.isNamed) {
+        if (!client.program) client.program = findProgram(connection);
+        const std::string name = m_names.programs().chooseName(*client.program, m_statusOf);
+        if (m_statusOf(name).fault.unreachableNodes.contains(client.server)) return false;
+        assignName(connection, name);
+        client.isNamed = true;
+    }
+    return m_servers.admit(client.server, client.connection);
+}
+
+PeerProgram ClientAdmission::findProgram(ConnectionId connection) const {
+    if (!m_names.programs().needsLookup(m_names.connectionCount())) return {};
+    const auto from = m_trace.collector().clientEndpoint(connection);
+    return from ? findPeerProgram(from->second, m_servers.clientPort(from->first)) : PeerProgram();
+}
+
+void ClientAdmission::assignName(ConnectionId connection, const std::string& name) {
+    m_names.assignName(connection, name);
+    const std::string text = command::format(command::NameClient{connection, name});
+    m_trace.write({}, {trace::CommandIssued{trace::CommandSource::ExternalClient, {}}, nullptr, text});
+}
+
+}  // namespace qs::app

@@ -1,0 +1,44 @@
+// Names the external clients of a local cluster. A server holds each request for a new session until this class has
+// identified the process (control::RequireAdmission). The name therefore exists before the client's first request, and
+// an isolated client cannot escape by opening a new session.
+#pragma once
+
+#include "app/backend/local/external_client_names.h"
+#include "app/backend/local/server_supervisor.h"
+
+namespace qs::app {
+
+class ClientAdmission {
+public:
+    /// The referenced objects must outlive this one.
+    ClientAdmission(ServerSupervisor& servers, LocalTraceSource& traceSource, ExternalClientNames& names,
+                    ProgramNames::NameStatusLookup statusOf)
+        : m_servers(servers), m_trace(traceSource), m_names(names), m_statusOf(std::move(statusOf)) {}
+
+    /// Adds a waiting client. `connection` is the server's own ID for it.
+    void add(NodeId server, ConnectionId connection) { m_waiting.push_back({server, connection}); }
+    /// Processes the next trace records, and admits the clients that no longer have to wait.
+    void update(const trace::Batch& batch);
+
+private:
+    struct WaitingClient {
+        NodeId server;
+        ConnectionId connection;
+        std::optional<PeerProgram> program = {};  ///< Unset until the process has been looked up.
+        bool isNamed = false;
+        /// By then, the server has closed the connection or has died.
+        QDeadlineTimer deadline{std::chrono::minutes(1)};
+    };
+
+    bool tryToAdmit(WaitingClient& client);
+    PeerProgram findProgram(ConnectionId connection) const;
+    void assignName(ConnectionId connection, const std::string& name);
+
+    ServerSupervisor& m_servers;
+    LocalTraceSource& m_trace;
+    ExternalClientNames& m_names;
+    const ProgramNames::NameStatusLookup m_statusOf;
+    std::vector<WaitingClient> m_waiting;  ///< Oldest first.
+};
+
+}  // namespace qs::app
