@@ -29,9 +29,9 @@ qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
 set(precompiled qt_core)
-qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
-          engine/simulation/scenario common)
 qs_module(backend/net USES engine/base engine/base/platform engine/trace/* engine/client/session LINKS Qt6::Network)
+qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
+          engine/simulation/scenario common backend/net)
 qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*

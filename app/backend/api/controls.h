@@ -6,6 +6,7 @@
 
 #include "app/backend/api/branch_tree.h"
 #include "app/backend/api/trace_store.h"
+#include "app/backend/net/peer_program.h"
 #include "app/common/history_extent.h"
 #include "app/common/speed_settings.h"
 #include "app/common/stop_condition.h"
@@ -104,6 +105,27 @@ public:
 
     /// Emits one ServerSignals::serversReported().
     virtual void reportServers() = 0;
+};
+
+/// Describes one `quorumscope run` to its cluster.
+struct RunScope {
+    /// ProgramUnderTest::run identifies the run, even if it has no program.
+    ProgramUnderTest program;
+    bool tracesReads = false;
+    bool needsAllServers = false;  ///< The run cannot begin before every server is serving.
+    bool operator==(const RunScope&) const = default;
+};
+
+/// Separates a run from what happens in its cluster before and after it. Each function emits one
+/// Backend::commandFinished(). If that reports success with a text, the text says what the cluster is waiting for, and
+/// the caller repeats the call later.
+class RunControl {
+public:
+    virtual ~RunControl() = default;
+
+    virtual void beginRun(const RunScope& scope) = 0;
+    /// Removes the run's faults, and expires its program's sessions. This continues even if the call is not repeated.
+    virtual void endRun(qint64 run) = 0;
 };
 
 /// Pauses server processes at an event, so that a command can take effect at exactly that point.

@@ -40,7 +40,7 @@ inline Capabilities capabilitiesOf(const DaemonBackendOptions&) {
     return {.hasServerLogs = true, .runsInBackground = true};
 }
 
-class DaemonBackend : public Backend, public ReadTracingControl, public TriggerControl {
+class DaemonBackend : public Backend, public ReadTracingControl, public RunControl, public TriggerControl {
     Q_OBJECT
 public:
     explicit DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
@@ -50,6 +50,8 @@ public:
     /// Disconnects and leaves the cluster running.
     void stop() override;
     void setTrigger(const control::SetTrigger& trigger) override { sendRequest({trigger, QString()}); }
+    void beginRun(const RunScope& scope) override { sendRequest({scope, QString()}); }
+    void endRun(qint64) override { sendRequest({daemon_protocol::EndRun{}, QString()}); }
     void resumeServer(NodeId server) override;
     void setReadTracing(bool on) override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;

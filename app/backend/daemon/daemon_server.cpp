@@ -2,6 +2,7 @@
 
 #include <QDeadlineTimer>
 
+#include "app/backend/local/local_backend.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
@@ -104,7 +105,9 @@ void DaemonServer::accept() {
 }
 
 void DaemonServer::remove(QLocalSocket* socket) {
-    m_clients.erase(socket);
+    const auto client = m_clients.extract(socket);
+    if (client && client.mapped().run != 0)
+        m_dispatcher.call(&RunControl::endRun, client.mapped().run, [](bool, const Text&) {});
     socket->deleteLater();
     if (m_triggerOwner != socket) return;
     m_triggerOwner = nullptr;  // Nobody else would resume a paused server.
@@ -143,6 +146,11 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
                    [&](const Request& m) { execute(socket, m.command, respond); },
                    [&](const ReadTracing& m) { m_backend.call(&ReadTracingControl::setReadTracing, m.isOn); },
                    [&](const ResumeServer& m) { m_backend.call(&TriggerControl::resumeServer, m.server); },
+                   [&](const RunScope& m) {
+                       m_clients.at(socket).run = m.program.run;
+                       m_dispatcher.call(&RunControl::beginRun, m, respond);
+                   },
+                   [&](const EndRun&) { m_dispatcher.call(&RunControl::endRun, m_clients.at(socket).run, respond); },
                    [&](const ReportRequest&) {
                        m_reportRequesters.enqueue(socket);
                        m_backend.call(&ServerControl::reportServers);
@@ -164,6 +172,8 @@ void DaemonServer::execute(QLocalSocket* socket, const QString& command,
     const auto parsed = command::parse(command.toStdString());
     if (!parsed) return refuse(parsed.error().message(), respond);
     const auto* request = std::get_if<command::ClientRequest>(&*parsed);
+    if (const qint64 run = m_clients.at(socket).run; run != 0 && !request)
+        return m_dispatcher.call(&LocalBackend::executeInRun, {run, *parsed}, respond);
     if (!request) return m_dispatcher.execute(*parsed, trace::CommandSource::User, respond);
     const QPointer<QLocalSocket> requester(m_clients.at(socket).trace ? nullptr : socket);
     m_dispatcher.execute(

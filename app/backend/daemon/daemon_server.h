@@ -35,6 +35,7 @@ private:
     struct Client {
         daemon_protocol::Decoder decoder;
         std::optional<trace::BlockReader> trace;  ///< Set if the client has subscribed.
+        qint64 run = 0;                           ///< The run to which the client's commands belong, or 0.
     };
     void forwardSignals(const Backend* backend);
     void accept();

@@ -24,6 +24,10 @@ constexpr VirtualTime MaxReportDelay = VirtualTime::ofMs(20);
 /// The session timeout of built-in clients, in ticks. The simulator uses the same value.
 constexpr int SessionTicks = 8;
 
+Result<Text> notRunningError() {
+    return Error{{}, makeText<Phrase::EnsembleNotRunning>()};
+}
+
 }  // namespace
 
 QString serverProgramPath(const ServerSet& servers) {
@@ -76,7 +80,10 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
     connect(&m_admissionTimer, &QTimer::timeout, this, [this] {
         if (!isConsumerBehind()) m_servers.catchUp();
     });
-    connect(&m_membershipTimer, &QTimer::timeout, this, [this] { m_target->advanceMembership(); });
+    connect(&m_membershipTimer, &QTimer::timeout, this, [this] {
+        m_target->advanceMembership();
+        m_runs->advance();
+    });
 }
 
 LocalBackend::~LocalBackend() = default;
@@ -111,6 +118,7 @@ void LocalBackend::stop() {
     m_admissionTimer.stop();
     m_membershipTimer.stop();
     if (m_clients) m_clients->closeAll(QDeadlineTimer(CloseSessionsTimeoutMs));
+    m_runs.reset();
     m_target.reset();
     m_clients.reset();
     m_servers.shutDown();
@@ -121,7 +129,7 @@ void LocalBackend::startClients() {
     LocalClients* clients = &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
                                                localConnectAddress(m_options.servers.listenAddress), timeoutMs,
                                                m_servers.membership().allMembers().nodes());
-    m_target.emplace(m_servers, m_trace, *clients);
+    m_runs.emplace(m_servers, m_target.emplace(m_servers, m_trace, *clients));
     connect(clients, &LocalClients::aboutToConnect, this,
             [this](const std::string& client, NodeId server, quint16 port) {
                 m_trace.collector().registerClient(client, server, port);
@@ -152,8 +160,22 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
-    respond(command::formatRedacted(command),
-            m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()});
+    respond(command::formatRedacted(command), m_target ? m_target->execute(command, source) : notRunningError());
+}
+
+void LocalBackend::beginRun(const RunScope& scope) {
+    const Result<Text> result = m_runs ? m_runs->begin(scope) : notRunningError();
+    if (result && result->empty()) updateReadTracing();
+    respond({}, result);
+}
+
+void LocalBackend::executeInRun(const ScopedCommand& scoped) {
+    respond(command::formatRedacted(scoped.command), m_runs ? m_runs->execute(scoped) : notRunningError());
+}
+
+void LocalBackend::endRun(qint64 run) {
+    respond({}, m_runs ? m_runs->end(run) : notRunningError());
+    updateReadTracing();
 }
 
 void LocalBackend::setTrigger(const control::SetTrigger& trigger) {
@@ -182,6 +204,12 @@ void LocalBackend::reportServers() {
 }
 
 void LocalBackend::setReadTracing(bool on) {
+    m_userTracesReads = on;
+    updateReadTracing();
+}
+
+void LocalBackend::updateReadTracing() {
+    const bool on = m_userTracesReads || (m_runs && m_runs->tracesReads());
     m_servers.setReadTracing(on);
     // The signal follows once the servers have executed the command. A server that is late will execute it eventually.
     const auto announce = [this, on](auto...) { emit serverSignals.readTracingChanged(on); };

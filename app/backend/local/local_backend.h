@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "app/backend/api/backend.h"
-#include "app/backend/local/local_fault_target.h"
+#include "app/backend/local/run_scopes.h"
 #include "app/backend/local/unsupported_commands.h"
 
 namespace qs::app {
@@ -26,7 +26,11 @@ inline Capabilities capabilitiesOf(const LocalBackendOptions&) {
     return {.hasServerLogs = true};
 }
 
-class LocalBackend : public Backend, public ReadTracingControl, public ServerControl, public TriggerControl {
+class LocalBackend : public Backend,
+                     public ReadTracingControl,
+                     public RunControl,
+                     public ServerControl,
+                     public TriggerControl {
     Q_OBJECT
 public:
     explicit LocalBackend(const LocalBackendOptions& options);
@@ -40,6 +44,10 @@ public:
     }
     void reportStatus() override;
     void setReadTracing(bool on) override;
+    void beginRun(const RunScope& scope) override;
+    /// Like execute(), but the command belongs to a run, whose end undoes it.
+    void executeInRun(const ScopedCommand& scoped);
+    void endRun(qint64 run) override;
     void reportServers() override;
     void setTrigger(const control::SetTrigger& trigger) override;
     void resumeServer(NodeId server) override { m_servers.resume(server); }
@@ -50,6 +58,7 @@ private:
     /// Emits commandFinished() once the servers have executed all control commands.
     void respond(const std::string& command, const Result<Text>& result);
     void startClients();
+    void updateReadTracing();
     void onBatch(trace::BatchPtr batch);
 
     const LocalBackendOptions m_options;
@@ -58,9 +67,11 @@ private:
     ServerSupervisor m_servers;
     std::optional<LocalClients> m_clients;     ///< Set while the cluster is running.
     std::optional<LocalFaultTarget> m_target;  ///< Set while the cluster is running.
+    std::optional<RunScopes> m_runs;           ///< Set while the cluster is running.
     QTimer m_frameTimer{this};
     QTimer m_admissionTimer{this};
     QTimer m_membershipTimer{this};
+    bool m_userTracesReads = false;
     bool m_stopped = false;
 };
 

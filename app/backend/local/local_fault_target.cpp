@@ -59,10 +59,41 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     return response;
 }
 
-QStringList LocalFaultTarget::activeFaults() const {
-    trace::ActiveFaults faults = m_faults;
+trace::ActiveFaults LocalFaultTarget::allFaults() const {
+    trace::ActiveFaults out = m_faults;
     for (const auto& [name, fault] : m_clientFaults)
-        faults.apply(Fault::ofClient(name, fault));
+        out.apply(Fault::ofClient(name, fault));
+    return out;
+}
+
+std::vector<std::string> LocalFaultTarget::recoveryCommands() {
+    faults(FaultScope::Node);  // Updates the frozen servers.
+    const trace::ActiveFaults active = allFaults();
+    std::vector<std::string> out;
+    for (const Fault& fault : active.all())
+        out.push_back(command::format(command::recoveryFrom(fault)));
+    for (const std::string& name : clientNames()) {
+        const executor::ClientInfo info = client(name);
+        if (info.startCommand && info.process.state == trace::ClientProcessState::Frozen)
+            out.push_back(command::format(command::ClientAction{command::ClientAction::Kind::Thaw, name}));
+        if (m_droppingResponse.contains(info.session)) out.push_back(command::format(command::ResetClient{name}));
+    }
+    // A server with a faulty disk can exit at any time.
+    for (const NodeId id : m_servers.membership().allMembers().nodes())
+        if (!node(id).alive || node(id).diskFaulty)
+            out.push_back(command::format(command::Restart{command::selectNode(id)}));
+    return out;
+}
+
+void LocalFaultTarget::forgetExitedPrograms() {
+    for (const std::string& name : m_external.programs().releaseExitedPrograms()) {
+        if (m_clientFaults.contains(name)) setClientFault(name, {});
+        m_external.releaseName(name);
+    }
+}
+
+QStringList LocalFaultTarget::activeFaults() const {
+    const trace::ActiveFaults faults = allFaults();
     QStringList out;
     for (const FaultScope scope : {FaultScope::Link, FaultScope::Node, FaultScope::Client})
         for (const Fault& fault : faults.all())
@@ -184,6 +215,7 @@ void LocalFaultTarget::resetClient(const command::ResetClient& reset) {
 }
 
 void LocalFaultTarget::dropResponse(SessionId session) {
+    m_droppingResponse.insert(session);
     for (const NodeId id : m_servers.membership().allMembers().nodes())
         m_servers.send(id, control::DropResponse{session});
 }
@@ -195,6 +227,8 @@ void LocalFaultTarget::expire(SessionId session) {
 
 void LocalFaultTarget::trackClients(const trace::Batch& batch) {
     m_admission.update(batch);
+    for (const trace::Record& each : batch.records)
+        if (const auto* gone = trace::as<trace::ClientDisconnected>(each)) m_droppingResponse.erase(gone->session);
     for (auto& [name, fault] : m_clientFaults) {
         const SessionId session = client(name).session;
         if (session && fault.sessions.insert(session).second) sendFault(m_servers, session, fault);

@@ -16,6 +16,11 @@ public:
     Result<Text> execute(const command::Command& command, trace::CommandSource source);
     /// Returns the faults of links, disks and clients, each as the command that injects it.
     QStringList activeFaults() const;
+    /// Returns the commands that would clear all faults and start all servers, in the order in which they must run.
+    std::vector<std::string> recoveryCommands();
+    /// Releases the names of the external programs that have exited, and clears their faults.
+    void forgetExitedPrograms();
+    ExternalClientNames& externalNames() { return m_external; }
     /// Takes the next step of the pending membership changes.
     void advanceMembership();
     ClientAdmission& admission() { return m_admission; }
@@ -32,6 +37,7 @@ private:
         std::set<SessionId> sessions = {};
     };
 
+    trace::ActiveFaults allFaults() const;
     std::uint64_t record(const std::string& command, trace::CommandSource source) override {
         return m_trace.write({}, {trace::CommandIssued{source, {}}, nullptr, command});
     }
@@ -80,6 +86,7 @@ private:
     ClientAdmission m_admission;
     trace::ActiveFaults m_faults;  ///< The faults of nodes and links.
     std::map<std::string, SessionFault> m_clientFaults;
+    std::set<SessionId> m_droppingResponse;  ///< The sessions whose next response to a write will be dropped.
 };
 
 }  // namespace qs::app

@@ -1,0 +1,109 @@
+#include "app/backend/local/run_scopes.h"
+
+#include <algorithm>
+
+#include "engine/base/format.h"
+
+namespace qs::app {
+
+namespace {
+
+/// A cluster that somebody else has deprived of its quorum never finishes the cleanup.
+constexpr std::chrono::seconds CleanupTimeout{30};
+/// An election can lose the request to expire a session.
+constexpr std::chrono::milliseconds ExpiryInterval{500};
+
+}  // namespace
+
+NodeSet RunScopes::servingServers() const {
+    NodeSet out;
+    for (const NodeId server : m_servers.membership().allMembers().nodes())
+        if (m_servers.process(server).status().serving) out.insert(server);
+    return out;
+}
+
+Result<Text> RunScopes::begin(const RunScope& scope) {
+    for (const auto& [id, other] : m_runs) {
+        if (other.cleanupDeadline) return Text("the cluster to recover from the previous run");
+        if (scope.program.root == 0 || other.scope.program.root == 0) continue;
+        if (other.scope.program.contains(scope.program.run))
+            return Error{{}, "this command belongs to a program that is already being tested on this cluster"};
+        return Text(fmt::format("another run on this cluster to end (process {})", pidOf(id)));
+    }
+    const NodeSet missing =
+        scope.needsAllServers ? m_servers.membership().allMembers().without(servingServers()) : NodeSet();
+    for (const NodeId server : missing.nodes())
+        if (!m_servers.process(server).isAlive()) return Error{{}, fmt::format("server {} failed to start", server)};
+    if (!missing.empty()) return Text("all servers to start");
+    m_servers.catchUp();
+    if (m_runs.empty()) m_target.forgetExitedPrograms();
+    if (scope.program.root != 0) m_target.externalNames().programs().setProgramUnderTest(scope.program);
+    m_runs.insert_or_assign(scope.program.run, Run{scope, m_target.externalNames().names(), servingServers()});
+    return Text();
+}
+
+Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
+    const auto found = m_runs.find(scoped.run);
+    if (found == m_runs.end()) return m_target.execute(scoped.command, trace::CommandSource::User);
+    Run& run = found->second;
+    const std::string client = command::faultedClientOf(scoped.command);
+    if (!client.empty()) m_servers.catchUp();
+    if (run.scope.program.root != 0 && m_target.externalNames().contains(client) && !command::isProgramName(client))
+        return Error{{}, fmt::format("client {} is another program; this run's program is called \"program\"", client)};
+    if (run.earlierClients.contains(client))
+        return Error{
+            {}, fmt::format("client {} connected before this run started; use \"quorumscope cluster exec\"", client)};
+    const std::vector<std::string> before = m_target.recoveryCommands();
+    Result<Text> response = m_target.execute(scoped.command, trace::CommandSource::Scenario);
+    const std::set<std::string> own = std::exchange(run.recoveries, {});
+    for (const std::string& each : m_target.recoveryCommands())
+        if (own.contains(each) || std::ranges::count(before, each) == 0) run.recoveries.insert(each);
+    return response;
+}
+
+Text RunScopes::end(qint64 id) {
+    if (const auto run = m_runs.find(id); run != m_runs.end() && !run->second.cleanupDeadline) {
+        run->second.cleanupDeadline.emplace(CleanupTimeout);
+        m_servers.catchUp();
+        for (const std::string& each : m_target.recoveryCommands())
+            if (run->second.recoveries.contains(each))
+                (void)m_target.execute(*command::parse(each), trace::CommandSource::User);
+        advance();
+    }
+    return m_runs.contains(id) ? Text("the cluster to recover from this run") : Text();
+}
+
+void RunScopes::advance() {
+    for (auto run = m_runs.begin(); run != m_runs.end();)
+        run = run->second.cleanupDeadline && cleanUp(run->second) ? m_runs.erase(run) : std::next(run);
+}
+
+/// The program's ephemeral znodes must disappear, or they would satisfy the expectations of the next run.
+bool RunScopes::cleanUp(Run& run) {
+    ExternalClientNames& names = m_target.externalNames();
+    const bool hasProgram = run.scope.program.root != 0;
+    const std::set<SessionId> sessions = hasProgram ? names.programSessions() : std::set<SessionId>();
+    if (run.nextExpiry.hasExpired() && m_servers.leader()) {
+        run.nextExpiry.setRemainingTime(ExpiryInterval);
+        for (const SessionId session : sessions)
+            (void)m_target.execute(command::ExpireSession{{}, session}, trace::CommandSource::User);
+    }
+    const auto isRejoining = [this](NodeId server) {
+        return m_servers.membership().allMembers().contains(server) && m_servers.process(server).isAlive();
+    };
+    const bool hasRecovered = run.recoveries.empty() ||
+                              std::ranges::none_of(run.servingAtStart.without(servingServers()).nodes(), isRejoining);
+    if ((!sessions.empty() || !hasRecovered) && !run.cleanupDeadline->hasExpired()) return false;
+    if (!hasProgram) return true;
+    names.programs().setProgramUnderTest({});
+    for (const std::string& name : names.names())
+        if (command::isProgramName(name)) names.releaseName(name);
+    return true;
+}
+
+bool RunScopes::tracesReads() const {
+    return std::ranges::any_of(
+        m_runs, [](const auto& each) { return each.second.scope.tracesReads && !each.second.cleanupDeadline; });
+}
+
+}  // namespace qs::app

@@ -1,0 +1,47 @@
+// Keeps the runs on one cluster apart, and implements RunControl. A run cannot address the external clients of others,
+// and its faults end with it. Runs with a program take turns, because each would suffer the faults of the other.
+#pragma once
+
+#include "app/backend/api/controls.h"
+#include "app/backend/local/local_fault_target.h"
+
+namespace qs::app {
+
+struct ScopedCommand {
+    qint64 run = 0;
+    command::Command command;
+};
+
+class RunScopes {
+public:
+    /// `servers` and `target` must outlive this object.
+    RunScopes(ServerSupervisor& servers, LocalFaultTarget& target) : m_servers(servers), m_target(target) {}
+
+    /// The following two functions return what they are waiting for, or an empty text once they are done.
+    Result<Text> begin(const RunScope& scope);
+    Text end(qint64 run);
+    Result<Text> execute(const ScopedCommand& scoped);
+    /// Continues to clean up after the runs that have ended. Call this periodically.
+    void advance();
+    bool tracesReads() const;
+
+private:
+    struct Run {
+        RunScope scope;
+        std::set<std::string> earlierClients;
+        NodeSet servingAtStart;
+        std::set<std::string> recoveries = {};               ///< The commands that would clear the run's active faults.
+        std::optional<QDeadlineTimer> cleanupDeadline = {};  ///< Set once the run has ended.
+        QDeadlineTimer nextExpiry = {};
+    };
+
+    NodeSet servingServers() const;
+    /// Returns true if nothing is left to do.
+    bool cleanUp(Run& run);
+
+    ServerSupervisor& m_servers;
+    LocalFaultTarget& m_target;
+    std::map<qint64, Run> m_runs;
+};
+
+}  // namespace qs::app
