@@ -129,7 +129,7 @@ verify
             self.assertEqual(output[-1].endswith("of virtual time"), backend is list, output)
             status, output, log = self.run_scenario(text % "wait client bob within 1s", *backend())
             self.assertEqual(status, 1, (output, log))
-            self.assertIn("client bob has not connected after 1s", output[-2])
+            self.assertIn("client bob is not connected after 1s", output[-2])
 
     def test_local_cluster_rejects_simulator_only_steps(self):
         status, _, log = self.run_scenario("settle\n", "--backend", "local")

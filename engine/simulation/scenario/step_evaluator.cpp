@@ -35,6 +35,30 @@ std::string responseText(const client::ResponseWithClientName& a) {
 void StepEvaluator::observe(const std::vector<trace::Record>& records, const trace::Tables& tables) {
     m_observer.observe(records, tables);
     m_latestRecords = records;
+    for (const trace::Record& r : records) {
+        constexpr std::string_view Prefix = "expire client ";
+        if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
+            const std::string_view text = tables.text(issued->text);
+            if (!text.starts_with(Prefix) || !command::isProgramName(text.substr(Prefix.size()))) continue;
+            m_expiryCommandSeq = r.seq;
+            m_expiringSession = {};
+        } else if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
+            if (r.cause == m_expiryCommandSeq) m_expiringSession = expired->session;
+        }
+    }
+}
+
+/// Otherwise, the old session and its ephemeral znodes would pass for the program's recovery.
+bool StepEvaluator::awaitsExpiry(const StepAction& action, const EnsembleProbe& probe) const {
+    if (m_expiryCommandSeq == 0) return false;
+    const auto* znode = std::get_if<ExpectZnode>(&action);
+    const auto* leader = std::get_if<ExpectLeader>(&action);
+    if (!(znode && znode->mustExist) && !(leader && !leader->expectsNoLeader) && !isOneOf<WaitForClient>(action))
+        return false;
+    return !m_expiringSession || std::ranges::any_of(nodesOf("all", probe), [&](NodeId node) {
+        const tree::Tree* tree = probe.treeOf(node);
+        return tree && probe.serving(node) && tree->sessions().find(m_expiringSession);
+    });
 }
 
 std::vector<NodeId> StepEvaluator::nodesOf(const std::string& selector, const EnsembleProbe& probe) const {
@@ -317,6 +341,7 @@ private:
 
 Result<bool> StepEvaluator::isDone(const StepAction& action, const EnsembleProbe& probe,
                                    const std::vector<trace::CheckerStatus>& checks) {
+    if (awaitsExpiry(action, probe)) return false;
     return std::visit(Evaluation(*this, probe, checks), action);
 }
 
@@ -380,10 +405,10 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
         [&](const ExpectBallotCount&) {
             return fmt::format("the number of ballots started is only {}", m_observer.ballotCount());
         },
-        [](const WaitForClient& s) { return fmt::format("client {} has not connected", s.client); },
+        [](const WaitForClient& s) { return fmt::format("client {} is not connected", s.client); },
         [](const ExpectViolation& s) { return s.checkId + " was not violated"; },
     };
-    std::string text = std::visit(expectation, action);
+    std::string text = awaitsExpiry(action, probe) ? "the session has not expired" : std::visit(expectation, action);
     if (!text.empty()) text += fmt::format(" after {}; ", formatDuration(timeoutOf(action)));
     if (isOneOf<WaitForClient>(action)) {
         const std::string clients = fmt::format("{}", fmt::join(probe.clientNames(), ", "));

@@ -19,7 +19,10 @@ public:
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
     /// Records what later steps need to know about an executed command.
     void onCommand(const command::Command& done);
-    void forgetPastWrites() { m_observer.forgetPastWrites(); }
+    void forgetPastWrites() {
+        m_observer.forgetPastWrites();
+        m_expiryCommandSeq = 0;
+    }
     /// See RunObserver::restore().
     void restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables) {
         m_latestRecords.clear();
@@ -51,8 +54,13 @@ public:
 private:
     class Evaluation;
     std::vector<NodeId> nodesOf(const std::string& selector, const EnsembleProbe& probe) const;
+    /// Returns true if the step must wait, because a session of the program under test is still being expired.
+    bool awaitsExpiry(const StepAction& action, const EnsembleProbe& probe) const;
 
     RunObserver m_observer;
+    /// The latest `expire` command for the program under test, and its session once the leader has acted on it.
+    std::uint64_t m_expiryCommandSeq = 0;
+    SessionId m_expiringSession;
     command::NodeBindings m_names;
     std::vector<trace::Record> m_latestRecords;  ///< The records of the last event or command, for `on` steps.
     /// The nodes that the next `on` step's selector matched just before the last event or command.

@@ -263,7 +263,7 @@ private slots:
         row("no client connected", "expect leader\nwait client y within 1s\n", 2,
             "after 1s; connected clients: none; current state: ");
         row("other clients connected", "expect leader\nclient b at 1\nclient a at 2\nwait client y within 1s\n", 4,
-            "client y has not connected after 1s; connected clients: a, b; current state: ");
+            "client y is not connected after 1s; connected clients: a, b; current state: ");
         row("not absent",
             "expect leader as A\n"
             "client x at A\n"
