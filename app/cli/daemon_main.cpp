@@ -13,6 +13,7 @@
 #include "app/backend/daemon/daemon_server.h"
 #include "app/backend/local/local_backend.h"
 #include "app/backend/recording/cluster_history.h"
+#include "app/cli/cleanup_process.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
 #include "engine/base/phrases.h"
@@ -23,13 +24,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Leaves the caller's session, and closes the descriptors that would keep its pipes open.
 void detachFromCaller(int keptDescriptor) {
-    ::setsid();
+    detachFromSession(STDERR_FILENO + 1, keptDescriptor);
     qputenv("QUORUMSCOPE_HOME", QFile::encodeName(QFileInfo(Cluster::rootDirectory()).path()));  // It may be relative.
     QDir::setCurrent(u"/"_s);
-    for (const QString& name : QDir(u"/proc/self/fd"_s).entryList(QDir::AllEntries | QDir::System))
-        if (const int fd = name.toInt(); fd > STDERR_FILENO && fd != keptDescriptor) ::close(fd);
 }
 
 void redirect(int descriptor, const QString& path, int flags) {

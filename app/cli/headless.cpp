@@ -1,5 +1,6 @@
 #include "app/cli/headless.h"
 
+#include <unistd.h>
 #include <QCoreApplication>
 #include <QDir>
 #include <QTemporaryDir>
@@ -7,6 +8,7 @@
 
 #include "app/backend/daemon/daemon_connection.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/cli/cleanup_process.h"
 #include "app/cli/cluster_commands.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless_run.h"
@@ -42,9 +44,9 @@ bool hasQuorumsOf(const simulator::SimulatorConfig& config, const Membership& me
     return true;
 }
 
-/// Creates the backend's options. `directory` receives the directory of a temporary cluster.
+/// Creates the backend's options. `directory` is the directory of a temporary cluster.
 Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
-                                     std::optional<QTemporaryDir>& directory) {
+                                     const QString& directory) {
     if (!options.clusterName.isEmpty()) {
         const auto cluster = Cluster::open(options.clusterName);
         const auto servers = cluster ? cluster->servers() : cluster.error();
@@ -67,6 +69,7 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
         SimulatorBackendOptions out =
             simulatorOptions(options, options.clientPort.value_or(SimulatorBackendOptions{}.clientPort));
         out.scenario = play;
+        out.program = programUnderTest(options);
         out.acceptsSteps = !play;
         out.prefersFreePorts = !options.clientPort;
         return AnyBackendOptions(out);
@@ -83,35 +86,75 @@ Result<AnyBackendOptions> backendFor(const CommandLineOptions& options, const st
         if (!traitsOf(plan.protocol).hasZooKeeperFormats && !plan.apacheHome.isEmpty())
             return Error{play->file, "Apache ZooKeeper supports only ZAB"};
     }
-    if (!directory.emplace().isValid()) return fileError(QDir::tempPath(), directory->errorString());
-    const auto cluster = Cluster::create(QStringLiteral("run"), plan, directory->path());
+    const auto cluster = Cluster::create(QStringLiteral("run"), plan, directory);
     const auto servers = cluster ? cluster->servers() : cluster.error();
     if (!servers) return servers.error();
     return AnyBackendOptions(LocalBackendOptions{*servers});
+}
+
+scenario::Scenario withProgramNames(scenario::Scenario play, const QString& program) {
+    const std::string prefix = "wait client ";
+    for (scenario::ScenarioStep& step : play.steps.detach()) {
+        if (auto* command = std::get_if<scenario::RunCommand>(&step.action))
+            command->text = withProgramName(command->text, program);
+        if (auto* wait = std::get_if<scenario::WaitForClient>(&step.action))
+            wait->client = withProgramName(prefix + wait->client, program).substr(prefix.size());
+    }
+    return play;
+}
+
+/// A run must not remove the faults that a user has injected, but they can change its result.
+void warnOfEarlierFaults(const Cluster& cluster) {
+    const auto daemon = DaemonConnection::open(cluster);
+    const auto report = daemon ? (*daemon)->report() : daemon.error();
+    if (!report) return;
+    QStringList faults = report->faults;
+    for (const ServerStatus& server : report->servers)
+        if (!server.isHealthy()) faults << QStringLiteral("server %1 is not serving").arg(server.id.value);
+    if (!faults.isEmpty())
+        printDiagnostic(QStringLiteral("warning: the cluster already has faults: ") + faults.join(u"; "));
+}
+
+/// The logs of a temporary cluster are about to be deleted.
+void printEndsOfLogs(const ServerSet& servers) {
+    constexpr qsizetype MaxLines = 5;
+    for (const auto& [id, server] : servers.servers) {
+        QFile log(server.logPath);
+        if (!log.open(QIODevice::ReadOnly)) continue;
+        const QStringList lines = QString::fromUtf8(log.readAll()).split(u'\n', Qt::SkipEmptyParts);
+        for (const QString& line : lines.last(std::min(MaxLines, lines.size())))
+            printDiagnostic(QStringLiteral("log of server %1: %2").arg(id.value).arg(line));
+    }
 }
 
 /// Runs one ensemble. If `play` is set, plays that scenario and stores its outcome in `result`.
 int runOnce(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
             std::optional<scenario::ScenarioResult>& result) {
     std::optional<QTemporaryDir> directory;
-    const auto backend = backendFor(options, play, directory);
+    if (options.usesTemporaryCluster && !directory.emplace().isValid())
+        return exitCodeOf(fileError(QDir::tempPath(), directory->errorString()));
+    const QString path = directory ? directory->path() : QString();
+    std::optional<CleanupProcess> cleanup;
+    if (directory || !options.program.isEmpty()) cleanup.emplace(path);
+    const auto backend = backendFor(options, play, path);
     if (!backend) return failWith(backend.error().message());
-    if (const auto* named = std::get_if<DaemonBackendOptions>(&*backend)) {
+    const auto* named = std::get_if<DaemonBackendOptions>(&*backend);
+    if (named) {
         if (const auto daemon = DaemonConnection::open(named->cluster); !daemon)
-            return failWith(daemon.error().message(), ExitRefused);
+            return failWith(daemon.error().message());
     }
     std::unique_ptr<TraceFile> trace;
     if (!options.traceFile.isEmpty()) {
         trace = std::make_unique<TraceFile>(options.traceFile);
         if (!trace->error().empty()) return failWith(trace->error());
     }
-    HeadlessRun run(*backend, std::move(trace), play, {options.program, options.terminatesProgram});
-    run.start();
-    const int status = QCoreApplication::exec();
-    run.stop();
+    HeadlessRun run(options, *backend, std::move(trace), play);
+    if (named && !options.program.isEmpty())
+        QObject::connect(&run, &HeadlessRun::begun, [named] { warnOfEarlierFaults(named->cluster); });
+    const int status = run.exec();
     result = run.result();
-    if (directory && run.hasEnsembleFailed()) directory->setAutoRemove(false);  // The error refers to a server's log.
-    return status == 0 && run.hasOutputError() ? ExitBadInput : status;
+    if (directory && run.hasEnsembleFailed()) printEndsOfLogs(std::get<LocalBackendOptions>(*backend).servers);
+    return status;
 }
 
 /// Returns why the branches cannot be played with these options, or an empty string if they can.
@@ -130,7 +173,8 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
         if (const auto servers = cluster ? cluster->servers() : cluster.error()) coverage = servers->coverage();
     }
     for (const scenario::Scenario& branch : branches)
-        if (const auto problem = LocalScenarioRunner::validate(branch, coverage).failure()) return problem->message();
+        if (const auto problem = LocalScenarioRunner::validate(branch, coverage).failure())
+            return problem->message() + (options.program.isEmpty() ? "" : " (--backend sim selects the simulator)");
     return {};
 }
 
@@ -151,8 +195,13 @@ SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quin
 }
 
 int runHeadless(const CommandLineOptions& options, JunitFile& junit) {
+    if (options.ownerPid != 0) {
+        if (processKeyOf(options.ownerPid) == 0)
+            return failWith(fmt::format("--owner: there is no process {}", options.ownerPid));
+        ::setsid();  // The owner ends the run, also after Ctrl+C.
+    }
     std::optional<scenario::ScenarioResult> result;
-    if (options.scenarioPath == u"-") return runOnce(options, std::nullopt, result);
+    if (options.readsStatements()) return runOnce(options, std::nullopt, result);
     const auto branches = readBranches(options.scenarioPath);
     if (!branches) return failWith(branches.error().message());
     if (const std::string problem = checkBranches(options, *branches); !problem.empty()) return failWith(problem);
@@ -160,7 +209,7 @@ int runHeadless(const CommandLineOptions& options, JunitFile& junit) {
     int worst = 0;
     for (const scenario::Scenario& branch : *branches) {
         result.reset();
-        const int status = runOnce(options, branch, result);
+        const int status = runOnce(options, withProgramNames(branch, options.program.value(0)), result);
         if (QuitSignals::lastSignalNumber() != 0 && (!result || &branch != &branches->back()))
             return failWith("interrupted before the scenario finished", 128 + QuitSignals::lastSignalNumber());
         if (!result) return status;

@@ -1,13 +1,9 @@
 #include "app/cli/headless_run.h"
 
-#include <poll.h>
-#include <signal.h>
-#include <unistd.h>
-
 #include <QCoreApplication>
 #include <QDir>
-#include <QTimer>
-#include <cerrno>
+#include <QJsonArray>
+#include <csignal>
 #include <cstring>
 #include <utility>
 
@@ -15,9 +11,7 @@
 #include "app/backend/net/listen_address.h"
 #include "app/backend/recording/recording_files.h"
 #include "app/cli/diagnostic.h"
-#include "app/common/plain_error.h"
-#include "engine/base/platform/platform.h"
-#include "engine/base/printable.h"
+#include "engine/base/format.h"
 
 namespace qs::app {
 
@@ -25,30 +19,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// How long to wait for a leader before executing commands without one.
-constexpr int StartTimeoutMs = 30'000;
-constexpr int ReattachTimeoutMs = 5'000;  ///< how long to wait for a leader in a cluster that was already running
-constexpr int ProgramExitTimeoutMs = 5'000;
-constexpr int TraceTimeoutMs = 10'000;
-/// The disk space for the recent trace, which the steps need if a server catches up on old transactions.
+constexpr int StartTimeoutMs = 120'000;  ///< how long new servers may take to start
+constexpr int LeaderTimeoutMs = 5'000;   ///< how long to wait for a leader in a cluster that was already running
+constexpr int TraceTimeoutMs = 60'000;
+constexpr int RepeatIntervalMs = 10;
+constexpr int LongWaitMs = 10'000;  ///< after this time, the run says what it is waiting for
+constexpr int OwnerCheckIntervalMs = 100;
+/// The disk space for the recent trace, which a failed run keeps.
 constexpr std::uint64_t RecentTraceBytes = std::uint64_t{64} << 20U;
-
-/// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
-/// while standard output was full.
-int writeAll(const QByteArray& bytes) {
-    qsizetype done = 0;
-    while (done < bytes.size()) {
-        const ssize_t count =
-            ::write(STDOUT_FILENO, bytes.constData() + done, static_cast<size_t>(bytes.size() - done));
-        if (count > 0) done += count;
-        if (count < 0 && errno != EINTR && errno != EAGAIN) return errno;
-        if (done == bytes.size()) break;
-        if (QuitSignals::lastSignalNumber() != 0) return EINTR;
-        pollfd output{STDOUT_FILENO, POLLOUT, 0};  // The parent process may have made the descriptor non-blocking.
-        ::poll(&output, 1, -1);
-    }
-    return 0;
-}
 
 simulator::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
     if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&kind)) return simulator->config;
@@ -60,81 +38,107 @@ simulator::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
     return out;
 }
 
-/// Returns the report for a scenario that ends early because the program has failed.
-scenario::ScenarioReport interruptedReport(const scenario::Scenario& played, std::vector<trace::CheckerStatus> checks) {
-    scenario::ScenarioReport out;
+/// Returns the number of violations that no step of the scenario expects.
+std::uint64_t countUnexpected(const scenario::Scenario& played, const std::vector<trace::CheckerStatus>& checks) {
+    std::uint64_t out = 0;
     for (const trace::CheckerStatus& check : checks) {
         const auto expectsIt = [&check](const scenario::ScenarioStep& step) {
             const auto* expected = std::get_if<scenario::ExpectViolation>(&step.action);
             return expected && expected->checkId == check.id;
         };
-        if (std::ranges::none_of(played.steps, expectsIt)) out.unexpectedViolationCount += check.violationCount;
+        if (check.violationCount > 0 && std::ranges::none_of(played.steps, expectsIt)) out += check.violationCount;
     }
-    out.checkerStatuses = std::move(checks);
     return out;
+}
+
+QJsonValue idOrNull(NodeId node) {
+    return node ? QJsonValue(node.value) : QJsonValue();
 }
 
 }  // namespace
 
-HeadlessRun::HeadlessRun(const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace,
-                         const std::optional<scenario::Scenario>& play, Program program)
-    : m_trace(std::move(trace)),
-      m_backend(makeBackend(kind)),
-      m_dispatcher(m_backend),
+ProgramUnderTest programUnderTest(const CommandLineOptions& options) {
+    const qint64 self = processKeyOf(QCoreApplication::applicationPid());
+    const bool hasOwner = options.ownerPid != 0;
+    if (!hasOwner && options.program.isEmpty()) return {.run = self};
+    return {hasOwner ? processKeyOf(options.ownerPid) : self, self,
+            options.clusterName.isEmpty() && !options.clientPort, hasOwner};
+}
+
+HeadlessRun::HeadlessRun(const CommandLineOptions& options, const AnyBackendOptions& kind,
+                         std::unique_ptr<TraceFile> trace, const std::optional<scenario::Scenario>& play)
+    : m_options(options),
       m_scenario(play),
-      m_program(std::move(program)),
       m_listenAddress(listenAddressOf(kind)),
       m_capabilities(capabilitiesOf(kind)),
-      m_isLeaderless(!traitsOf(settingsOf(kind).protocol).hasLeader) {
+      m_isLeaderless(!traitsOf(settingsOf(kind).protocol).hasLeader),
+      m_scope{programUnderTest(options), options.isTest(), !m_capabilities.runsInBackground},
+      m_output(options),
+      m_trace(std::move(trace)),
+      m_backend(makeBackend(kind)),
+      m_dispatcher(m_backend) {
     if (!m_capabilities.canPlayScenarios)
         m_localRunner = std::make_unique<LocalScenarioRunner>(settingsOf(kind), m_backend, m_dispatcher,
                                                               std::bind_front(&HeadlessRun::onStepsEnded, this));
     if (const auto* named = std::get_if<DaemonBackendOptions>(&kind)) {
         for (const auto& [id, server] : named->servers.servers)
             m_endpoints.append({id, server.ports.clientPort});
-    } else if (m_localRunner || m_trace) {
+    } else {
         const auto origin = m_backend.backend().clockOrigin();
         const trace::RecordingHeader header{settingsOf(kind), origin ? unixMsAt(*origin) : 0,
-                                            m_capabilities.tracesAllReads};
+                                            m_capabilities.tracesAllReads || m_scope.tracesReads};
         startRecording(std::make_shared<trace::Recording>(header, nullptr, 0));
         m_recorder.emplace(*m_recording, trace::Recorder::LongSegmentRecords);
     }
     connectBackend();
     if (!m_scenario) {
-        m_statements = std::make_unique<StatementReader>(ensembleOf(kind), m_dispatcher);
+        m_statements = std::make_unique<StatementReader>(ensembleOf(kind), m_dispatcher, options.program.value(0));
         connectStatements();
     }
-    connect(&m_process, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
-        onProgramEnded(status == QProcess::CrashExit ? u"was killed by a signal"_s
-                       : code != 0                   ? u"exited with code %1"_s.arg(code)
-                                                     : QString());
+    connect(&m_program, &ProgramProcess::exited, this, &HeadlessRun::onProgramExited);
+    connect(&m_quit, &QuitSignals::quitRequested, this, &HeadlessRun::onSignal);
+    connect(&m_ownerTimer, &QTimer::timeout, this, [this] {
+        if (m_scope.program.root == 0 || !isProcessRunning(m_scope.program.root)) abort(ExitBadInput);
     });
-    connect(&m_quit, &QuitSignals::quitRequested, this, [this] {
-        const bool isIncomplete = m_scenario || m_process.state() != QProcess::NotRunning;
-        if (!m_finished) m_result.reset();
-        finish(isIncomplete ? 128 + QuitSignals::lastSignalNumber() : m_statements->exitCode());
-    });
+    if (options.ownerPid != 0) m_ownerTimer.start(OwnerCheckIntervalMs);
 }
 
 HeadlessRun::~HeadlessRun() = default;
 
 void HeadlessRun::connectStatements() {
     const StatementReader* reader = m_statements.get();
-    connect(reader, &StatementReader::responseReady, this, &HeadlessRun::print);
+    connect(reader, &StatementReader::responseReady, this, [this](bool ok, const QString& text, QJsonObject details) {
+        // An owner decides for itself whether a refused statement fails its test.
+        if (!ok && !m_failure && m_options.ownerPid == 0) m_failure = {now(), text.toStdString()};
+        details.insert(u"leader", idOrNull(m_leader));
+        m_output.printResponse(ok, text, details);
+        if (m_output.hasFailed()) abort(ExitBadInput);
+    });
     connect(reader, &StatementReader::stepsRequested, this, &HeadlessRun::playSteps);
-    connect(reader, &StatementReader::requestSent, this, [this](const std::string& client) {
-        if (m_localRunner) m_localRunner->onRequestSent(client);
+    connect(reader, &StatementReader::queryReceived, this,
+            [this](StatementReader::Query query, const std::string& argument) {
+                awaitTrace([=, this] { respondToQuery(query, argument); });
+            });
+    connect(reader, &StatementReader::commandExecuted, this, [this](const command::Command& command) {
+        const auto* request = std::get_if<command::ClientRequest>(&command);
+        if (request && m_localRunner) m_localRunner->onRequestSent(request->client);
+        if (m_options.terminatesProgram && command::injectsFault(command)) m_uncheckedFault = command::format(command);
     });
     connect(reader, &StatementReader::readFailed, this,
-            [this](int error) { failStream("read standard input", error); });
-    connect(reader, &StatementReader::ended, this, [this] { endAfterProgram(m_statements->exitCode()); });
+            [this](int error) { m_output.fail(fmt::format("cannot read standard input: {}", std::strerror(error))); });
+    connect(reader, &StatementReader::ended, this,
+            [this](bool hasQuit) { hasQuit || m_options.ownerPid == 0 ? onAllStepsEnded() : abort(ExitBadInput); });
 }
 
 void HeadlessRun::connectBackend() {
     Backend* backend = &m_backend.backend();
-    connect(backend, &Backend::endpointsChanged, this, &HeadlessRun::onEndpoints);
+    connect(backend, &Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {
+        if (!endpoints.isEmpty()) m_endpoints = withLastKnownPorts(endpoints, m_endpoints);
+        if (m_isLeaderless && !m_endpoints.isEmpty()) enter();
+    });
     connect(backend, &Backend::leaderChanged, this, [this](NodeId leader) {
-        if (leader) begin();
+        m_leader = leader;
+        if (leader) enter();
     });
     connect(backend, &Backend::batchReady, this, &HeadlessRun::onBatch);
     connect(backend, &Backend::recordingOpened, this, [this](const std::shared_ptr<trace::Recording>& recording) {
@@ -145,218 +149,355 @@ void HeadlessRun::connectBackend() {
     connect(&backend->scenarioSignals, &ScenarioSignals::scenarioEnded, this, &HeadlessRun::onStepsEnded);
     connect(&backend->serverSignals, &ServerSignals::clientResponseReceived, this,
             [this](const client::ResponseWithClientName& response) {
-                if (m_localRunner) m_localRunner->observe(response);
+                if (m_localRunner && m_stage < Stage::Judging) m_localRunner->observe(response);
             });
     connect(&backend->serverSignals, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
-        if (m_localRunner) m_localRunner->onServerPaused(server, time);
+        if (m_localRunner && m_stage < Stage::Judging) m_localRunner->onServerPaused(server, time);
     });
     connect(backend, &Backend::messageLogged, this,
             [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
-    connect(backend, &Backend::startFailed, this, [this](const Text& text) { finish(failWith(text.english)); });
+    connect(backend, &Backend::startFailed, this, [this](const Text& text) { abort(failWith(text.english)); });
     connect(backend, &Backend::failed, this, [this](const Text& text) {
-        if (m_finished) return;
+        // End from the event loop, so that the response to the command that caused the failure is printed first.
         m_hasEnsembleFailed = true;
-        m_result.reset();
-        printError("the ensemble stopped: " + text.english);
-        // Finish from the event loop, so that the response to the command that caused the failure is printed first.
-        QTimer::singleShot(0, this, [this] { finish(ExitRefused); });
+        QTimer::singleShot(0, this, [this, text] { failEnsemble("the ensemble stopped: " + text.english); });
     });
 }
 
-void HeadlessRun::start() {
+int HeadlessRun::exec() {
     if (const QString warning = exposureWarning(m_listenAddress); !warning.isEmpty()) printDiagnostic(warning);
     m_backend.start();
-    const int timeoutMs = m_capabilities.runsInBackground ? ReattachTimeoutMs : StartTimeoutMs;
-    QTimer::singleShot(timeoutMs, this, [this, timeoutMs] {
-        if (m_hasBegun || m_finished) return;
-        printDiagnostic(u"no leader elected within %1 s; running commands anyway"_s.arg(timeoutMs / 1000));
-        begin();
+    QTimer::singleShot(m_options.usesTemporaryCluster ? StartTimeoutMs : LeaderTimeoutMs, this,
+                       &HeadlessRun::onStartTimeout);
+    QCoreApplication::exec();
+    m_program.terminate();
+    m_backend.stop();
+    closeTrace();
+    return m_exitCode == 0 && m_output.hasFailed() ? ExitBadInput : m_exitCode;
+}
+
+// --- Starting
+
+template <class Parameter>
+void HeadlessRun::repeatCall(void (RunControl::*method)(Parameter), const std::decay_t<Parameter>& argument,
+                             const std::function<void()>& next) {
+    m_dispatcher.call(method, argument, [=, this](bool ok, const Text& awaited) {
+        if (!ok) return failEnsemble(awaited.english);
+        if (awaited.empty()) return next();
+        if (m_waitTime.isValid() && m_waitTime.hasExpired(LongWaitMs)) {
+            printDiagnostic(QString::fromStdString("waiting for " + awaited.english));
+            m_waitTime.invalidate();
+        }
+        QTimer::singleShot(RepeatIntervalMs, this, [=, this] { repeatCall(method, argument, next); });
     });
 }
 
-void HeadlessRun::stop() {
-    m_process.disconnect(this);
-    m_processGroup != 0 ? void(::kill(-m_processGroup, SIGTERM)) : m_process.terminate();
-    if (!m_process.waitForFinished(ProgramExitTimeoutMs)) m_process.kill();
-    m_process.waitForFinished();
-    m_backend.stop();
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
-    if (m_trace && m_trace->hasStarted() && !m_trace->close(*m_recording)) failTrace();
+void HeadlessRun::onStartTimeout() {
+    if (m_stage < Stage::Playing && m_options.usesTemporaryCluster)
+        return failEnsemble(fmt::format("the servers did not start within {} s", StartTimeoutMs / 1000));
+    if (m_stage != Stage::Starting) return;
+    if (m_options.program.isEmpty())
+        printDiagnostic(u"no leader elected within %1 s; running commands anyway"_s.arg(LeaderTimeoutMs / 1000));
+    enter();
 }
 
-void HeadlessRun::onEndpoints(const QList<ReplicaEndpoint>& endpoints) {
-    if (!endpoints.isEmpty()) m_endpoints = withLastKnownPorts(endpoints, m_endpoints);
-    if (m_isLeaderless && !m_endpoints.isEmpty()) begin();
+void HeadlessRun::enter() {
+    if (m_stage != Stage::Starting) return;
+    m_stage = Stage::Entering;
+    m_waitTime.start();
+    m_localRunner ? repeatCall(&RunControl::beginRun, m_scope, [this] { begin(); }) : begin();
 }
 
 void HeadlessRun::begin() {
-    if (std::exchange(m_hasBegun, true) || m_finished) return;
-    if (m_localRunner && m_capabilities.runsInBackground) m_localRunner->ignoreEarlierHistory();
+    if (m_stage != Stage::Entering) return;
+    const bool hasProgram = m_scope.program.root != 0;
+    if (m_capabilities.runsInBackground && hasProgram && !m_leader) return failEnsemble("the cluster has no leader");
+    m_stage = Stage::Playing;
+    emit begun();
+    FaultAudit::Options audit{hasProgram};
+    if (m_capabilities.runsInBackground) {
+        audit.sharedSince = m_startTime = now();
+        m_localRunner->ignoreEarlierHistory(m_startTime, hasProgram);
+    }
+    m_audit.emplace(audit);
     // A trigger must be armed before a client learns the connect string.
     if (m_localRunner && m_scenario) return m_localRunner->play(*m_scenario, [this] { announce(); });
     announce();
-    if (m_statements && !m_finished) m_statements->start();
+    if (m_statements && m_stage == Stage::Playing) m_statements->start();
 }
 
 void HeadlessRun::announce() {
     const QString hosts = connectString(m_endpoints, advertisedHost(m_listenAddress));
-    print(u"serving "_s + hosts);
-    if (m_program.arguments.isEmpty() || m_finished) return;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"ZOOKEEPER_HOSTS"_s, hosts);
-    m_process.setProcessEnvironment(environment);
-    m_process.setProcessChannelMode(QProcess::ForwardedChannels);
-    m_process.setInputChannelMode(m_statements ? QProcess::ManagedInputChannel : QProcess::ForwardedInputChannel);
-    if constexpr (platform::HasLocalClusters)
-        m_process.setChildProcessModifier([this, parent = ::getpid()] {
-            platform::exitWithParent(parent);
-            if (m_program.isTerminated) ::setsid();  // A wrapper such as mvn does not pass on SIGTERM to its children.
-        });
-    m_process.start(m_program.arguments.first(), m_program.arguments.mid(1));
-    if (platform::HasLocalClusters && m_program.isTerminated)
-        m_processGroup = static_cast<pid_t>(m_process.processId());
-    m_process.closeWriteChannel();
-    if (m_process.waitForStarted()) return m_endingStatus ? endAfterProgram(*m_endingStatus) : void();
-    m_result.reset();
-    finish(failWith(u"cannot start %1: %2"_s.arg(m_program.arguments.first(), m_process.errorString()).toStdString()));
+    if (!hosts.isEmpty()) m_output.printServing(hosts);
+    // A scenario continues after a write error, because its exit code still reports the result.
+    if (m_statements && m_output.hasFailed()) return abort(ExitBadInput);
+    if (m_options.program.isEmpty() || m_failure) return;
+    const auto started =
+        m_program.start({m_options.program, hosts, !m_statements, !m_options.printsJson, m_options.terminatesProgram});
+    if (!started.ok()) abort(exitCodeOf(started));
 }
 
 // --- Steps
 
 void HeadlessRun::playSteps(const scenario::Scenario& steps) {
+    for (const scenario::ScenarioStep& step : steps.steps)
+        trackUncheckedFault(step.action);
     if (m_capabilities.canPlayScenarios) return m_backend.call(&ScenarioControl::playSteps, steps);
     if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()).failure())
         return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
     m_localRunner->play(steps, [] {});
 }
 
+void HeadlessRun::trackUncheckedFault(const scenario::StepAction& action) {
+    if (const auto* leader = std::get_if<scenario::ExpectLeader>(&action))
+        m_nodeNames.emplace(leader->leaderBindingName, NodeId{1});
+    if (isOneOf<scenario::DelayStep>(action) || scenario::timeoutOf(action) != VirtualTime()) m_uncheckedFault.clear();
+    const auto* step = std::get_if<scenario::RunCommand>(&action);
+    const auto command = step && m_options.terminatesProgram ? command::parse(step->text, m_nodeNames) : Error{};
+    if (command && command::injectsFault(*command)) m_uncheckedFault = step->text;
+}
+
 void HeadlessRun::onStepsEnded(const scenario::ScenarioReport& report) {
-    if (m_finished) return;
+    if (m_stage > Stage::Playing) return;
     if (m_statements) return m_statements->onStepsEnded(report);
+    for (const scenario::ScenarioStep& step : m_scenario->steps)
+        trackUncheckedFault(step.action);
     m_result = {*m_scenario, report};
-    m_endingStatus = report.exitCode();
-    // A short scenario can end before the first election, and thus before the program has started.
-    if (m_hasBegun || m_program.arguments.isEmpty() || report.exitCode() != 0) endAfterProgram(report.exitCode());
+    if (report.failure) m_failure = {m_startTime + report.endTime, report.failure->message()};
+    // In the simulator, a short scenario can end before the first election. A program still waits for the leader.
+    if (m_failure || m_options.program.isEmpty()) enter();
+    onAllStepsEnded();
 }
 
-void HeadlessRun::onProgramEnded(const QString& failure) {
-    if (m_finished) return;
-    if (!failure.isEmpty()) m_programFailure = u"the program %1 %2"_s.arg(m_program.arguments.first(), failure);
-    if (m_endingStatus) return endAfterProgram(*m_endingStatus);
-    if (failure.isEmpty()) return;
-    if (m_scenario) m_result = {*m_scenario, interruptedReport(*m_scenario, m_checks)};
-    endAfterProgram(m_result ? m_result->report.exitCode() : 0);
+void HeadlessRun::onAllStepsEnded() {
+    awaitTrace([this] {
+        m_haveStepsEnded = true;
+        advance();
+    });
+    QTimer::singleShot(LongWaitMs, this, [this] {
+        if (m_program.isRunning() && !m_options.terminatesProgram && !m_options.printsJson)
+            printDiagnostic(u"waiting for the program to exit; for a service that never exits, use --terminate"_s);
+    });
 }
 
-void HeadlessRun::endAfterProgram(int status) {
-    m_endingStatus = status;
-    if (status == 0 && !m_program.isTerminated && m_process.state() != QProcess::NotRunning) return;
-    if (m_finished || isWaitingForTrace()) return;
-    // A violation can follow the last statement.
-    if (m_statements) status = std::max(status, m_statements->exitCode());
-    if (m_result && !m_programFailure.isEmpty()) {
-        auto& [played, report] = *m_result;
-        std::vector<scenario::ScenarioStep>& steps = played.steps.detach();
-        steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(report.completedStepCount),
-                     {0, 0, scenario::RunCommand{m_program.arguments.first().toStdString()}});
-        report.failure = plainError(m_programFailure);
-        report.isRealTime = !m_capabilities.hasTimeControl;
-    } else if (!m_programFailure.isEmpty()) {
-        printError(m_programFailure.toStdString());
+void HeadlessRun::respondToQuery(StatementReader::Query query, const std::string& argument) {
+    if (query == StatementReader::Query::Fail) {
+        if (!m_failure) m_failure = {now(), argument};
+        return m_statements->respondToQuery(true, {});
     }
-    if (m_result) print(QString::fromStdString(scenario::toText(m_result->scenario, m_result->report)).trimmed());
-    finish(m_programFailure.isEmpty() ? status : std::max(status, ExitRefused));
-}
-
-/// The trace of a local cluster arrives late. Without its last records, the run could miss a violation.
-bool HeadlessRun::isWaitingForTrace() {
-    if (m_capabilities.hasTimeControl || m_hasWholeTrace) return false;
-    if (m_endTime) return true;
-    m_endTime = monotonicNow();
-    QTimer::singleShot(TraceTimeoutMs, this, &HeadlessRun::stopWaitingForTrace);
-    return true;
-}
-
-void HeadlessRun::stopWaitingForTrace() {
-    if (!std::exchange(m_hasWholeTrace, true)) endAfterProgram(m_endingStatus.value_or(0));
-}
-
-/// Fails the run if an invariant that held during the scenario is violated while the run waits for the program.
-void HeadlessRun::checkLateViolations(const trace::Batch& batch) {
-    scenario::ScenarioReport& report = m_result->report;
-    for (const trace::Violation& violation : batch.violations) {
-        const auto check = std::ranges::find(report.checkerStatuses, violation.checkerId, &trace::CheckerStatus::id);
-        if (check == report.checkerStatuses.end() || check->violationCount > 0) continue;
-        check->violationCount = report.unexpectedViolationCount = 1;
-        return endAfterProgram(ExitViolation);
+    if (query == StatementReader::Query::Audit) {
+        const auto problem = findProblem();
+        return m_statements->respondToQuery(!problem, problem ? QString::fromStdString(problem->message) : QString());
     }
+    QStringList names;
+    QJsonArray sessions;
+    for (const auto& [id, session] : m_audit->sessions()) {
+        if (session.client.empty()) continue;
+        names << QString::fromStdString(session.client);
+        sessions << QJsonObject{{u"client"_s, names.last()},
+                                {u"id"_s, QString::fromStdString(toString(id))},
+                                {u"server"_s, idOrNull(session.server)}};
+    }
+    m_statements->respondToQuery(true, names.join(u' '), {{u"sessions"_s, sessions}});
+}
+
+void HeadlessRun::onProgramExited() {
+    advance();
+    if (m_program.hasProcesses()) return;
+    if (m_localRunner) m_audit->setExitTime(now());
+    awaitTrace([this] {
+        m_audit->setExitTime(std::min(m_audit->exitTime(), now()));
+        advance();
+    });
+}
+
+// --- Ending
+
+void HeadlessRun::advance() {
+    // Ctrl+C also reaches the program, whose death is then no failure.
+    if (m_stage != Stage::Playing || QuitSignals::lastSignalNumber() != 0) return;
+    const bool willNeverConnect = m_traceEnd >= m_audit->exitTime() && m_audit->connectTime().isNever();
+    const bool hasFailed = !m_program.failure().empty() || willNeverConnect ||
+                           (m_haveStepsEnded && (m_failure || hasUnexpectedViolation()));
+    const bool awaitsExit = m_program.isRunning() && !m_options.terminatesProgram;
+    const bool awaitsReaction =
+        m_program.hasProcesses() && m_uncheckedFault.empty() && m_traceEnd < m_audit->settleTime();
+    if (!hasFailed && (!m_haveStepsEnded || awaitsExit || awaitsReaction)) return;
+    m_stage = Stage::Judging;
+    if (m_statements) m_statements->stop();
+    if (m_localRunner) m_localRunner->cancel();
+    awaitTrace([this] { conclude(); });
+}
+
+bool HeadlessRun::hasUnexpectedViolation() const {
+    return m_statements ? m_statements->exitCode() == ExitViolation : countUnexpected(*m_scenario, m_checks) > 0;
+}
+
+std::optional<trace::Verdict> HeadlessRun::findProblem() const {
+    if (hasUnexpectedViolation()) return m_violation.value_or(trace::Verdict{m_traceEnd, "an invariant was violated"});
+    if (!m_program.failure().empty()) return trace::Verdict{m_traceEnd, m_program.failure()};
+    std::optional<trace::Verdict> out = m_audit->problem(m_traceEnd);
+    if (out && m_audit->connectTime().isNever() && !m_options.program.isEmpty())
+        out->message += m_program.hasProcesses() ? " before the last step; begin with \"wait client program\""
+                                                 : "; it must connect to the servers in ZOOKEEPER_HOSTS";
+    if (out || m_uncheckedFault.empty() || !m_options.terminatesProgram || !m_program.hasProcesses()) return out;
+    return trace::Verdict{
+        m_traceEnd,
+        fmt::format(
+            "nothing was tested: --terminate would stop the program right after \"{}\"; add a wait or expect step",
+            m_uncheckedFault)};
+}
+
+void HeadlessRun::conclude() {
+    if (m_stage == Stage::Leaving || m_hasEnsembleFailed) return;
+    m_stage = Stage::Leaving;
+    const bool isViolated = hasUnexpectedViolation();
+    std::optional<trace::Verdict> verdict = findProblem();
+    if (m_failure && !isViolated && m_program.failure().empty()) {
+        verdict = m_failure;
+        if (m_audit->exitTime() <= m_failure->time)
+            verdict->message +=
+                fmt::format(" (the program had already exited at {})", m_audit->exitTime() - m_startTime);
+    }
+    m_program.terminate();
+    if (!verdict) verdict = findProblem();  // The program can also report a failure while it shuts down.
+    if (m_scenario) {
+        if (!m_result) m_result = {*m_scenario, {}};
+        auto& [played, summary] = *m_result;
+        if (verdict && !isViolated) {
+            std::vector<scenario::ScenarioStep>& steps = played.steps.detach();
+            const scenario::RunCommand step{m_options.program.value(0, u"faults"_s).toStdString()};
+            if (!summary.failure)
+                steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(summary.completedStepCount), {0, 0, step});
+            summary.failure = Error{{}, verdict->message};
+        }
+        summary.checkerStatuses = m_checks;
+        summary.unexpectedViolationCount = countUnexpected(played, m_checks);
+        summary.isRealTime = !m_capabilities.hasTimeControl;
+        if (!m_options.program.isEmpty()) summary.endTime = m_traceEnd - m_startTime;
+    }
+    const int ofStatements = m_statements && m_options.ownerPid == 0 ? m_statements->exitCode() : 0;
+    // A user at a terminal has already seen the error.
+    if (ofStatements != 0 && !m_options.isTest() && !m_options.printsJson) verdict.reset();
+    report(isViolated ? ExitViolation : std::max(ofStatements, verdict ? ExitRefused : 0),
+           verdict.value_or(trace::Verdict()));
+    if (!m_capabilities.runsInBackground) return QCoreApplication::exit();
+    m_waitTime.start();
+    repeatCall(&RunControl::endRun, m_scope.program.run, [] { QCoreApplication::exit(); });
+}
+
+void HeadlessRun::report(int exitCode, trace::Verdict verdict) {
+    verdict.faults = m_audit->faults();
+    RunOutcome outcome{exitCode, verdict};
+    const bool keepsRecording = exitCode != 0 && m_options.isTest();
+    if (keepsRecording) m_recording->setVerdict(verdict);
+    const bool hasTraceFile = m_trace != nullptr;
+    closeTrace();
+    if (keepsRecording && hasTraceFile && m_options.failureTraceFile.isEmpty()) {
+        outcome.recording = m_options.traceFile;
+    } else if (keepsRecording) {
+        const QString name = m_scenario ? QFileInfo(m_options.scenarioPath).completeBaseName() : u"run"_s;
+        const auto saved = saveFailedRun(*m_recording, m_options.failureTraceFile, name);
+        if (saved) outcome.recording = *saved;
+        if (!saved)
+            printError("cannot keep the recording: " + saved.error().message() +
+                       "; choose another place with --failure-trace");
+    }
+    m_exitCode = outcome.exitCode = exitCode == 0 && m_output.hasFailed() ? ExitBadInput : exitCode;
+    m_output.printOutcome(outcome, m_result);
+}
+
+/// A CI system sends SIGTERM to a test that hangs, and the recording shows what the program was waiting for.
+void HeadlessRun::onSignal() {
+    const int number = QuitSignals::lastSignalNumber();
+    const bool keepsRecording =
+        m_stage == Stage::Playing && m_recording && number == SIGTERM && !m_options.program.isEmpty();
+    abort(m_options.isTest() ? 128 + number : m_statements->exitCode());
+    if (keepsRecording) report(m_exitCode, {m_traceEnd, "the run was stopped by SIGTERM"});
+}
+
+void HeadlessRun::failEnsemble(const std::string& message) {
+    m_hasEnsembleFailed = true;
+    if (m_stage != Stage::Leaving) printError(message);
+    abort(ExitBadInput);
+}
+
+void HeadlessRun::abort(int exitCode) {
+    QCoreApplication::exit();
+    if (std::exchange(m_stage, Stage::Leaving) == Stage::Leaving) return;
+    if (m_statements) m_statements->stop();
+    m_result.reset();
+    m_exitCode = exitCode;
 }
 
 // --- The trace
 
+VirtualTime HeadlessRun::now() const {
+    const auto origin = m_backend.backend().clockOrigin();
+    return origin ? monotonicNow() - *origin : m_traceEnd;
+}
+
+void HeadlessRun::awaitTrace(const std::function<void()>& next) {
+    m_dispatcher.reportStatus([this, next, time = now()](bool, const Text&) {
+        if (m_stage == Stage::Leaving) return;
+        if (m_traceEnd >= time) return next();
+        m_traceWaiters.emplace(time, next);
+        QTimer::singleShot(TraceTimeoutMs, this, [this, time] {
+            if (m_traceEnd < time && m_stage != Stage::Leaving)
+                failEnsemble("the cluster has stopped sending its trace");
+        });
+    });
+}
+
 void HeadlessRun::startRecording(const std::shared_ptr<trace::Recording>& recording) {
     m_recording = recording;
     recording->setFileFactory(temporaryRecordingFiles(QDir::tempPath()));
-    recording->setMaxDiskBytes(m_trace ? m_trace->retainedBytes() : RecentTraceBytes);
+    recording->setMaxDiskBytes(m_trace                               ? m_trace->retainedBytes()
+                               : m_localRunner || m_options.isTest() ? RecentTraceBytes
+                                                                     : 0);
 }
 
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     m_backend.backend().acknowledge();
-    if (m_recorder) m_recorder->append(*batch);
+    if (m_stage == Stage::Leaving) return;
+    m_recorder->append(*batch);
     onProgress(*batch);
 }
 
 void HeadlessRun::onBlock(const QByteArray& block) {
     m_backend.backend().acknowledge();
+    if (m_stage == Stage::Leaving) return;
     const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
-    if (progress) return onProgress(*progress);
-    if (!m_finished) finish(failWith("cannot read the cluster's trace: " + progress.error().message(), ExitRefused));
+    progress ? onProgress(*progress) : failEnsemble("cannot read the cluster's trace: " + progress.error().message());
 }
 
 void HeadlessRun::onProgress(const trace::Batch& batch) {
-    for (const trace::Violation& violation : batch.violations)
-        printDiagnostic(u"invariant %1 violated at record %2: %3"_s.arg(
-            QString::fromStdString(violation.checkerId), QString::number(violation.recordSeq),
-            QString::fromStdString(violation.text.english)));
+    m_traceEnd = std::max(m_traceEnd, batch.endTime);
+    for (const trace::Violation& each : batch.violations) {
+        const std::string message =
+            fmt::format("invariant {} violated at record {}: {}", each.checkerId, each.recordSeq, each.text.english);
+        printDiagnostic(QString::fromStdString(message));
+        if (!m_violation) m_violation = {m_traceEnd, message};
+    }
     // The counts include the violations before the checkpoint at which the trace of a named cluster begins.
     for (const trace::CheckerStatus& check : batch.checkerStatuses)
         if (m_statements && check.violationCount > 0) m_statements->onViolation(std::string(check.id));
     if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
-    if (m_result && !m_finished) checkLateViolations(batch);
-    if (m_localRunner) m_localRunner->follow(*m_recording, m_checks);
-    if (m_trace && !m_trace->write(*m_recording)) {
-        failTrace();
-        finish(ExitBadInput);
+    if (m_audit) {
+        for (const auto& [time, command] : m_audit->follow(*m_recording))
+            m_output.printFault(time - m_startTime, command,
+                                m_scope.program.root != 0 && time < m_audit->connectTime());
     }
-    if (m_endTime && m_backend.backend().clockOrigin().value_or(*m_endTime) + batch.endTime >= *m_endTime)
-        stopWaitingForTrace();
+    if (m_localRunner) m_localRunner->follow(*m_recording, m_checks);
+    if (m_trace && !m_trace->write(*m_recording)) return abort(failWith(std::exchange(m_trace, nullptr)->error()));
+    while (m_stage != Stage::Leaving && !m_traceWaiters.empty() && m_traceWaiters.begin()->first <= m_traceEnd)
+        m_traceWaiters.extract(m_traceWaiters.begin()).mapped()();
+    advance();
 }
 
-void HeadlessRun::failTrace() {
-    printError(std::exchange(m_trace, nullptr)->error());
-    m_hasOutputError = true;
-}
-
-// --- Output
-
-/// Prints a line to standard output. A write error ends an interactive run. A scenario continues after a write error,
-/// because its exit code still reports the result.
-void HeadlessRun::print(const QString& line) {
-    const int error = writeAll(QByteArray::fromStdString(toPrintableLines(line.toStdString()) + '\n'));
-    if (error == 0) return;
-    failStream("write to standard output", error);
-    if (!m_scenario) finish(0);
-}
-
-void HeadlessRun::failStream(const char* what, int error) {
-    if (std::exchange(m_hasOutputError, true)) return;
-    printDiagnostic(QString::asprintf("quorumscope: cannot %s: %s", what, std::strerror(error)));
-}
-
-void HeadlessRun::finish(int status) {
-    if (std::exchange(m_finished, true)) return;
-    if (m_statements) m_statements->stop();
-    QCoreApplication::exit(status);
+void HeadlessRun::closeTrace() {
+    const std::unique_ptr<TraceFile> file = std::move(m_trace);
+    if (file && file->hasStarted() && !file->close(*m_recording)) m_output.fail(file->error());
 }
 
 }  // namespace qs::app

@@ -1,99 +1,135 @@
-// Runs one ensemble without a GUI, with a scenario or with the statements on standard input, and optionally a client
-// program. The first line of standard output has the connect string. The backend runs on its own thread.
+// Runs one ensemble without a GUI, with a scenario or with the statements on standard input, and optionally a program
+// under test. The backend runs on its own thread.
 #pragma once
 
+#include <QElapsedTimer>
 #include <QObject>
-#include <QProcess>
 #include <memory>
 
 #include "app/backend/any_backend_options.h"
+#include "app/cli/fault_audit.h"
 #include "app/cli/local_scenario_runner.h"
+#include "app/cli/program_process.h"
 #include "app/cli/quit_signals.h"
+#include "app/cli/run_output.h"
 #include "app/cli/statement_reader.h"
 #include "app/cli/trace_file.h"
 #include "engine/trace/recording/recorder.h"
 
 namespace qs::app {
 
+/// Returns the processes whose sessions a run with these options calls `program`.
+ProgramUnderTest programUnderTest(const CommandLineOptions& options);
+
 class HeadlessRun : public QObject {
     Q_OBJECT
 public:
-    struct Program {
-        QStringList arguments;      ///< the program and its arguments, or empty for none
-        bool isTerminated = false;  ///< the run stops the program at its end instead of waiting for it
-    };
-
-    /// `trace` may be null. If `play` is set, that scenario is played instead of reading statements. It must have no
-    /// branches, and the simulator's options must also contain it.
-    HeadlessRun(const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace,
-                const std::optional<scenario::Scenario>& play, Program program);
+    /// `options` must outlive this object, and `trace` may be null. If `play` is set, that scenario is played instead
+    /// of reading statements. It must have no branches, and the simulator's options must also contain it.
+    HeadlessRun(const CommandLineOptions& options, const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace,
+                const std::optional<scenario::Scenario>& play);
     ~HeadlessRun() override;
 
-    /// The run ends by calling QCoreApplication::exit() with its exit code.
-    void start();
-    /// Stops the program and the backend, and processes the backend's queued signals, such as the final trace batches.
-    void stop();
-    /// Returns the scenario's result, or nullopt if there was no scenario or it did not finish. A program that failed
-    /// appears as a failed step.
+    /// Runs the event loop until the run has ended, stops the program and the backend, and returns the exit code.
+    int exec();
+    /// Returns the scenario's result, or nullopt if there was no scenario or it did not finish. A failure of the
+    /// program or of the FaultAudit appears as a failed step.
     const std::optional<scenario::ScenarioResult>& result() const { return m_result; }
     bool hasEnsembleFailed() const { return m_hasEnsembleFailed; }
-    /// Returns true if the trace could not be written or a standard stream failed. The result is final after stop().
-    bool hasOutputError() const { return m_hasOutputError; }
+
+signals:
+    /// The cluster is ready for this run, and no earlier run has left anything in it.
+    void begun();
 
 private:
+    enum class Stage {
+        Starting,  ///< The ensemble has no leader yet.
+        Entering,  ///< See RunControl::beginRun().
+        Playing,
+        Judging,  ///< The run is waiting for the last records of its trace.
+        Leaving,  ///< The outcome is final. The teardown is not recorded.
+    };
+
     void connectBackend();
     void connectStatements();
-    void playSteps(const scenario::Scenario& steps);
-    void onStepsEnded(const scenario::ScenarioReport& report);
-    void onEndpoints(const QList<ReplicaEndpoint>& endpoints);
-    /// Starts the scenario or the statements. Called once there is a leader, or the wait for one has timed out.
+    /// Calls a function of RunControl until it is done, and then calls `next`.
+    template <class Parameter>
+    void repeatCall(void (RunControl::*method)(Parameter), const std::decay_t<Parameter>& argument,
+                    const std::function<void()>& next);
+    void enter();
     void begin();
     /// Prints the connect string and starts the program.
     void announce();
-    void onProgramEnded(const QString& failure);
-    /// Ends the run with `status` as soon as the program has exited.
-    void endAfterProgram(int status);
-    bool isWaitingForTrace();
-    void stopWaitingForTrace();
-    void checkLateViolations(const trace::Batch& batch);
+    void onStartTimeout();
+
+    void playSteps(const scenario::Scenario& steps);
+    void trackUncheckedFault(const scenario::StepAction& action);
+    void onStepsEnded(const scenario::ScenarioReport& report);
+    void onAllStepsEnded();
+    void respondToQuery(StatementReader::Query query, const std::string& argument);
+    void onProgramExited();
+    void onSignal();
+
+    /// Ends the run if it has failed, or has nothing left to wait for.
+    void advance();
+    void conclude();
+    /// Returns why the run has failed so far, apart from failed steps, or nullopt if it has not.
+    std::optional<trace::Verdict> findProblem() const;
+    bool hasUnexpectedViolation() const;
+    /// Keeps the recording of a failed run, and prints the outcome.
+    void report(int exitCode, trace::Verdict verdict);
+    void failEnsemble(const std::string& message);
+    /// Ends the run without a result.
+    void abort(int exitCode);
+
+    /// Returns the present in the trace's clock. For the simulator, that is the end of the trace so far.
+    VirtualTime now() const;
+    /// Calls `next` once the trace has everything that has happened so far.
+    void awaitTrace(const std::function<void()>& next);
     void startRecording(const std::shared_ptr<trace::Recording>& recording);
     void onBatch(const trace::BatchPtr& batch);
     void onBlock(const QByteArray& block);
     /// Called after the trace has grown. Uses only the end time, violations and checker statuses of `batch`.
     void onProgress(const trace::Batch& batch);
-    void failTrace();
-    void print(const QString& line);
-    void failStream(const char* what, int error);
-    void finish(int status);
+    void closeTrace();
 
-    /// The recent trace, for m_localRunner and m_trace. Null if neither needs it, or until a daemon has sent it.
-    std::shared_ptr<trace::Recording> m_recording;
-    std::optional<trace::Recorder> m_recorder;  ///< Unset if a daemon records the trace.
-    std::unique_ptr<TraceFile> m_trace;
-    BackendHandle m_backend;
-    CommandDispatcher m_dispatcher;
+    const CommandLineOptions& m_options;
     const std::optional<scenario::Scenario> m_scenario;
-    std::optional<scenario::ScenarioResult> m_result;
-    /// Null if the simulator plays the steps itself.
-    std::unique_ptr<LocalScenarioRunner> m_localRunner;
-    std::unique_ptr<StatementReader> m_statements;  ///< null if there is a scenario
-    const Program m_program;
-    QProcess m_process;
     const QHostAddress m_listenAddress;
     const Capabilities m_capabilities;
-    const bool m_isLeaderless;  ///< the protocol has no leader, so the ensemble serves immediately
-    QuitSignals m_quit;
-    QList<ReplicaEndpoint> m_endpoints;
+    const bool m_isLeaderless;  ///< The protocol has no leader, so the ensemble serves immediately.
+    const RunScope m_scope;
+    RunOutput m_output;
+
+    std::shared_ptr<trace::Recording> m_recording;  ///< The recent trace. Null until a daemon has sent it.
+    std::optional<trace::Recorder> m_recorder;      ///< Unset if a daemon records the trace.
+    std::unique_ptr<TraceFile> m_trace;
+    std::optional<FaultAudit> m_audit;  ///< Set from Stage::Playing on.
+    VirtualTime m_startTime;            ///< When the run began in a cluster that was already running, or 0.
+    VirtualTime m_traceEnd;
+    std::multimap<VirtualTime, std::function<void()>> m_traceWaiters;
     std::vector<trace::CheckerStatus> m_checks;
-    pid_t m_processGroup = 0;              ///< the process group of a program that the run stops, or 0
-    QString m_programFailure;              ///< why the program failed, or empty
-    std::optional<int> m_endingStatus;     ///< the exit code, once only the program is still running
-    std::optional<VirtualTime> m_endTime;  ///< when the steps and the program had ended, on the monotonic clock
-    bool m_hasWholeTrace = false;
-    bool m_hasBegun = false;
-    bool m_finished = false;
+
+    BackendHandle m_backend;
+    CommandDispatcher m_dispatcher;
+    QList<ReplicaEndpoint> m_endpoints;
+    NodeId m_leader;
+    std::unique_ptr<LocalScenarioRunner> m_localRunner;  ///< Null if the simulator plays the steps itself.
+    std::unique_ptr<StatementReader> m_statements;       ///< Null if there is a scenario.
+    ProgramProcess m_program;
+    QuitSignals m_quit;
+    QTimer m_ownerTimer;
+    QElapsedTimer m_waitTime;  ///< Valid until a long wait of repeatCall() has been explained.
+
+    Stage m_stage = Stage::Starting;
+    std::optional<scenario::ScenarioResult> m_result;
+    std::optional<trace::Verdict> m_failure;    ///< The first failed step or statement, or the first `fail`.
+    std::optional<trace::Verdict> m_violation;  ///< The first violation of an invariant.
+    std::string m_uncheckedFault;               ///< With --terminate, the last fault if no waiting step follows it.
+    command::NodeBindings m_nodeNames;          ///< The names that the steps bind. Their values are arbitrary.
+    bool m_haveStepsEnded = false;
     bool m_hasEnsembleFailed = false;
-    bool m_hasOutputError = false;
+    int m_exitCode = 0;
 };
 
 }  // namespace qs::app

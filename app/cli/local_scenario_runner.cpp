@@ -14,8 +14,6 @@ namespace {
 
 /// Time within which servers report a command's immediate effects, such as a crash.
 constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
-/// Time within which an external client gets its name after opening a session.
-constexpr VirtualTime MaxNamingDelay = VirtualTime::ofMs(200);
 /// A trigger is armed this long before a preceding delay ends. An armed trigger can slow the servers down.
 constexpr VirtualTime TriggerLead = VirtualTime::ofMs(500);
 constexpr VirtualTime PauseTimeout = VirtualTime::ofMs(2000);
@@ -28,6 +26,15 @@ bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
         std::find_if(steps.begin() + static_cast<std::ptrdiff_t>(index) + 1, steps.end(),
                      [](const auto& s) { return isOneOf<RunCommand, DelayStep, WaitForEvent>(s.action); });
     return next != steps.end() && isOneOf<RunCommand>(next->action);
+}
+
+/// Returns true if the step at `index` waits for a client, and the next one drops a response. The client's first write
+/// would otherwise be over before the command takes effect.
+bool dropsFirstResponse(const scenario::StepList& steps, std::size_t index) {
+    if (!isOneOf<scenario::WaitForClient>(steps[index].action) || index + 1 == steps.size()) return false;
+    const auto* next = std::get_if<scenario::RunCommand>(&steps[index + 1].action);
+    const auto command = next ? command::parse(next->text) : Error{};
+    return command && isOneOf<command::DropResponse>(*command);
 }
 
 /// Returns the types of the records that can complete the step (see scenario::StepEvaluator). A server cannot pause
@@ -99,8 +106,7 @@ const char* unsupportedSetting(const simulator::SimulatorConfig& config, bool is
 /// Exposes the cluster's state to the scenario.
 class LocalScenarioRunner::ClusterProbe final : public scenario::EnsembleProbe {
 public:
-    explicit ClusterProbe(const LocalScenarioRunner& runner)
-        : m_model(*runner.m_model), m_settings(runner.m_settings) {}
+    explicit ClusterProbe(const LocalScenarioRunner& runner) : m_model(*runner.m_model), m_runner(runner) {}
 
     const trace::Tables& tables() const override { return m_model.tables; }
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
@@ -133,13 +139,7 @@ public:
         }
         return leader() && history;
     }
-    bool hasClient(const std::string& name) const override {
-        return std::ranges::any_of(m_model.state.clients(), [&](const auto& client) {
-            const SessionId session = client.second.session;
-            return session && (m_model.requests.externalName(session) == name ||
-                               m_model.requests.builtInClientNameOf(session) == name);
-        });
-    }
+    bool hasClient(const std::string& name) const override { return std::ranges::count(clientNames(), name) > 0; }
     std::vector<std::string> clientNames() const override {
         std::vector<std::string> out;
         for (const auto& [connection, client] : m_model.state.clients()) {
@@ -147,11 +147,13 @@ public:
             const std::string& external = m_model.requests.externalName(client.session);
             const std::string& name =
                 external.empty() ? m_model.requests.builtInClientNameOf(client.session) : external;
-            if (!name.empty()) out.push_back(name);
+            const bool isForeign = m_runner.m_earlierSessions.contains(client.session) ||
+                                   (m_runner.m_seesOnlyProgram && !command::isProgramName(name));
+            if (!name.empty()) out.push_back(!external.empty() && isForeign ? name + " (not part of this run)" : name);
         }
         return out;
     }
-    const PaxosRules& paxosRules() const override { return m_settings.paxosRules; }
+    const PaxosRules& paxosRules() const override { return m_runner.m_settings.paxosRules; }
     std::string status() const override {
         std::string out;
         for (const auto& [id, node] : m_model.state.nodes())
@@ -161,7 +163,7 @@ public:
 
 private:
     const Model& m_model;
-    const trace::EnsembleSettings& m_settings;
+    const LocalScenarioRunner& m_runner;
 };
 
 LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend,
@@ -267,12 +269,17 @@ bool LocalScenarioRunner::isReady() const {
     return m_isPlaying && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
 }
 
-/// Stays behind the trace while a step waits for a client. The client's name is traced after its first requests, which
-/// the following steps must not miss.
-VirtualTime LocalScenarioRunner::consumableUpTo() const {
-    const bool waitsForName = m_isPlaying && !m_onStarted && m_next < m_scenario.steps.size() &&
-                              isOneOf<scenario::WaitForClient>(m_scenario.steps[m_next].action);
-    return waitsForName ? m_receivedUpTo - MaxNamingDelay : VirtualTime::never();
+void LocalScenarioRunner::ignoreEarlierHistory(VirtualTime start, bool hasProgram) {
+    m_runStart = start;
+    m_forgetsHistory = true;
+    m_seesOnlyProgram = hasProgram;
+}
+
+void LocalScenarioRunner::forgetHistory() {
+    m_forgetsHistory = false;
+    m_evaluator.forgetPastWrites();
+    for (const auto& [connection, client] : m_model->state.clients())
+        m_earlierSessions.insert(client.session);
 }
 
 /// Feeds the records to the steps one at a time.
@@ -283,14 +290,12 @@ void LocalScenarioRunner::proceed() {
         } else if (!m_unseen.empty() && isReady()) {
             observeUnseen(1);
         }
-        if (m_forgetsHistory && m_now >= m_runStart) m_evaluator.forgetPastWrites(), m_forgetsHistory = false;
+        if (m_forgetsHistory && m_now >= m_runStart) forgetHistory();
         if (isReady()) runSteps();
         if (isReady() && !m_unseen.empty()) continue;
-        const VirtualTime limit = consumableUpTo();
-        if (m_queued.empty() || m_queued.front().at > limit) {
-            const VirtualTime end = std::min(m_receivedUpTo, limit);
-            if (m_now >= end) return resumeServers();
-            m_now = end;
+        if (m_queued.empty()) {
+            if (m_now >= m_receivedUpTo) return resumeServers();
+            m_now = m_receivedUpTo;
             continue;
         }
         const trace::Record record = m_queued.front();
@@ -340,6 +345,7 @@ control::SetTrigger LocalScenarioRunner::nextTrigger() const {
         if (delay && dueTime(*delay, i == m_next && m_started ? m_stepStart : m_now) > m_now + TriggerLead) break;
         const auto* on = std::get_if<scenario::WaitForEvent>(&action);
         if (on && *recordTypesOf(*on) != '\0' && precedesCommand(m_scenario.steps, i)) return triggerFor(*on);
+        if (dropsFirstResponse(m_scenario.steps, i)) return {"SessionOpened", {}, {}};
     }
     return {};
 }
@@ -448,12 +454,16 @@ void LocalScenarioRunner::fail(const std::string& reason) {
     if (m_isPlaying) finish(Error{m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line), reason});
 }
 
-void LocalScenarioRunner::finish(std::optional<Error> failure) {
+void LocalScenarioRunner::cancel() {
     m_isPlaying = false;
     m_onStarted = {};
     m_executed.reset();
     m_matchedAt.reset();
     updateTrigger({});
+}
+
+void LocalScenarioRunner::finish(std::optional<Error> failure) {
+    cancel();
     m_onFinished({m_next, std::move(failure), m_checks, m_evaluator.unexpectedViolationCount(m_checks),
                   m_now - m_runStart, true});
 }

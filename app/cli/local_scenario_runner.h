@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 
 #include "app/backend/api/command_dispatcher.h"
 #include "app/model/clients/request_tracker.h"
@@ -30,11 +31,14 @@ public:
     /// Fails if a local cluster cannot play the scenario.
     static Result<void> validate(const scenario::Scenario& scenario, const trace::Coverage& coverage);
     const trace::Coverage& coverage() const { return m_settings.coverage; }
-    /// Makes the present the start of the run, for a cluster that was already running.
-    void ignoreEarlierHistory() { m_runStart = present(), m_forgetsHistory = true; }
+    /// Sets the start of the run, for a cluster that was already running. The steps do not see the earlier writes and
+    /// external clients. If the run has a program, they see no other external client.
+    void ignoreEarlierHistory(VirtualTime start, bool hasProgram);
     /// Plays steps that validate() accepts. Calls `onStarted` just before the first step, once the runner has caught up
     /// with the cluster and armed the first trigger.
     void play(scenario::Scenario steps, std::function<void()> onStarted);
+    /// Stops playing, without a call of `onFinished`.
+    void cancel();
     /// Call this for each client request that is not one of the steps.
     void onRequestSent(const std::string& client) { m_evaluator.onRequestSent(client); }
     void onServerPaused(NodeId server, VirtualTime time);
@@ -65,13 +69,13 @@ private:
     /// Returns the current time in the trace's clock.
     VirtualTime present() const;
     bool isReady() const;
-    VirtualTime consumableUpTo() const;
     VirtualTime dueTime(const scenario::DelayStep& delay, VirtualTime start) const;
     Progress awaitPause();
     control::SetTrigger nextTrigger() const;
     /// Returns true if the trigger is being changed.
     bool updateTrigger(const control::SetTrigger& trigger);
     void resumeServers();
+    void forgetHistory();
     void proceed();
     /// Passes the oldest `count` records of m_unseen to the evaluator.
     void observeUnseen(std::size_t count);
@@ -106,6 +110,8 @@ private:
     VirtualTime m_effectsUpTo;              ///< time by which the servers will have reported the last command's effects
     VirtualTime m_runStart;                 ///< the time from which `at` steps are measured
     bool m_forgetsHistory = false;          ///< writes before m_runStart have yet to be forgotten
+    std::set<SessionId> m_earlierSessions;  ///< the sessions that were open at m_runStart
+    bool m_seesOnlyProgram = false;
     bool m_isPlaying = false;
     std::function<void()> m_onStarted;       ///< set until the first step starts
     control::SetTrigger m_trigger;           ///< the trigger that the servers have

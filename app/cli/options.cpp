@@ -113,6 +113,9 @@ private:
                            const char* examples);
     OptionValue serverId() { return integer(m_options.server, simulator::Bounds<int>{1, NodeId::MaxTraceableId}); }
     OptionValue serverIdOrLeader();
+    OptionValue ownerPid() {
+        return integer(m_options.ownerPid, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()});
+    }
     void addEnsembleOptions(cli::Command app, bool includesSimulator);
     void addSettingOptions(cli::Command app);
     void addAppearanceOptions(cli::Command app, bool includesTheme);
@@ -140,7 +143,7 @@ private:
                             std::string("Examples:\n"
                                         "  quorumscope --servers 5\n"
                                         "  quorumscope cluster create demo --start\n"
-                                        "  quorumscope run test.scenario --backend local -- ./my-program") +
+                                        "  quorumscope run test.scenario -- ./my-program") +
                                 ExitCodesHelp};
     const cli::Command m_app = m_line.root();
     const cli::Command m_cluster =
@@ -155,7 +158,7 @@ private:
     std::map<cli::Command, ClusterAction> m_actions;
     std::map<cli::Command, ZnodeAction> m_znodeActions;
     CommandLineOptions m_options;
-    QString m_backend = u"sim"_s;
+    QString m_backend;
     QString m_protocol = u"zab"_s;
     QString m_file;
 };
@@ -195,7 +198,7 @@ cli::Command ArgumentParser::addAction(ClusterAction action, const char* name, c
     app.addOption("--language", "LANGUAGE", "", oneOf(m_options.language, {u"en"_s, u"zh_CN"_s})).group("");
     if (action == ClusterAction::Create || action == ClusterAction::Start)
         app.addOption("--owner", "PID", "If this command starts the cluster, stop it when process PID exits",
-                      integer(m_options.ownerPid, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()}));
+                      ownerPid());
     if (action == ClusterAction::Start || action == ClusterAction::Logs)
         app.addOption("SERVER", "", "ID of one server (default: all)", serverId());
     if (action == ClusterAction::Stop || action == ClusterAction::Restart)
@@ -231,8 +234,8 @@ void ArgumentParser::addEnsembleOptions(cli::Command app, bool includesSimulator
                           : "zab (default) or multipaxos",
         oneOf(m_protocol, protocols));
     add("--port,--client-port", "P",
-        "Client port of server 1; the others use consecutive ports (default: 2181). Local servers talk to each other "
-        "on free ports from about P+100",
+        "Client port of server 1; the others use consecutive ports (default: 2181, or any free ports for run). The "
+        "servers of a named cluster talk to each other on free ports from about P+100",
         integer(out.clientPort, simulator::Bounds<quint16>{1, MaxPort}));
     add("--listen", "ADDRESS",
         "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
@@ -296,30 +299,45 @@ void ArgumentParser::addWindowOptions() {
 void ArgumentParser::addRun() {
     const cli::Command run =
         addCommand("run", "Run a scenario in headless mode, for example in CI",
-                   "  quorumscope run test.scenario --backend local --junit result.xml -- ./my-test\n"
+                   "  quorumscope run test.scenario --junit result.xml -- ./my-test\n"
                    "  quorumscope run test.scenario --cluster demo\n"
                    "  printf 'kill leader\\nexpect leader\\n' | quorumscope run -\n\n"
-                   "The program after \"--\" gets the connect string in ZOOKEEPER_HOSTS. The run waits\n"
-                   "for the program, and fails if the program fails.\n\n"
+                   "The program after \"--\" gets the connect string in ZOOKEEPER_HOSTS. A scenario calls\n"
+                   "its sessions program, program#2 and so on. The run fails if the program fails or\n"
+                   "never connects, or if a fault reaches nobody. It then keeps a recording.\n\n"
                    "A scenario has one step per line. The steps below \"on\" run at an exact moment. This\n"
                    "scenario lets a write commit but drops its response, and then kills the leader:\n\n"
                    "  ensemble zab replicas=3\n"
                    "  on leader proposed path=/order within 60s\n"
-                   "    drop response client python3\n"
+                   "    drop response client program\n"
                    "  expect present path=/order on leader\n"
                    "  kill leader\n"
-                   "  expect leader" +
-                       std::string(ExitCodesHelp));
+                   "  expect leader\n\n"
+                   "Exit codes:\n"
+                   "  0  The test passed\n"
+                   "  1  The test failed\n"
+                   "  2  The test could not run\n"
+                   "  3  An invariant was violated");
     run.addOption("FILE", "", "Scenario file, or - to read statements from standard input",
                   fileName(m_options.scenarioPath))
         .required();
-    run.addOption("--backend", "BACKEND", "sim (the simulator, default) or local (a temporary local cluster)",
+    run.addOption("--backend", "BACKEND",
+                  "sim (the simulator) or local (a temporary local cluster). The default is local with a program, "
+                  "--owner or --apache, and sim otherwise",
                   oneOf(m_backend, {u"sim"_s, u"local"_s}));
     run.addOption("--cluster", "NAME", "Use this running cluster", anyText(m_options.clusterName));
     run.addOption("--junit", "OUT", "Write the result as JUnit XML", fileName(m_options.junitReportPath));
     run.addOption("--trace", "FILE", "Write a recording of the run to FILE", anyText(m_options.traceFile));
-    run.addFlag("--terminate", "Stop the program with SIGTERM when the scenario ends, instead of waiting for it",
+    run.addOption("--failure-trace", "FILE",
+                  "Keep the recording of a failed run as FILE (default: in ./quorumscope-failures)",
+                  fileName(m_options.failureTraceFile));
+    run.addFlag("--terminate",
+                "Stop the program with SIGTERM once the scenario has ended and the program has had time to react",
                 m_options.terminatesProgram);
+    run.addOption("--owner", "PID", "Test the running process PID instead of starting a program, and end when it exits",
+                  ownerPid());
+    run.addFlag("--verbose", "Also print the connect string and the status of every invariant", m_options.isVerbose);
+    run.addFlag("--json", "Print one JSON object per line", m_options.printsJson);
     addEnsembleOptions(run, true);
     addSettingOptions(run);
 }
@@ -598,7 +616,10 @@ void ArgumentParser::checkSubcommand() {
                      : name == "connect" ? Subcommand::Connect
                      : name == "export"  ? Subcommand::Export
                                          : Subcommand::Compare;
-    out.usesTemporaryCluster = m_backend == u"local";
+    const bool prefersServers = platform::HasLocalClusters && out.subcommand == Subcommand::Run &&
+                                !given("--cluster") &&
+                                (!out.program.isEmpty() || given("--owner") || given("--apache"));
+    out.usesTemporaryCluster = m_backend.isEmpty() ? prefersServers : m_backend == u"local";
     if (out.subcommand == Subcommand::Connect) {
         if (const auto address = client::parseConnectString(out.connectString.toStdString()); !address)
             requireThat(false, u"'%1': %2"_s.arg(out.connectString, QString::fromStdString(address.error().message())));
@@ -652,11 +673,12 @@ void ArgumentParser::checkRun() const {
                 "--set", "--production-times", "--apache"},
                u"--cluster, because that cluster is already running"_s);
     } else if (m_options.usesTemporaryCluster) {
-        forbid({"--seed", "--speed"}, u"--backend local, which runs in real time"_s);
+        forbid({"--seed", "--speed"}, u"--backend local, which runs in real time; add --backend sim"_s);
     } else {
         forbid({"--set", "--production-times", "--apache"}, u"the simulator; add --backend local"_s);
     }
-    if (m_options.scenarioPath == u"-") forbid({"--junit"}, u"standard input; use a scenario file"_s);
+    if (!m_options.program.isEmpty()) forbid({"--owner"}, u"a program"_s);
+    if (m_options.readsStatements()) forbid({"--junit"}, u"standard input; use a scenario file"_s);
 }
 
 void ArgumentParser::checkZnode() {
@@ -676,7 +698,8 @@ void ArgumentParser::checkFiles() {
     requireThat(!given("FILE") || !given("--scenario"), u"use either FILE or --scenario, not both"_s);
     if (!m_file.isEmpty()) out.scenarioPath = m_file;
     const QString& input = out.subcommand == Subcommand::Compare ? out.comparisonPath : out.scenarioPath;
-    for (const char* name : {"--trace", "--junit", "--report", "--screenshot", "--worksheet", "OUT"}) {
+    for (const char* name :
+         {"--trace", "--failure-trace", "--junit", "--report", "--screenshot", "--worksheet", "OUT"}) {
         if (!given(name)) continue;
         const QString output = QString::fromStdString(m_line.selected().valueOf(name).value_or(""));
         std::error_code missing;

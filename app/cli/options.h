@@ -59,7 +59,7 @@ struct CommandLineOptions {
     Protocol protocol = DefaultProtocol;
     int voterCount = 3;     ///< number of voters, 1..9
     int observerCount = 0;  ///< number of observers, 0..9
-    /// Client port of replica 1; defaults to the saved setting, or 2181 in headless mode.
+    /// Client port of replica 1; defaults to the saved setting, or to free ports in headless mode.
     std::optional<quint16> clientPort;
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< listen address for clients
     quint64 seed = 1;
@@ -91,6 +91,8 @@ struct CommandLineOptions {
     bool usesTemporaryCluster = false;  ///< `run --backend local`
     QStringList program;                ///< the program that `run` starts, with its arguments
     bool terminatesProgram = false;     ///< the program is stopped when the scenario ends
+    QString failureTraceFile;           ///< the recording of a failed run, or empty for the default
+    bool isVerbose = false;
 
     QString clusterName;
     ClusterAction clusterAction = ClusterAction::List;
@@ -104,7 +106,7 @@ struct CommandLineOptions {
     std::optional<int> historyMiB;    ///< the limit of a new cluster's history
     QString command;                  ///< the scenario command of `cluster exec`
     QString recordingPath;            ///< the output of `cluster record`
-    qint64 ownerPid = 0;              ///< the cluster stops when this process exits
+    qint64 ownerPid = 0;              ///< the cluster or the run stops when this process exits
     bool usesProductionTimeouts = false;
     bool skipsPortCheck = false;
     bool startsCluster = false;
@@ -116,6 +118,12 @@ struct CommandLineOptions {
     bool ignoresMissing = false;  ///< `cluster remove --if-exists`
 
     ZnodeOptions znode;
+
+    bool readsStatements() const { return scenarioPath == u"-"; }
+    /// Returns false if `run` is only an interactive console, which keeps no recording after an error.
+    bool isTest() const {
+        return !readsStatements() || !program.isEmpty() || ownerPid != 0 || !failureTraceFile.isEmpty();
+    }
 };
 
 /// Help, the version or shell completions.

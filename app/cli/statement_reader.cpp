@@ -7,6 +7,7 @@
 
 #include "app/cli/diagnostic.h"
 #include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/trace/command/tokens.h"
 
 namespace qs::app {
 
@@ -27,7 +28,8 @@ bool isTrigger(const QByteArray& line) {
 
 /// Returns true for a line that is neither a command nor a step.
 bool isReaderCommand(const QByteArray& line) {
-    return line.startsWith("ensemble ") || line == "quit" || line == "help" || line == "status";
+    return line.startsWith("ensemble ") || line == "quit" || line == "help" || line == "status" || line == "sessions" ||
+           line == "audit" || line.startsWith("fail ");
 }
 
 }  // namespace
@@ -48,8 +50,19 @@ QString commandHelp() {
                "all, or a comma-separated list of these. LINK is SET->SET or SET<->SET");
 }
 
-StatementReader::StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher)
-    : m_ensemble(std::move(ensemble)), m_dispatcher(dispatcher), m_input(STDIN_FILENO) {
+std::string withProgramName(const std::string& statement, const QString& program) {
+    if (program.isEmpty()) return statement;
+    static const QRegularExpression invalid(u"[^A-Za-z0-9_-]"_s);
+    const QString name = program.section(u'/', -1).replace(invalid, u"-"_s);
+    const QRegularExpression pattern(uR"(^([\w\s]*\w\s+client\s+)%1(?:-(\d+))?(?!\S))"_s.arg(name));
+    const auto match = pattern.match(QString::fromLatin1(statement));
+    if (!match.hasMatch()) return statement;
+    return match.captured(1).toStdString() + command::programName(std::max(1U, match.captured(2).toUInt())) +
+           statement.substr(static_cast<std::size_t>(match.capturedEnd()));
+}
+
+StatementReader::StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher, QString program)
+    : m_ensemble(std::move(ensemble)), m_dispatcher(dispatcher), m_program(std::move(program)), m_input(STDIN_FILENO) {
     connect(&m_input, &AsyncLineReader::lineRead, this, &StatementReader::enqueue);
     connect(&m_input, &AsyncLineReader::lineTooLong, this,
             [this] { enqueue(QByteArray(AsyncLineReader::MaxLineBytes + 1, '.')); });
@@ -77,7 +90,8 @@ int StatementReader::exitCode() const {
 void StatementReader::enqueue(const QByteArray& line) {
     const QByteArray trimmed = line.trimmed();
     if (trimmed.startsWith('#')) return;
-    m_lines.enqueue(trimmed.isEmpty() ? QByteArray() : line);
+    m_lines.enqueue(trimmed.isEmpty() ? QByteArray()
+                                      : QByteArray::fromStdString(withProgramName(line.toStdString(), m_program)));
     if (m_lines.size() >= MaxWaitingLines) m_input.setEnabled(false);
     // Deferred, so that all lines that arrived together are queued first.
     QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
@@ -131,7 +145,7 @@ void StatementReader::proceed() {
     m_input.setEnabled(m_lines.size() < MaxWaitingLines);
     if (m_isBusy || !m_lines.isEmpty() || !m_hasInputEnded) return;
     stop();
-    emit ended();
+    emit ended(false);
 }
 
 bool StatementReader::handleDirectly(const QByteArray& line) {
@@ -140,10 +154,9 @@ bool StatementReader::handleDirectly(const QByteArray& line) {
     const bool isTooLong = line.size() > AsyncLineReader::MaxLineBytes;
     if (!command && !isTooLong && !isReaderCommand(line)) return false;
     m_lines.dequeue();
-    const auto* request = command ? std::get_if<command::ClientRequest>(&*command) : nullptr;
-    const auto onResponse = [this, client = request ? request->client : std::string()](bool ok, const Text& text) {
+    const auto onResponse = [this, command](bool ok, const Text& text) {
         m_isBusy = false;
-        if (ok && !client.empty()) emit requestSent(client);
+        if (ok && command) emit commandExecuted(*command);
         respond(ok ? 0 : ExitRefused, QString::fromStdString(text.english));
         proceed();
     };
@@ -157,9 +170,19 @@ bool StatementReader::handleDirectly(const QByteArray& line) {
     } else if (line == "quit") {
         respond(0, u"quit"_s);
         stop();
-        emit ended();
+        emit ended(true);
+    } else if (line == "sessions" || line == "audit") {
+        m_isBusy = true;
+        emit queryReceived(line == "audit" ? Query::Audit : Query::Sessions, {});
+    } else if (line.startsWith("fail ")) {
+        const auto words = command::tokenize(line.toStdString(), false);
+        m_isBusy = true;
+        emit queryReceived(Query::Fail, words && words->size() == 2 ? words->back().text
+                                                                    : line.mid(line.indexOf(' ') + 1).toStdString());
     } else if (line == "help") {
-        respond(0, commandHelp() + u". The statements on, wait, expect, verify and quit are also available"_s);
+        respond(0,
+                commandHelp() +
+                    u". The statements on, wait, expect, verify, sessions, audit, fail and quit are also available"_s);
     } else {
         m_isBusy = true;
         if (command) m_dispatcher.execute(*command, trace::CommandSource::User, onResponse);
@@ -227,9 +250,15 @@ void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
     QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
 }
 
-void StatementReader::respond(int exitCode, const QString& text) {
+void StatementReader::respondToQuery(bool ok, const QString& text, const QJsonObject& details) {
+    m_isBusy = false;
+    respond(ok ? 0 : ExitRefused, text, details);
+    QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
+}
+
+void StatementReader::respond(int exitCode, const QString& text, const QJsonObject& details) {
     m_exitCode = std::max(m_exitCode, exitCode);
-    emit responseReady(QString((exitCode == 0 ? u"ok "_s : u"error "_s) + text).replace(u'\n', u' ').trimmed());
+    emit responseReady(exitCode == 0, text, details);
 }
 
 }  // namespace qs::app

@@ -1,8 +1,9 @@
-// Reads scenario statements from standard input and executes them in order. Each statement gets one response line,
-// which starts with "ok" or "error". An `on` step and its indented block are one statement, which ends at the next
+// Reads scenario statements from standard input and executes them in order. Each statement gets one response.
+// An `on` step and its indented block are one statement, which ends at the next
 // unindented or empty line.
 #pragma once
 
+#include <QJsonObject>
 #include <QObject>
 #include <QQueue>
 #include <set>
@@ -14,12 +15,18 @@ namespace qs::app {
 
 /// Returns the one-line summary of the commands.
 QString commandHelp();
+/// A statement may also call the program under test by its file name. Returns the statement with, for example,
+/// `client program#2` in place of `client python3-2`. `program` is the program's path, or empty if there is none.
+std::string withProgramName(const std::string& statement, const QString& program);
 
 class StatementReader : public QObject {
     Q_OBJECT
 public:
-    /// `ensemble` describes the running ensemble. `dispatcher` must outlive this object.
-    StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher);
+    /// The statements about the run itself: `sessions`, `audit` and `fail TEXT`.
+    enum class Query { Sessions, Audit, Fail };
+
+    /// `ensemble` describes the running ensemble. `dispatcher` must outlive this object. See withProgramName().
+    StatementReader(simulator::SimulatorConfig ensemble, CommandDispatcher& dispatcher, QString program);
 
     /// Input is queued until this is called.
     void start();
@@ -27,18 +34,22 @@ public:
     // The receiver of stepsRequested() must call one of these two functions.
     void onStepsEnded(const scenario::ScenarioReport& report);
     void refuseSteps(const QString& reason);
+    /// The receiver of queryReceived() must call this.
+    void respondToQuery(bool ok, const QString& text, const QJsonObject& details = {});
     void onViolation(const std::string& checkId) { m_violated.insert(checkId); }
     /// Returns the exit code for the worst outcome so far.
     int exitCode() const;
 
 signals:
-    void responseReady(const QString& line);
+    void responseReady(bool ok, const QString& text, const QJsonObject& details);
+    void queryReceived(qs::app::StatementReader::Query query, const std::string& argument);
     /// Requests that the steps be played. Commands on their own go to the dispatcher instead.
     void stepsRequested(const qs::scenario::Scenario& steps);
-    void requestSent(const std::string& client);
+    /// A command that is not part of any steps has succeeded.
+    void commandExecuted(const qs::command::Command& command);
     void readFailed(int error);
     /// The input has ended, or has requested `quit`.
-    void ended();
+    void ended(bool hasQuit);
 
 private:
     /// A statement that is being played.
@@ -57,10 +68,11 @@ private:
     /// Handles a line that is not a scenario step. Returns false for any other line.
     bool handleDirectly(const QByteArray& line);
     Result<void> play(const QList<qsizetype>& lineCounts);
-    void respond(int exitCode, const QString& text);
+    void respond(int exitCode, const QString& text, const QJsonObject& details = {});
 
     const simulator::SimulatorConfig m_ensemble;
     CommandDispatcher& m_dispatcher;
+    const QString m_program;
     AsyncLineReader m_input;
     QQueue<QByteArray> m_lines;
     /// The earlier statements that define names or parameters. They are parsed again, but not executed again.

@@ -1,5 +1,11 @@
 #include "app/cli/trace_file.h"
 
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QDir>
+#include <QRegularExpression>
+
+#include "app/backend/recording/recording_files.h"
 #include "app/common/save_file.h"
 
 namespace qs::app {
@@ -58,6 +64,27 @@ bool TraceFile::check(const Result<void>& written) {
         m_error = "cannot write the trace to " + (error->location.empty() ? m_name.toStdString() + ": " : "") +
                   error->message();
     return written.ok();
+}
+
+Result<QString> saveFailedRun(const trace::Recording& recording, QString path, const QString& scenarioName) {
+    using namespace Qt::StringLiterals;
+    constexpr qsizetype MaxFilesPerScenario = 20;
+    QDir directory(u"quorumscope-failures"_s);
+    QStringList earlier;
+    if (path.isEmpty()) {
+        const QRegularExpression own(u'^' + QRegularExpression::escape(scenarioName) +
+                                     uR"(-\d{8}-\d{6}-\d+\.qsrec$)"_s);
+        earlier = directory.entryList(QDir::Files, QDir::Time).filter(own);
+        const QString time = QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss");
+        path = directory.filePath(
+            u"%1-%2-%3.qsrec"_s.arg(scenarioName, time, QString::number(QCoreApplication::applicationPid())));
+    }
+    QDir().mkpath(QFileInfo(path).path());
+    const auto contents = recording.contents();
+    QS_TRY(contents ? saveRecording(*contents, path, [](int) { return true; }) : contents.error());
+    for (const QString& name : earlier.mid(MaxFilesPerScenario - 1))
+        directory.remove(name);
+    return path;
 }
 
 }  // namespace qs::app

@@ -44,4 +44,8 @@ private:
     std::string m_error;
 };
 
+/// Saves the recording of a failed run as `path`, and returns the file's name. If `path` is empty, the file goes to the
+/// directory quorumscope-failures, which keeps the 20 newest recordings of each scenario.
+Result<QString> saveFailedRun(const trace::Recording& recording, QString path, const QString& scenarioName);
+
 }  // namespace qs::app

@@ -20,6 +20,7 @@ public:
 
     /// Use the backend directly only to connect signals and to call its thread-safe functions.
     Backend& backend() { return *m_backend; }
+    const Backend& backend() const { return *m_backend; }
 
     /// Queues a call on the backend's thread, as in `call(&TimeControl::setSpeed, speed)`. Does nothing if the backend
     /// does not implement the interface.

@@ -1,0 +1,201 @@
+#include "app/cli/fault_audit.h"
+
+#include <algorithm>
+#include <span>
+
+#include "engine/base/format.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr std::ptrdiff_t MaxListedFaults = 1000;
+/// An earlier response may have been on its way when the fault was injected.
+constexpr VirtualTime MinReactionDelay = VirtualTime::ofMs(200);
+constexpr VirtualTime TimeToFail = VirtualTime::ofMs(1000);
+
+}  // namespace
+
+std::vector<FaultAudit::InjectedFault> FaultAudit::follow(trace::Recording& recording) {
+    const std::ptrdiff_t known = std::min(std::ssize(m_faults), MaxListedFaults);
+    m_faults.erase(m_faults.begin(), m_faults.end() - known);
+    const VirtualTime start = m_options.sharedSince.value_or(VirtualTime());
+    const std::size_t first =
+        m_lastSeq == 0 && m_options.sharedSince ? recording.segmentAt(start) : recording.segmentOf(m_lastSeq + 1);
+    for (std::size_t number = first; number <= recording.lastSegment(); ++number) {
+        const auto segment = recording.segment(number);
+        if (!segment) continue;
+        const std::vector<trace::Record>& all = (*segment)->records;
+        for (const trace::Record& record :
+             std::span(std::ranges::upper_bound(all, m_lastSeq, {}, &trace::Record::seq), all.end()))
+            if (record.at >= start) observe(record, (*segment)->tables);
+        m_lastSeq = (*segment)->summary.lastSeq;
+    }
+    return {m_faults.begin() + known, m_faults.end()};
+}
+
+void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables& tables) {
+    if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
+        onCommand(record, issued->source, tables.text(issued->text));
+    } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
+        onSessionOpened(record, *opened);
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
+        onDisconnected(*gone, tables.text(gone->reason));
+    } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
+        const auto session = m_sessions.find(response->session);
+        if (session != m_sessions.end() && !m_faults.empty() && record.at > m_faults.back().time + MinReactionDelay)
+            onReaction(session->second.client, record.at);
+    } else if (const auto* applied = trace::as<trace::Applied>(record); applied && !m_sessions.empty()) {
+        const trace::TxnDefinition* txn = tables.find(applied->txn);
+        if (txn && isOneOf<tree::CloseSessionTxn>(txn->entry.txn->body)) m_sessions.erase(txn->entry.txn->session);
+    } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
+        if (command::isProgramName(tables.text(link->text)))
+            m_cuts[tables.text(link->text)] = link->clientFault().unreachableNodes;
+        checkCuts();
+    } else if (const auto* change = trace::as<trace::FaultChanged>(record)) {
+        onEffect(record, *change);
+    } else if (trace::as<trace::NodeStarted>(record)) {
+        onEffect(record, {FaultKind::Dead, false, record.node});
+    } else if (trace::as<trace::NodeKilled>(record)) {
+        onEffect(record, {FaultKind::Dead, true, record.node});
+        for (const auto& [id, session] : m_sessions)
+            if (session.server == record.node) onDisconnected({session.connection, id, {}}, {});
+    }
+}
+
+// --- Faults
+
+void FaultAudit::onCommand(const trace::Record& record, trace::CommandSource source, const std::string& text) {
+    if (text.starts_with("conn ") || text.starts_with("client ")) return;  // Requests are frequent, and can be large.
+    const auto parsed = command::parse(text);
+    if (!parsed) return;
+    const auto* named = std::get_if<command::NameClient>(&*parsed);
+    if (named && m_options.hasProgram && command::isProgramName(named->name)) {
+        m_connecting[named->connection] = named->name;
+        onContact(named->name);
+    }
+    const bool isOwn = !m_options.sharedSince || source == trace::CommandSource::Scenario;
+    if (isOwn && command::injectsFault(*parsed)) onFault(record, *parsed, text);
+}
+
+void FaultAudit::onFault(const trace::Record& record, const command::Command& command, const std::string& text) {
+    using enum PendingFault::Kind;
+    const std::string target = command::faultedClientOf(command);
+    const bool hitsProgram = command::isProgramName(target);
+    m_faults.push_back({record.at, text});
+    m_lastTarget = hitsProgram ? target : std::string();
+    m_reactionTime = VirtualTime::never();
+    PendingFault pending{m_faults.back(), record.seq, Other, m_lastTarget};
+    if (isOneOf<command::DropResponse>(command)) pending.kind = DropResponse;
+    if (pending.kind != DropResponse && !m_options.hasProgram) return;
+    if (hitsProgram && command::injects(command, FaultKind::ClientCut)) pending.kind = Cut;
+    // Expiring the session of a crashed client is a fault for the other clients, whose watches fire.
+    if (isOneOf<command::ExpireSession>(command)) pending.client.clear();
+    pending.awaitsContact = isOneOf<command::DiskFault, command::RemoveServer>(command);  // Their effects never end.
+    for (auto& [id, session] : m_sessions) {
+        if (pending.kind != Other || (!pending.client.empty() && session.client != pending.client)) continue;
+        if (hitsProgram && isOneOf<command::ResetClient>(command)) session.isBeingDropped = true;
+        if (!session.isAbandoned) return;
+        pending.awaitsContact = true;
+    }
+    m_pending.push_back(std::move(pending));
+}
+
+void FaultAudit::onEffect(const trace::Record& record, const trace::FaultChanged& change) {
+    const std::tuple effect{typeOf(change.kind).group(), change.from, change.to};
+    for (PendingFault& each : m_pending) {
+        if (!change.on) each.activeEffects.erase(effect);
+        if (change.on && record.cause == each.seq) each.activeEffects.insert(effect);
+    }
+}
+
+void FaultAudit::checkCuts() {
+    for (const auto& entry : m_sessions) {
+        const Session& session = entry.second;
+        const NodeSet cut = m_cuts[session.client];
+        if (cut.empty() || session.isAbandoned || (session.server && !cut.contains(session.server))) continue;
+        std::erase_if(m_pending, [&](const PendingFault& each) {
+            return each.kind == PendingFault::Kind::Cut && each.client == session.client;
+        });
+    }
+}
+
+// --- The program
+
+void FaultAudit::onSessionOpened(const trace::Record& record, const trace::SessionOpened& opened) {
+    if (const auto name = m_connecting.extract(opened.connection)) {
+        for (auto& [id, session] : m_sessions)
+            if (session.client == name.mapped()) session.client.clear();
+        m_sessions[opened.session].client = name.mapped();
+    }
+    const auto found = m_sessions.find(opened.session);
+    if (found == m_sessions.end()) return;
+    Session& session = found->second;
+    session = {session.client};
+    checkCuts();  // The client has been looking for a server until now.
+    session = {session.client, record.node, opened.connection};
+    m_connectTime = std::min(m_connectTime, record.at);
+    m_longestTimeout = std::max(m_longestTimeout, VirtualTime::ofMs(opened.timeoutMs));
+    onContact(session.client);
+    onReaction(session.client, record.at);
+}
+
+void FaultAudit::onDisconnected(const trace::ClientDisconnected& gone, const std::string& reason) {
+    m_connecting.erase(gone.connection);
+    const auto found = m_sessions.find(gone.session);
+    if (reason == makeText<Phrase::ResponseDropped>().english) {
+        const std::string client = found == m_sessions.end() ? std::string() : found->second.client;
+        const auto armed = std::ranges::find_if(m_pending, [&](const PendingFault& each) {
+            return each.kind == PendingFault::Kind::DropResponse && each.client == client;
+        });
+        if (armed != m_pending.end()) m_pending.erase(armed);
+        m_reactionTime = VirtualTime::never();
+    }
+    if (found == m_sessions.end() || found->second.connection != gone.connection) return;
+    Session& session = found->second;
+    const bool isCutOff = m_cuts[session.client].contains(session.server);
+    session = {
+        .client = session.client,
+        .isAbandoned = reason == makeText<Phrase::ClientClosed>().english && !session.isBeingDropped && !isCutOff};
+    checkCuts();
+}
+
+void FaultAudit::onContact(const std::string& client) {
+    std::erase_if(m_pending, [&](const PendingFault& each) {
+        return (each.client.empty() || each.client == client) && (each.awaitsContact || !each.activeEffects.empty());
+    });
+}
+
+void FaultAudit::onReaction(const std::string& client, VirtualTime time) {
+    if (m_lastTarget.empty() || m_lastTarget == client) m_reactionTime = std::min(m_reactionTime, time);
+}
+
+// --- Results
+
+VirtualTime FaultAudit::settleTime() const {
+    if (m_connectTime.isNever()) return {};
+    const bool isArmed = std::ranges::count(m_pending, PendingFault::Kind::DropResponse, &PendingFault::kind) > 0;
+    if (m_faults.empty()) return m_connectTime + TimeToFail;
+    return (m_reactionTime.isNever() || isArmed ? m_faults.back().time + m_longestTimeout : m_reactionTime) +
+           TimeToFail;
+}
+
+std::optional<trace::Verdict> FaultAudit::problem(VirtualTime now) const {
+    if (m_options.hasProgram && m_connectTime.isNever())
+        return trace::Verdict{now, "nothing was tested: the program never connected"};
+    const auto missed = [](const InjectedFault& fault, std::string_view reason) {
+        return trace::Verdict{fault.time, fmt::format("\"{}\" reached nobody: {}", fault.command, reason)};
+    };
+    for (const InjectedFault& fault : m_faults)
+        if (fault.time > m_exitTime) return missed(fault, "the program had already exited");
+    if (m_pending.empty()) return std::nullopt;
+    const PendingFault& first = m_pending.front();
+    if (first.kind == PendingFault::Kind::DropResponse)
+        return missed(first.fault, "it never fired, because no later write succeeded on that connection");
+    if (first.kind == PendingFault::Kind::Cut) return missed(first.fault, "the client was not using those servers");
+    return missed(first.fault, first.fault.time < m_connectTime ? "it was over before the program connected"
+                                                                : "the program had already disconnected");
+}
+
+}  // namespace qs::app

@@ -1,0 +1,91 @@
+// Decides from the trace whether a run has tested anything. The program must have connected, and each fault must have
+// reached it:
+// - `drop response` must have dropped a response. This also applies to a run without a program.
+// - A cut of a client must include the client's server, or be active while the client looks for a server.
+// - Any other fault needs a session that the program is still using, or must last until the program connects.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <tuple>
+
+#include "engine/trace/command/command.h"
+#include "engine/trace/recording/recording.h"
+
+namespace qs::app {
+
+class FaultAudit {
+public:
+    struct Options {
+        bool hasProgram = false;
+        /// For a cluster that others use too, the time at which the run began. Commands from users are then ignored.
+        std::optional<VirtualTime> sharedSince = {};
+    };
+    /// An open session of the program.
+    struct Session {
+        std::string client;  ///< Empty if a newer session has taken over the name.
+        NodeId server = {};  ///< None while the client is disconnected.
+        ConnectionId connection = {};
+        bool isBeingDropped = false;  ///< A command is about to close the connection.
+        bool isAbandoned = false;     ///< The client itself has closed the connection, so it has probably exited.
+    };
+    using InjectedFault = trace::Verdict::InjectedFault;
+
+    explicit FaultAudit(const Options& options) : m_options(options) {}
+
+    /// Reads what is new in the recording, which must be the same in every call. Returns the new faults.
+    std::vector<InjectedFault> follow(trace::Recording& recording);
+    /// Reports when the program's last process exited.
+    void setExitTime(VirtualTime time) { m_exitTime = time; }
+    VirtualTime exitTime() const { return m_exitTime; }
+
+    /// Returns why the run would have tested nothing if it ended at `now`, or nullopt if it is a valid test.
+    std::optional<trace::Verdict> problem(VirtualTime now) const;
+    /// Returns when the program's first session opened, or never().
+    VirtualTime connectTime() const { return m_connectTime; }
+    /// Returns the time by which the program has had its chance to fail: a moment after it has reacted to the last
+    /// fault, or else a session timeout after that fault.
+    VirtualTime settleTime() const;
+    const std::map<SessionId, Session>& sessions() const { return m_sessions; }
+    /// Returns the latest faults, oldest first.
+    const std::vector<InjectedFault>& faults() const { return m_faults; }
+
+private:
+    /// A fault that has reached nobody so far.
+    struct PendingFault {
+        enum class Kind { DropResponse, Cut, Other };
+        InjectedFault fault;
+        std::uint64_t seq = 0;
+        Kind kind = Kind::Other;
+        std::string client;  ///< The only client that the fault can reach, or empty for any.
+        /// Whether any later sign of life from the client shows that the fault has reached it.
+        bool awaitsContact = false;
+        std::set<std::tuple<FaultKind, NodeId, NodeId>> activeEffects = {};
+    };
+
+    void observe(const trace::Record& record, const trace::SegmentTables& tables);
+    void onCommand(const trace::Record& record, trace::CommandSource source, const std::string& text);
+    void onFault(const trace::Record& record, const command::Command& command, const std::string& text);
+    void onEffect(const trace::Record& record, const trace::FaultChanged& change);
+    void onSessionOpened(const trace::Record& record, const trace::SessionOpened& opened);
+    void onDisconnected(const trace::ClientDisconnected& gone, const std::string& reason);
+    void onContact(const std::string& client);
+    void onReaction(const std::string& client, VirtualTime time);
+    void checkCuts();
+
+    const Options m_options;
+    std::uint64_t m_lastSeq = 0;
+    std::map<ConnectionId, std::string> m_connecting;  ///< The program's connections that have no session yet.
+    std::map<SessionId, Session> m_sessions;
+    std::map<std::string, NodeSet> m_cuts;  ///< The servers that each of the program's clients cannot reach.
+    std::vector<InjectedFault> m_faults;
+    std::vector<PendingFault> m_pending;
+    std::string m_lastTarget;  ///< The client of the last fault, or empty.
+    VirtualTime m_connectTime = VirtualTime::never();
+    VirtualTime m_reactionTime = VirtualTime::never();
+    VirtualTime m_exitTime = VirtualTime::never();
+    VirtualTime m_longestTimeout;
+};
+
+}  // namespace qs::app

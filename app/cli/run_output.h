@@ -1,0 +1,43 @@
+// What `quorumscope run` prints, as text or as one JSON object per line. resources/guide/en/headless.md specifies both.
+#pragma once
+
+#include <QJsonObject>
+
+#include "app/cli/options.h"
+#include "engine/simulation/scenario/report.h"
+#include "engine/trace/recording/recording_format.h"
+
+namespace qs::app {
+
+struct RunOutcome {
+    int exitCode = 0;
+    trace::Verdict verdict;  ///< Its message is empty if the run has passed.
+    QString recording = {};  ///< The file that was kept of a failed run, if any.
+};
+
+class RunOutput {
+public:
+    /// `options` must outlive this object.
+    explicit RunOutput(const CommandLineOptions& options) : m_options(options) {}
+
+    void printServing(const QString& hosts);
+    /// Prints the response to a statement. `details` appears only in JSON.
+    void printResponse(bool ok, const QString& text, QJsonObject details);
+    /// `time` is measured from the start of the run.
+    void printFault(VirtualTime time, const std::string& command, bool precedesProgram);
+    /// `result` is unset if there was no scenario, or if it was interrupted.
+    void printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result);
+    /// Reports the first failure of a stream or a file.
+    void fail(const std::string& message);
+    bool hasFailed() const { return m_hasFailed; }
+
+private:
+    void print(const std::string& lines);
+    void print(const char* type, QJsonObject object);
+    void write(const QByteArray& bytes);
+
+    const CommandLineOptions& m_options;
+    bool m_hasFailed = false;
+};
+
+}  // namespace qs::app
