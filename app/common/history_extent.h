@@ -35,6 +35,7 @@ struct HistoryExtent {
     bool isCatchingUp = false;     ///< Whether the live view is noticeably behind the present.
     /// Whether the recording is damaged, or is no longer written because of an error.
     bool isIncomplete = false;
+    std::optional<trace::Verdict> verdict = {};  ///< Set for the recording of a failed test run.
 };
 
 /// What the views need next. The batch also has the violations and checker statuses that are new in the whole run.

@@ -70,8 +70,14 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
       m_language(language) {
     m_info.comparison = hostWindow.sharedComparison();
     m_info.remotes = hostWindow.remoteEnsembles();
-    connect(&m_feed, &HistoryFeed::updateReady, this,
-            [this](const HistoryUpdate& update) { m_window->applyUpdate(update); });
+    connect(&m_feed, &HistoryFeed::updateReady, this, [this](const HistoryUpdate& update) {
+        const bool opensFailedRun = update.extent.verdict && !m_run.index.extent().verdict;
+        m_window->applyUpdate(update);
+        if (!opensFailedRun) return;
+        m_window->frame().open(u"debug"_s);
+        if (update.extent.verdict->time < update.extent.endTime)
+            m_run.viewState.setCursor(Cursor{update.extent.verdict->time});
+    });
     if (m_info.challenge.kind != Challenge::Kind::None)
         m_challenge.emplace(m_handle, m_live, m_info.challenge, m_reopen);
     if (m_info.lesson) startLesson();

@@ -262,7 +262,8 @@ HistoryExtent HistoryPager::currentExtent() {
             last,
             recording.header().startUnixMs,
             isBehind && !m_cursor,
-            m_isIncomplete};
+            m_isIncomplete,
+            recording.verdict()};
 }
 
 }  // namespace qs::app

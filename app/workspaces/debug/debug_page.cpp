@@ -16,6 +16,7 @@
 #include "app/workspaces/debug/connect_string_bar.h"
 #include "app/workspaces/debug/lock_status_bar.h"
 #include "app/workspaces/debug/request_view.h"
+#include "app/workspaces/debug/verdict_bar.h"
 
 namespace qs::app {
 
@@ -58,6 +59,7 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
       m_hooks(std::move(hooks)),
       m_client(context.sink, context.run.clients.requests),
       m_address(new ConnectStringBar(context, m_hooks.host)),
+      m_verdict(new VerdictBar(context.run)),
       m_title(new Label(tr("Sessions"))),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
       m_lock(new LockStatusBar(context, m_hooks.showLock)),
@@ -85,7 +87,7 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
     m_columns->addWidget(middle);
     m_columns->addWidget(makeSurface({m_overview, {m_faults, 1}}));
     m_columns->setStretchFactor(1, 1);
-    vbox(this, NoMargins, {m_address, {m_columns, 1}})->setSpacing(0);
+    vbox(this, NoMargins, {m_address, m_verdict, {m_columns, 1}})->setSpacing(0);
     connect(m_sessions, &SessionView::znodeSelected, this, m_hooks.goToZnode);
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &DebugPage::refresh);
@@ -145,6 +147,8 @@ void DebugPage::applyStyle() {
 void DebugPage::layoutFaultColumn() {
     const bool isCompact = height() < scaled(CompactDebugHeight);
     m_faults->updateButtonStyle(isCompact);
+    // A recording accepts no faults, so the overview gets the whole column.
+    if (m_context.live.capabilities().isReadOnly) return m_faults->hide();
     const int available = height() - m_address->height() - m_faults->minimumSizeHint().height();
     m_overview->setVisible(available >= scaled(MinOverviewHeight));
     m_overview->setFixedHeight(std::clamp(available, 0, scaled(isCompact ? CompactOverviewHeight : OverviewHeight)));
@@ -171,19 +175,31 @@ void DebugPage::refresh() {
     m_lock->refresh();
     m_requests->refresh();
     m_address->refresh();
-    selectFirstClient();
+    m_verdict->refresh();
+    followPrograms();
     m_faults->refresh();
     const auto idleMs = static_cast<int>(work.elapsed()) * DebugIdleFactor;
     if (idleMs > DebugRefreshMs) m_refreshTimer.start(idleMs);
 }
 
-/// Selects the first program that connects, unless a client is already selected.
-void DebugPage::selectFirstClient() {
-    if (!m_context.run.viewState.selectedClient().empty()) return;
-    for (const auto& [connection, client] : m_context.run.index.liveState().clients()) {
-        const std::string& name = m_context.run.clients.requests.externalName(client.session);
-        if (client.isExternal && !name.empty()) return m_context.run.viewState.selectClient(name);
-    }
+/// Selects the newest connected program if no client is selected, or if the selected one has ended. A client counts as
+/// ended if it stays away for a while, although no fault blocks it and another program is connected.
+void DebugPage::followPrograms() {
+    constexpr VirtualTime ReconnectTime = VirtualTime::ofMs(3000);
+    Run& run = m_context.run;
+    const std::string selected = run.viewState.selectedClient();
+    const ClusterState& state = run.index.liveState();
+    const std::vector<PlacedClient> clients = clientsAt(state, run.clients.requests);
+    const PlacedClient* newest = nullptr;
+    for (const PlacedClient& client : clients)
+        if (client.isExternal && !client.name.empty() && (!newest || newest->connection < client.connection))
+            newest = &client;
+    const bool mayReturn = std::ranges::count(clients, selected, &PlacedClient::name) > 0 ||
+                           state.faults().ofClient(selected).isActive() ||
+                           run.clients.requests.hasClientStarted(selected) || !state.leader() || !run.index.isLive();
+    if (std::exchange(m_followedClient, selected) != selected || mayReturn) m_absentSince = run.index.now();
+    if (newest && (selected.empty() || run.index.now() > m_absentSince + ReconnectTime))
+        run.viewState.selectClient(newest->name);
 }
 
 }  // namespace qs::app

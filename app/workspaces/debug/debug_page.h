@@ -20,6 +20,7 @@ class TopologyCanvas;
 class LockStatusBar;
 class RequestView;
 class SessionView;
+class VerdictBar;
 
 /// Services that the main window provides to the page.
 struct DebugHooks {
@@ -48,12 +49,13 @@ private:
     void layoutColumns();
     void refreshLater();
     void refresh();
-    void selectFirstClient();
+    void followPrograms();
 
     const ViewContext m_context;
     const DebugHooks m_hooks;
     GuiClient m_client;
     ConnectStringBar* m_address;
+    VerdictBar* m_verdict;
     QLabel* m_title;  ///< Title of the session list.
     SessionView* m_sessions;
     LockStatusBar* m_lock;
@@ -63,6 +65,8 @@ private:
     QWidget* m_znodeContainer;
     QSplitter* m_columns;
     QTimer m_refreshTimer;
+    std::string m_followedClient;  ///< The selected client, as of the last refresh.
+    VirtualTime m_absentSince;     ///< Since when that client could have reconnected.
     NodeId m_replica;  ///< The replica whose sessions are shown, which is the current or most recent leader.
 };
 

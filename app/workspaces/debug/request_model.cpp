@@ -43,6 +43,7 @@ void RequestModel::refresh() {
     }
     setRows(startedCount());
     if (m_rows > 0) emit dataChanged(index(0, 0), index(m_rows - 1, ColumnCount - 1));
+    emit refreshed();
 }
 
 void RequestModel::setRows(int rows) {

@@ -29,11 +29,16 @@ public:
     /// Shows only calls whose client name, request or result contains `text`, ignoring case. Each call is matched
     /// against its result at the time of filtering. An empty string clears the filter.
     void setFilter(const QString& text);
+    /// Returns true until the filter has examined all calls.
+    bool isFiltering() const { return !m_filter.isEmpty() && m_scannedCount < calls().size(); }
 
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : m_rows; }
     int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : ColumnCount; }
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+
+signals:
+    void refreshed();
 
 private:
     const std::vector<ClientCallEntry>& calls() const { return m_run.clients.calls.entries(); }

@@ -10,11 +10,12 @@
 #include <QTableView>
 #include <QTimer>
 
+#include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/debug/request_model.h"
 
@@ -114,7 +115,7 @@ RequestView::RequestView(const ViewContext& context, QWidget* parent)
       m_search(named(new QLineEdit(this), u"requestSearch"_s)),
       m_table(named(new QTableView(this), u"requestTable"_s)),
       m_placeholder(named(wrappingLabel(m_table), u"noRequests"_s)),
-      m_title(new Label(tr("Requests"))),
+      m_title(new ElidedLabel),
       m_omitted(named(new WrappedLabel(this), u"omittedRequests"_s)),
       m_traceReads(named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)) {
     setBackgroundRole(QPalette::Base);
@@ -211,7 +212,7 @@ void RequestView::connectTable() {
         m_autoScroll = true;
         m_table->scrollToBottom();
     });
-    connect(m_model, &QAbstractItemModel::rowsInserted, this, &RequestView::updatePlaceholder);
+    connect(m_model, &RequestModel::refreshed, this, &RequestView::updatePlaceholder);
 }
 
 /// Hides the time and latency columns when the list is narrow, to leave space for the results.
@@ -229,7 +230,6 @@ void RequestView::refresh() {
     if (m_model->rowCount() < rows) m_table->setCurrentIndex({});
     m_refreshing = false;
     showReadTracing();
-    updatePlaceholder();
 }
 
 void RequestView::showReadTracing() {
@@ -257,10 +257,27 @@ void RequestView::search() {
 
 void RequestView::updatePlaceholder() {
     m_placeholder->setVisible(m_model->rowCount() == 0);
-    m_placeholder->setText(m_search->text().trimmed().isEmpty()
-                               ? tr("Requests and their results appear here when a program sends them.")
-                           : m_context.run.index.isLive() ? tr("No matching requests.")
-                                                          : tr("No matching requests up to this point."));
+    const TraceIndex& index = m_context.run.index;
+    const bool isSearch = !m_search->text().trimmed().isEmpty();
+    const bool isPartial = index.records().firstSeq() > 1 && index.records().contains(index.records().firstSeq());
+    const QString start =
+        isPartial ? timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs) : QString();
+    m_title->setText(isPartial ? tr("Requests since %1").arg(start) : tr("Requests"));
+    if (!isSearch) {
+        m_placeholder->setText(tr("Requests and their results appear here when a program sends them."));
+    } else if (m_model->isFiltering()) {
+        m_placeholder->setText(tr("Searching..."));
+    } else if (!isPartial) {
+        m_placeholder->setText(index.isLive() ? tr("No matching requests.")
+                                              : tr("No matching requests up to this point."));
+    } else if (index.hasEarlierHistory()) {
+        m_placeholder->setText(tr("No matching requests from %1 to this point. Earlier history was not searched. To "
+                                  "search it, go back on the timeline.")
+                                   .arg(start));
+    } else {
+        m_placeholder->setText(
+            tr("No matching requests from %1 to this point. Earlier history is no longer stored.").arg(start));
+    }
 }
 
 }  // namespace qs::app

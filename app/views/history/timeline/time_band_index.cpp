@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/model/state/cluster_state.h"
+#include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
@@ -337,6 +338,8 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
     } else if (const auto command = connectionResetOf(r, tables)) {
         const auto* reset = std::get_if<command::ResetClient>(&*command);
         mark(ConnectionReset, reset ? reset->client : std::string());
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+        if (tables.translatableText(gone->reason).phrase == Phrase::ResponseDropped) mark(ResponseDropped, {});
     }
 }
 

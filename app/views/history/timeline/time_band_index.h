@@ -34,7 +34,7 @@ struct TimeBandEvent {
         /// an earlier time.
         Pinned,
     };
-    enum class ClientFault : std::uint8_t { ConnectionReset, Cut, Delayed, Frozen, Dead, Recovered };
+    enum class ClientFault : std::uint8_t { ConnectionReset, ResponseDropped, Cut, Delayed, Frozen, Dead, Recovered };
     Kind kind = Kind::LeaderChanged;
     std::uint64_t firstSeq = 0;  ///< Sequence number of the first record.
     std::uint64_t lastSeq = 0;   ///< Sequence number of the last record.

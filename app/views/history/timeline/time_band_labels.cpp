@@ -60,6 +60,8 @@ QString TimeBandLabels::clientFaultLabel(const TimeBandEvent& event, bool isBrie
     switch (event.clientFault) {
         case TimeBandEvent::ClientFault::ConnectionReset:
             return tr("%1: connection reset", "a client").arg(who);
+        case TimeBandEvent::ClientFault::ResponseDropped:
+            return tr("response dropped");
         case TimeBandEvent::ClientFault::Cut:
             return tr("%1 isolated", "a client").arg(who);
         case TimeBandEvent::ClientFault::Delayed:

@@ -1,0 +1,68 @@
+#include "app/workspaces/debug/verdict_bar.h"
+
+#include <QPainter>
+#include <QToolButton>
+#include <span>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+VerdictBar::VerdictBar(Run& run, QWidget* parent)
+    : QWidget(parent),
+      m_run(run),
+      m_message(named(new WrappedLabel(this), u"verdictMessage"_s)),
+      m_faults(named(new WrappedLabel(this), u"verdictFaults"_s)),
+      m_goToFault(makeToolButton(u"goToFault"_s, tr("Go to last fault"), {}, this)) {
+    m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    QToolButton* goToFailure = makeToolButton(u"goToFailure"_s, tr("Go to failure"), {}, this);
+    connect(m_goToFault, &QToolButton::clicked, this,
+            [this] { m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->faults.back().time}); });
+    connect(goToFailure, &QToolButton::clicked, this,
+            [this] { m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time}); });
+    auto* texts = new QWidget(this);
+    vbox(texts, NoMargins, {m_message, m_faults})->setSpacing(2);
+    hbox(this, {16, 6, 8, 6}, {{texts, 1}, m_goToFault, goToFailure});
+    hide();
+}
+
+void VerdictBar::refresh() {
+    constexpr std::size_t MaxShownFaults = 3;
+    constexpr qsizetype MaxMessageLength = 240;
+    const HistoryExtent& extent = m_run.index.extent();
+    setVisible(extent.verdict.has_value());
+    setEnabled(extent.verdict.has_value());
+    if (!extent.verdict) return;
+    const auto& [time, message, faults] = *extent.verdict;
+    const QString text = QString::fromStdString(message);
+    m_message->setFont(uiFont(FontSize::Body, true));
+    m_message->setWrappedText(
+        tr("Failed at %1: %2")
+            .arg(timeText(time, extent.startUnixMs), abbreviated(text.simplified(), MaxMessageLength)));
+    m_message->setToolTip(text);
+    QStringList shown;
+    for (const auto& each : std::span(faults).last(std::min(faults.size(), MaxShownFaults)))
+        shown << tr("%1 at %2", "a fault and its time")
+                     .arg(abbreviated(toQString(each.command)), timeText(each.time, extent.startUnixMs));
+    m_faults->setWrappedText(faults.empty()                   ? tr("No fault was injected.")
+                             : faults.size() > MaxShownFaults ? tr("Latest faults: %1").arg(shown.join(u"; "))
+                                                              : tr("Faults: %1").arg(shown.join(u"; ")));
+    m_goToFault->setEnabled(!faults.empty());
+}
+
+void VerdictBar::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
+    p.fillRect(0, 0, 4, height(), themeOf(palette()).statusError);
+}
+
+}  // namespace qs::app
+
+#include "moc_verdict_bar.cpp"
