@@ -66,6 +66,9 @@ qs_interop_tests("interop;zookeeper" quorumscope apache)
 qs_interop_tests("interop;full" quorumscope apache_faults apache_scenarios)
 qs_interop_tests("interop;full" quorumscope-replica burst burst_multipaxos)
 
+qs_interop_tests(interop quorumscope run)
+qs_interop_tests("interop;full" quorumscope run_multipaxos apache_run)
+
 qs_interop_tests(interop quorumscope znode cluster_repair cluster_environment interrupted_changes)
 qs_interop_tests("interop;zookeeper" quorumscope cluster_restore)
 qs_interop_tests("interop;full" quorumscope apache_interrupted_changes cluster_environment_multipaxos examples)

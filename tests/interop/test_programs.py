@@ -227,6 +227,14 @@ class Debug(Case):
         self.window.shows("requestTable", "multi create /part-0; create /part-1; ")
         self.window.shows("requestTable", "create /taken: already exists (operation %d of 22)" % (failed + 1))
 
+    def test_fault_buttons_leave_program_that_has_ended(self):
+        self.window.send("@tab debug")
+        first = self.client()
+        self.window.has("testedClient", "Test python3")
+        self.client()
+        first.stop()
+        self.window.has("testedClient", "Test python3-2")
+
     def test_external_client_switches_to_real_time(self):
         self.window.has("speed", "slow motion")
         self.client()

@@ -1,5 +1,5 @@
 // Keeps the runs on one cluster apart, and implements RunControl. A run cannot address the external clients of others,
-// and its faults end with it. Runs with a program take turns, because each would suffer the faults of the other.
+// and its faults end with it. Only one run with a program is active at a time, because faults affect all programs.
 #pragma once
 
 #include "app/backend/api/controls.h"

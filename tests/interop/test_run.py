@@ -1,0 +1,252 @@
+"""Tests that the result of `quorumscope run ... -- PROGRAM` can be trusted: a pass means that the program was tested, runs
+do not affect each other, and a failure leads to its cause."""
+
+import json
+import os
+import pathlib
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, Headless, free_block, main, require
+from kazoo_clients import client, stop
+from window import Window
+
+PRELUDE = """
+import os, signal, sys, threading, time
+from kazoo.client import KazooClient
+def connect():
+    zk = KazooClient(os.environ["ZOOKEEPER_HOSTS"])
+    zk.start(100)
+    return zk
+"""
+SERVICE = """
+zk, lost = connect(), threading.Event()
+zk.add_listener(lambda state: lost.set() if state == "LOST" else None)
+while True:
+    zk.retry(zk.create, "/service", ephemeral=True)
+    lost.wait()
+    lost.clear()
+"""
+BROKEN_SERVICE = SERVICE.replace("zk.add_listener", "# ")
+REGISTERED = "wait client program within 100s\nexpect present path=/service on leader within 100s\n"
+AGAIN = REGISTERED + "expire client program\nexpect present path=/service on leader within %ds\n"
+
+
+def python(code):
+    return ["--", sys.executable, "-c", PRELUDE + code]
+
+
+class Case(unittest.TestCase):
+    backend = []
+
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="run-")))
+        self.temporary = self.folder / "tmp"
+        self.temporary.mkdir()
+        self.cluster = Cluster(str(self.folder))
+        self.environment = dict(self.cluster.environment, TMPDIR=str(self.temporary))
+        self.run_count = 0
+
+    def start(self, steps, *arguments):
+        self.run_count += 1
+        scenario = self.folder / ("test%d.scenario" % self.run_count)
+        scenario.write_text("ensemble %s\n%s" % (PROTOCOL, steps))
+        process = subprocess.Popen([PROGRAM, "run", scenario.name, *self.backend, *arguments], cwd=self.folder,
+                                   env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                                   stderr=subprocess.PIPE, text=True, start_new_session=True)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        return process
+
+    def finish(self, process, status=0, text=""):
+        output, errors = process.communicate(timeout=2 * DEADLINE)
+        self.assertEqual(process.returncode, status, output + errors)
+        self.assertIn(text, output + errors)
+        return output.splitlines()
+
+    def passes(self, steps, *arguments):
+        return self.finish(self.start(steps, *arguments))
+
+    def fails(self, text, steps, *arguments):
+        return self.finish(self.start(steps, *arguments), 1, text)
+
+    def leftovers(self):
+        """Returns the files and processes of all runs."""
+        out = list(self.temporary.iterdir())
+        for process in pathlib.Path("/proc").glob("[0-9]*"):
+            try:
+                if b"TMPDIR=%s\0" % bytes(self.temporary) in (process / "environ").read_bytes():
+                    out.append((process / "cmdline").read_bytes())
+            except OSError:
+                pass
+        return out
+
+
+class Rules:
+    """The rules that apply to every backend."""
+
+    def test_passing_run_prints_faults_and_verdict(self):
+        lines = self.passes(AGAIN % 100, "--terminate", *python(SERVICE))
+        self.assertRegex("\n".join(lines), r"^fault at \S+: expire client program\nok: .*$")
+        self.assertEqual(self.leftovers() + list(self.folder.glob("*-failures")), [])
+
+    def test_old_session_is_no_recovery(self):
+        self.fails("/service does not exist", AGAIN % 3, "--terminate", *python(BROKEN_SERVICE))
+
+    def test_program_that_never_connects(self):
+        for steps in "expect leader\n", "wait client program within 3600s\n":
+            self.fails("the program never connected", steps, "--", "true")
+        self.fails("the program never connected", "expect leader\n", "--terminate", "--", "sleep", "1000")
+
+    def test_dropped_response(self):
+        steps = "wait client program within 100s\ndrop response client program\n"
+        self.fails("ConnectionLoss", steps, *python("connect().create('/first')"))
+        self.passes(steps, *python("zk = connect(); zk.retry(zk.ensure_path, '/second'); zk.stop()"))
+        self.fails('"drop response client program" reached nobody', steps, *python("connect().exists('/')"))
+
+    def test_fault_after_program_has_left(self):
+        steps = "on leader applied path=/gone within 100s\nexpect absent path=/gone on all within 100s\nwait 500ms\n"
+        program = "zk = connect(); zk.create('/gone', ephemeral=True); zk.stop()"
+        self.fails('"kill leader" reached nobody', steps + "kill leader\n", *python(program))
+
+    def test_terminate_lets_program_fail(self):
+        crashes = BROKEN_SERVICE.replace("# ", "zk.add_listener(lambda state: state == 'LOST' and os._exit(7))  # ")
+        self.fails("exited with code 7", REGISTERED + "expire client program\nexpect leader\n", "--terminate", *python(crashes))
+        self.fails("--terminate would stop the program", REGISTERED + "expire client program\nverify\n", "--terminate",
+                   *python(BROKEN_SERVICE))
+        self.fails("exited with code 7 after SIGTERM", REGISTERED, "--terminate",
+                   *python("signal.signal(signal.SIGTERM, lambda *_: os._exit(7))" + SERVICE))
+
+    def test_short_program_behind_launcher(self):
+        self.passes("wait client program within 100s\n", "--", "sh", "-c", '"$@"; true', "sh",
+                    *python("connect(); os._exit(0)")[1:])
+
+    def test_numbers_sessions_that_are_open_at_once(self):
+        self.passes((AGAIN % 100).replace("program", "program#2"), "--terminate",
+                    *python("connect().stop(); first = connect()" + SERVICE))
+
+    def test_kill_leaves_nothing(self):
+        process = self.start(REGISTERED + "kill follower\nwait 3600s\n", *python("os.system('setsid sleep 1000 &')" + SERVICE))
+        self.assertIn("kill follower", process.stdout.readline())
+        self.assertIn(b"sleep\x001000\0", self.leftovers())
+        os.killpg(process.pid, signal.SIGKILL)
+        require(lambda: not self.leftovers(), "nothing is left")
+
+
+class Simulator(Case, Rules):
+    backend = ["--backend", "sim"]
+
+
+class TemporaryCluster(Case, Rules):
+    def test_cut_from_unused_server(self):
+        program = "os.environ['ZOOKEEPER_HOSTS'] = os.environ['ZOOKEEPER_HOSTS'].split(',')[0]" + SERVICE
+        program = program.replace("lost.wait()", "while True: zk.exists('/'); time.sleep(0.1)")
+        self.fails("the client was not using those servers", REGISTERED + "cut client program at 2\nwait 10ms\n",
+                   "--terminate", *python(program))
+
+    def test_failure_opens_at_verdict(self):
+        lines = self.fails("does not exist", AGAIN % 3, "--terminate", *python("zk = connect(); zk.exists('/read'); zk.stop()" + BROKEN_SERVICE))
+        recording = self.folder / lines[-1].split("run: quorumscope ")[1]
+        self.assertEqual(recording.stat().st_mode & 0o777, 0o600)
+        events = subprocess.check_output([PROGRAM + "-sim", "trace", "--json", recording], text=True)
+        self.assertIn("NodeStarted", events)
+        self.assertNotIn("NodeKilled", events)
+        window = Window(self, self.environment, str(recording))
+        window.shows("verdictMessage", "test1.scenario:5: /service does not exist")
+        self.assertRegex(window.shown["verdictFaults"], r"^Faults: expire client program at \d\d:\d\d:\d\d")
+        window.shows("requestTable", "exists /read")
+
+    def test_json_verdict(self):
+        lines = self.fails("hello", "expect leader\n", "--json", "--failure-trace", "a/b.qsrec", "--", "echo", "hello")
+        serving, verdict = map(json.loads, lines)
+        self.assertEqual(serving["hosts"].count(","), 2)
+        self.assertEqual((verdict["exitCode"], verdict["recording"]), (1, str(self.folder / "a/b.qsrec")))
+
+
+class NamedCluster(Case, Rules):
+    backend = ["--cluster", "test"]
+
+    def setUp(self):
+        super().setUp()
+        self.cluster.ok("create", "--port", free_block(3), "--protocol", PROTOCOL)
+        self.addCleanup(self.cluster, "stop")
+        self.hosts = self.cluster.start()
+
+    def test_other_program_is_left_alone(self):
+        other = client(self.hosts)
+        self.addCleanup(stop, other)
+        other.create("/other", ephemeral=True)
+        name = os.path.basename(sys.executable)
+        self.fails("/service does not exist", (AGAIN % 3).replace("program", name), "--terminate", *python(BROKEN_SERVICE))
+        self.fails("not part of this run", "wait client %s within 1s\n" % name)
+        self.fails("connected before this run", "expire client %s\n" % name)
+        self.assertTrue(other.exists("/other"))
+
+    def test_faults_and_sessions_end_with_killed_run(self):
+        process = self.start(REGISTERED + "cut client program\ncut 1<->2\nfreeze 2\nkill 3\nwait 3600s\n", *python(SERVICE))
+        self.assertIn("kill 3", [process.stdout.readline() for _ in range(4)][-1])
+        process.kill()
+        self.passes("expect absent path=/service on all within 100s\nexpect converged\n")
+        self.assertEqual(json.loads(self.cluster.ok("status", "--json"))["faults"], [])
+        self.fails("client program is not connected", "wait client program within 1s\n", "--", "sleep", "1000")
+        self.passes(AGAIN % 100, "--terminate", *python(SERVICE))
+
+    def test_names_start_over(self):
+        for number in range(2):
+            process = self.start("wait client %s within 100s\n" % os.path.basename(sys.executable))
+            self.assertIn("serving", process.stdout.readline())
+            subprocess.run(python("connect()  # %d" % number)[1:], env=dict(os.environ, ZOOKEEPER_HOSTS=self.hosts), check=True)
+            self.finish(process)
+
+    def test_simultaneous_runs(self):
+        for process in [self.start(AGAIN % 100, "--terminate", *python(SERVICE)) for _ in range(2)]:
+            self.finish(process)
+
+
+class Machine(Case):
+    def test_simultaneous_runs(self):
+        with socket.socket() as default_port:
+            try:
+                default_port.bind(("127.0.0.1", 2181))
+            except OSError:
+                pass  # Another program serves the same purpose.
+            runs = []
+            for number in range(16):
+                self.environment["QUORUMSCOPE_HOME"] = str(self.folder / str(number))
+                runs.append(self.start("expect present path=/ on all within 100s\nwait 2s\nverify\n", "--backend",
+                                       "local" if number % 4 else "sim"))
+            for process in runs:
+                self.finish(process)
+        self.assertEqual(self.leftovers(), [])
+
+    def test_cluster_cannot_share_unused_port(self):
+        """A follower does not listen on its quorum port, so a probe would find that port free."""
+        self.cluster.ok("create", "--port", free_block(3))
+        self.addCleanup(self.cluster, "stop")
+        self.cluster.start()
+        config = pathlib.Path(self.cluster.directory, "1/zoo.cfg")
+        lines = "".join(each.read_text() for each in config.parent.glob("zoo.cfg*")).splitlines()
+        for port in {line.split(":")[1] for line in lines if line.startswith("server.")}:
+            done = Cluster(str(self.folder / "other"))("create", "--servers", 1, "--port", port)
+            self.assertIn("in use", done.stderr)
+
+    def test_name_exists_when_start_returns(self):
+        with Headless(backend="local") as ensemble:
+            for _ in range(10):
+                zk = client(ensemble.servers)
+                ensemble.ok("delay client %s 1ms" % os.path.basename(sys.executable))
+                ensemble.ok("heal all")
+                stop(zk)
+
+    def test_loads_no_gui_library(self):
+        libraries = subprocess.check_output(["ldd", PROGRAM], text=True)
+        self.assertIn("libQt6Core", libraries)
+        self.assertNotRegex(libraries, "libQt6Gui|libQt6Widgets|libGL|libX11")
+
+
+if __name__ == "__main__":
+    main()
