@@ -3,13 +3,13 @@
 #include <QAction>
 #include <QHBoxLayout>
 #include <QHelpEvent>
-#include <QPainter>
 #include <QPushButton>
 #include <QToolButton>
 #include <QToolTip>
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/tooltip_refresh.h"
@@ -173,9 +173,7 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     QRect line(box.x(), (height() - above - first - second) / 2, box.width(), 0);
     const auto draw = [&](const QFont& font, const QColor& color, const QString& text, int x) {
         line.setHeight(QFontMetrics(font).height());
-        p.setFont(font);
-        p.setPen(color);
-        p.drawText(line.adjusted(x, 0, 0, 0), TextFlags, text);
+        drawText(p, font, color, line.adjusted(x, 0, 0, 0), TextFlags, text);
     };
     if (!m_topic.isEmpty()) {
         draw(headline, theme.mutedText, QFontMetrics(headline).elidedText(m_topic, Qt::ElideRight, box.width()), 0);

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
 namespace qs::app {
@@ -82,13 +83,10 @@ private:
         const qreal radius = scaled(BadgeRadius);
         center.setY(std::max(center.y(), radius + 1));
         p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(Qt::NoPen);
-        p.setBrush(theme.statusError);
-        p.drawEllipse(center, radius, radius);
-        p.setFont(uiFont(FontSize::Small, true));
-        p.setPen(theme.surface);
+        drawCircle(p, Qt::NoPen, theme.statusError, center, radius);
         const QRectF box(center.x() - 2 * radius, center.y() - radius, 4 * radius, 2 * radius);
-        p.drawText(box, Qt::AlignCenter, m_badge > 9 ? QStringLiteral("9+") : QString::number(m_badge));
+        drawText(p, uiFont(FontSize::Small, true), theme.surface, box, Qt::AlignCenter,
+                 m_badge > 9 ? QStringLiteral("9+") : QString::number(m_badge));
     }
 
     const Icon m_icon;

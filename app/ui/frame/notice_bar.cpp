@@ -3,7 +3,6 @@
 #include <QAccessible>
 #include <QEvent>
 #include <QHelpEvent>
-#include <QPainter>
 #include <QToolButton>
 #include <QToolTip>
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 
@@ -105,11 +105,9 @@ void NoticeBar::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const QRect around = noticeRect();
     paintRoundedBox(p, around, theme.surface, theme.mutedText);
-    p.setFont(noticeFont());
-    p.setPen(theme.text);
     const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
-    p.drawText(textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
-               elideToTwoLines(m_message, textRect.width()));
+    drawText(p, noticeFont(), theme.text, textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
+             elideToTwoLines(m_message, textRect.width()));
 }
 
 void NoticeBar::resizeEvent(QResizeEvent*) {

@@ -2,12 +2,12 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
 
 #include "app/ui/frame/notice_bar.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 
@@ -43,9 +43,8 @@ protected:
         for (int i = 0; i < count(); ++i) {
             const QRect tab = tabRect(i);
             const bool current = i == currentIndex();
-            p.setFont(uiFont(FontSize::Body, current));
-            p.setPen(current ? theme.text : theme.mutedText);
-            p.drawText(tab, Qt::AlignCenter, tabText(i));
+            drawText(p, uiFont(FontSize::Body, current), current ? theme.text : theme.mutedText, tab, Qt::AlignCenter,
+                     tabText(i));
             const int line = scaled(LineHeight);
             if (current) p.fillRect(tab.left(), tab.bottom() + 1 - line, tab.width(), line, theme.accent);
             if (!current || !hasFocus()) continue;

@@ -7,7 +7,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
-#include <QPainter>
 #include <QPainterPath>
 #include <QScreen>
 #include <QStyleOption>
@@ -17,6 +16,7 @@
 #include "app/common/plain_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 
 namespace qs::app {
 
@@ -180,10 +180,9 @@ void paintScrollBar(QPainter& painter, const QStyleOptionSlider& bar) {
     const bool held = bar.state & QStyle::State_Sunken;
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(bar.palette.color(held ? QPalette::PlaceholderText : QPalette::Dark));
     const qreal radius = std::min(slider.width(), slider.height()) / 2;
-    painter.drawRoundedRect(slider, radius, radius);
+    drawRoundedRect(painter, Qt::NoPen, bar.palette.color(held ? QPalette::PlaceholderText : QPalette::Dark), slider,
+                    radius);
     painter.restore();
 }
 
@@ -242,11 +241,9 @@ void wrapToolTip(QLabel& tip) {
 void paintRoundedBox(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(line, width));
-    painter.setBrush(fill);
     const qreal inset = width / 2;
     const qreal radius = std::min(Radius, rect.height() / 4.0);
-    painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
+    drawRoundedRect(painter, QPen(line, width), fill, QRectF(rect).adjusted(inset, inset, -inset, -inset), radius);
     painter.restore();
 }
 

@@ -4,6 +4,8 @@
 #include <QtMath>
 #include <cmath>
 
+#include "app/ui/style/painting.h"
+
 namespace qs::app {
 
 namespace {
@@ -76,10 +78,8 @@ void PaxosValueLabel::paint(QPainter& p, QPointF left) const {
             x += 2 * half + SegmentGap;
         }
         const qreal height = QFontMetricsF(segment.font).height();
-        p.setFont(segment.font);
-        p.setPen(segment.color);
-        p.drawText(QRectF(x, left.y() - height / 2, segment.width + SegmentGap, height),
-                   Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, segment.text);
+        drawText(p, segment.font, segment.color, QRectF(x, left.y() - height / 2, segment.width + SegmentGap, height),
+                 Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, segment.text);
         left.rx() += segment.width + SegmentGap;
     }
 }

@@ -1,13 +1,13 @@
 #include "app/ui/widgets/entry_list.h"
 
 #include <QKeyEvent>
-#include <QPainter>
 #include <QStyledItemDelegate>
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
 namespace qs::app {
@@ -54,9 +54,7 @@ private:
     static void paintTexts(QPainter& painter, QRect inside, const QModelIndex& index, const Theme& theme) {
         const auto draw = [&](const QString& text, const QFont& font, const QColor& color, Qt::Alignment side) {
             const QString shown = QFontMetrics(font).elidedText(text, Qt::ElideMiddle, inside.width());
-            painter.setFont(font);
-            painter.setPen(color);
-            painter.drawText(inside, static_cast<int>(side | Qt::AlignVCenter), shown);
+            drawText(painter, font, color, inside, static_cast<int>(side | Qt::AlignVCenter), shown);
             return QFontMetrics(font).horizontalAdvance(shown);
         };
         const QRect whole = inside;

@@ -7,6 +7,7 @@
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
 namespace qs::app {
@@ -80,10 +81,8 @@ void LargeButton::paintEvent(QPaintEvent*) {
     const int available = width() - menuWidth();
     const int left = (available - side - scaled(IconGap) - textWidth) / 2;
     paintIcon(p, m_icon, QRectF(left, (height() - side) / 2.0, side, side), ink);
-    p.setFont(font);
-    p.setPen(ink);
-    p.drawText(QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),
-               Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
+    drawText(p, font, ink, QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),
+             Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
     if (!m_menu) return;
     QColor divider = filled ? theme.textOnAccent : theme.border;
     p.fillRect(QRect(available, height() / 4, 1, height() / 2), divider);

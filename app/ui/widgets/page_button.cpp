@@ -1,12 +1,12 @@
 #include "app/ui/widgets/page_button.h"
 
 #include <QHelpEvent>
-#include <QPainter>
 #include <QToolTip>
 #include <QtMath>
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
 namespace qs::app {
@@ -126,9 +126,7 @@ void PageButton::paintEvent(QPaintEvent*) {
     if (above > 0) paintIllustration(painter, QRectF(0, scaled(ButtonGap), width(), above));
     QRect inside = rect().adjusted(scaled(ButtonPadding), above, -scaled(ButtonPadding), 0);
     if (!m_note.isEmpty()) {
-        painter.setFont(uiFont(FontSize::Small));
-        painter.setPen(theme.mutedText);
-        painter.drawText(inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
+        drawText(painter, uiFont(FontSize::Small), theme.mutedText, inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }
     const QString shown =
         isElided() ? fontMetrics().elidedText(plainText(), Qt::ElideMiddle, availableTextWidth()) : plainText();
@@ -138,9 +136,7 @@ void PageButton::paintEvent(QPaintEvent*) {
         paintIcon(painter, *m_icon, QRect(inside.left(), inside.center().y() - side / 2, side, side), ink);
         inside.adjust(side + scaled(ButtonGap), 0, 0, 0);
     }
-    painter.setFont(font());
-    painter.setPen(ink);
-    painter.drawText(inside, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, shown);
+    drawText(painter, font(), ink, inside, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, shown);
 }
 
 }  // namespace qs::app

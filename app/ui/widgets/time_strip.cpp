@@ -4,6 +4,8 @@
 #include <QMouseEvent>
 #include <QToolTip>
 
+#include "app/ui/style/painting.h"
+
 namespace qs::app {
 
 void TimeStrip::mousePressEvent(QMouseEvent* event) {
@@ -23,9 +25,7 @@ QRectF paintBar(QPainter& p, const QRectF& span, const BarStyle& style) {
     if (bar.width() < 1) return {};
     QPen frame(style.color, style.frameWidth);
     if (style.isDashed) frame.setDashPattern({3, 2});
-    p.setPen(frame);
-    p.setBrush(style.fill);
-    p.drawRoundedRect(bar, 3, 3);
+    drawRoundedRect(p, frame, style.fill, bar, 3);
     return bar;
 }
 

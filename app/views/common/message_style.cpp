@@ -1,11 +1,11 @@
 #include "app/views/common/message_style.h"
 
-#include <QPainter>
 #include <cmath>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/paint_cache.h"
+#include "app/ui/style/painting.h"
 
 namespace qs::app {
 
@@ -124,21 +124,15 @@ QString messageLabel(const trace::MessageSent& message) {
 void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {
     const QPointF ahead = QPointF(std::cos(angle), std::sin(angle)) * length / 2;
     const QPointF aside = QPointF(-ahead.y(), ahead.x()) * 1.2;
-    p.setPen(Qt::NoPen);
-    p.setBrush(color);
-    p.drawPolygon(QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
+    drawPolygon(p, Qt::NoPen, color, QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
 }
 
 void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme) {
     const QFont font = uiFont(FontSize::Small, true);
     paintCached(p, box, qHashMulti(0, name, font, color.rgba(), theme.surface.rgba()),
                 [&](QPainter& cache, const QRectF& at) {
-                    cache.setPen(Qt::NoPen);
-                    cache.setBrush(color);
-                    cache.drawEllipse(at);
-                    cache.setFont(font);
-                    cache.setPen(theme.surface);
-                    cache.drawText(at, Qt::AlignCenter | Qt::TextDontClip, name);
+                    drawEllipse(cache, Qt::NoPen, color, at);
+                    drawText(cache, font, theme.surface, at, Qt::AlignCenter | Qt::TextDontClip, name);
                 });
 }
 

@@ -1,10 +1,10 @@
 #include "app/views/invariants/invariant_row.h"
 
 #include <QCoreApplication>
-#include <QPainter>
 #include <QPushButton>
 
 #include "app/model/store/text.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
@@ -87,9 +87,7 @@ void InvariantIcon::paintEvent(QPaintEvent*) {
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF disc = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
     const QColor color = stateColor(m_state, m_theme);
-    painter.setPen(QPen(color, 1.5));
-    painter.setBrush(isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush));
-    painter.drawEllipse(disc);
+    drawEllipse(painter, QPen(color, 1.5), isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush), disc);
     const QPointF c = disc.center();
     if (m_state == InvariantState::NotObservable) painter.drawLine(c - QPointF(3.5, 0), c + QPointF(3.5, 0));
     painter.setPen(QPen(m_theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));

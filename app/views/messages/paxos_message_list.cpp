@@ -13,6 +13,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 
 namespace qs::app {
@@ -101,13 +102,13 @@ private:
                             const Theme& theme) const {
         const bool isPossible = permittedDeliver(item, m_context).command.has_value();
         const bool isFilled = isPossible && isHighlighted(item, isSelected);
-        painter.setPen(QPen(isFilled ? theme.accent : theme.controlBorder, 1));
-        painter.setBrush(isFilled ? theme.accent : theme.surface);
-        painter.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
-        painter.setFont(uiFont(FontSize::Table));
-        painter.setPen(!isPossible ? theme.downNode : isFilled ? theme.textOnAccent : theme.text);
-        painter.drawText(box, Qt::AlignCenter,
-                         item.isTimer() ? PaxosMessageList::tr("Fire") : PaxosMessageList::tr("Deliver"));
+        drawRoundedRect(painter, QPen(isFilled ? theme.accent : theme.controlBorder, 1),
+                        isFilled ? theme.accent : theme.surface, QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6);
+        drawText(painter, uiFont(FontSize::Table),
+                 !isPossible ? theme.downNode
+                 : isFilled  ? theme.textOnAccent
+                             : theme.text,
+                 box, Qt::AlignCenter, item.isTimer() ? PaxosMessageList::tr("Fire") : PaxosMessageList::tr("Deliver"));
     }
 
     const ViewContext m_context;

@@ -6,6 +6,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/client_cards.h"
 #include "app/views/topology/geometry.h"
@@ -152,9 +153,7 @@ void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QF
 }
 
 void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {
-    p.setPen(QPen(theme.request, 1.6));
-    p.setBrush(theme.surface);
-    p.drawRoundedRect(rect, 6, 6);
+    drawRoundedRect(p, QPen(theme.request, 1.6), theme.surface, rect, 6);
     const QRectF inside =
         rect.adjusted(CardPadding * scale, CardPadding * scale * 0.7, -CardPadding * scale, -CardPadding * scale * 0.7);
     const qreal height = inside.height() / 3;
@@ -163,9 +162,7 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     };
     const qreal plug = PlugSize * scale;
     const QRectF box(inside.left(), line(0, 0).center().y() - plug / 2, plug, plug);
-    p.setPen(QPen(theme.request, 1.2));
-    p.setBrush(theme.clientTint);
-    p.drawRoundedRect(box, 4, 4);
+    drawRoundedRect(p, QPen(theme.request, 1.2), theme.clientTint, box, 4);
     paintIcon(p, card.symbol.isWatching ? Icon::Watch : Icon::Client, box.adjusted(2, 2, -2, -2), theme.request);
     const QString more = card.otherClientCount == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClientCount);
     const QFont small = uiFont(FontSize::Small);

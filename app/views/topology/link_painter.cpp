@@ -7,6 +7,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/paint_cache.h"
+#include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
@@ -22,9 +23,7 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
     const qreal angle = std::atan2(line.dy(), line.dx());
     const QPointF tip = line.p2();
     const auto wing = [&](qreal turn) { return tip - QPointF(std::cos(angle + turn), std::sin(angle + turn)) * 10; };
-    p.setPen(Qt::NoPen);
-    p.setBrush(color);
-    p.drawPolygon(QPolygonF{tip, wing(0.42), wing(-0.42)});
+    drawPolygon(p, Qt::NoPen, color, QPolygonF{tip, wing(0.42), wing(-0.42)});
 }
 
 /// Returns the areas that link markers must avoid: the quorum tallies, and the node boxes, because a Paxos link
@@ -55,9 +54,7 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
     p.drawLine(line);
     if (!link.isCutBackward) paintArrow(p, line, theme.statusError);
     if (!link.isCutForward) paintArrow(p, {line.p2(), line.p1()}, theme.statusError);
-    p.setPen(Qt::NoPen);
-    p.setBrush(theme.surface);
-    p.drawEllipse(c, ScissorsRadius, ScissorsRadius);
+    drawCircle(p, Qt::NoPen, theme.surface, c, ScissorsRadius);
     const qreal half = ScissorsRadius * 0.8;
     paintIcon(p, Icon::Partition, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.statusError);
 }
@@ -133,9 +130,7 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layou
 void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const Theme& theme) {
     if (chip.isNull()) return;
     const QColor color = fault.isScenarioHold ? theme.mutedText : theme.statusError;
-    p.setPen(QPen(color, 1.2));
-    p.setBrush(theme.surface);
-    p.drawRoundedRect(chip, 4, 4);
+    drawRoundedRect(p, QPen(color, 1.2), theme.surface, chip, 4);
     paintFaultIcon(p, fault.kind, QPointF(chip.x() + 12, chip.center().y()), color);
     p.setPen(theme.text);
     p.drawText(chip.adjusted(22, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, fault.text);
@@ -146,9 +141,8 @@ void paintPillShape(QPainter& p, const QRectF& box, qreal angle, const QColor& c
                     const Theme& theme) {
     const qreal radius = box.height() / 2;
     const QColor ink = isBlocked ? color : theme.surface;
-    p.setPen(isBlocked ? QPen(color, 1.3, Qt::DashLine) : QPen(theme.surface, 1));
-    p.setBrush(isBlocked ? theme.surface : color);
-    p.drawRoundedRect(box, radius, radius);
+    drawRoundedRect(p, isBlocked ? QPen(color, 1.3, Qt::DashLine) : QPen(theme.surface, 1),
+                    isBlocked ? theme.surface : color, box, radius);
     const QPointF center(box.right() - radius, box.center().y());
     const QPointF reach = QPointF(std::cos(angle), std::sin(angle)) * radius * 0.55;
     p.setPen(QPen(ink, 1.6));

@@ -9,6 +9,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/paint_cache.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/geometry.h"
@@ -318,16 +319,11 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
     const QColor color = colorOf(messageCategoryOf(flight.message.kind), theme);
     if (isHighlighted(card)) {
         const qreal radius = card.box.height() / 2 + 2;
-        p.setPen(QPen(theme.accent, 2));
-        p.setBrush(Qt::NoBrush);
-        p.drawRoundedRect(card.box.adjusted(-2, -2, 2, 2), radius, radius);
+        drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, card.box.adjusted(-2, -2, 2, 2), radius);
     }
     if (!card.isDot) return paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);
-    paintCached(p, card.box, qHash(color.rgba()), [&color](QPainter& cache, const QRectF& at) {
-        cache.setPen(Qt::NoPen);
-        cache.setBrush(color);
-        cache.drawEllipse(at);
-    });
+    paintCached(p, card.box, qHash(color.rgba()),
+                [&color](QPainter& cache, const QRectF& at) { drawEllipse(cache, Qt::NoPen, color, at); });
 }
 
 void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
@@ -350,9 +346,7 @@ void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
         const bool isMarked = isHighlighted(card);
         QPen frame(isMarked ? theme.accent : theme.followerNode, 1.3);
         if (flight.isBlocked) frame.setDashPattern({3, 2});  // a dashed frame marks a held message
-        p.setPen(frame);
-        p.setBrush(isMarked ? theme.accent : theme.surface);
-        p.drawRoundedRect(card.box, 4, 4);
+        drawRoundedRect(p, frame, isMarked ? theme.accent : theme.surface, card.box, 4);
         QRectF rect = card.box.adjusted(FlightCardPadding, 0, -FlightCardPadding, 0);
         if (!card.showsRoute) {
             const bool goesLeft = std::cos(card.directionAngle) < -0.01;  // the arrow is on the card's leading edge
@@ -361,9 +355,8 @@ void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
             paintArrowhead(p, {x, rect.center().y()}, card.directionAngle, ArrowLength,
                            isMarked ? theme.textOnAccent : theme.mutedText);
         }
-        p.setFont(font);
-        p.setPen(isMarked ? theme.textOnAccent : theme.text);
-        p.drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
+        drawText(p, font, isMarked ? theme.textOnAccent : theme.text, rect,
+                 Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
         const trace::TextRef value = valueIn(flight);
         if (value.index == 0) continue;
         const int number = m_index.shownState().paxos().indexOf(value);

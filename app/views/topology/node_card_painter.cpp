@@ -1,11 +1,11 @@
 // Paints a node as a card: a header with its number, role and epoch, its zxids, and the value of the displayed znode.
 #include <QCoreApplication>
-#include <QPainter>
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/paint_cache.h"
+#include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
@@ -58,9 +58,8 @@ private:
 
     void paintFrame() {
         if (m_node.isSelected) {
-            m_p.setPen(QPen(m_theme.accent, 2));
-            m_p.setBrush(m_theme.selectionBackground);
-            m_p.drawRoundedRect(m_box.adjusted(-5, -5, 5, 5), CornerRadius + 4, CornerRadius + 4);
+            drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, m_box.adjusted(-5, -5, 5, 5),
+                            CornerRadius + 4);
         }
         const QColor tint = roleTint(m_node, m_theme);
         const QPen outline = nodeOutlinePen(m_node, 26 * m_scale, m_theme);
@@ -69,18 +68,14 @@ private:
         const qreal reach = outline.widthF() / 2;
         paintCached(m_p, m_box.adjusted(-reach, -reach, reach, reach), key, [&](QPainter& p, const QRectF& outer) {
             const QRectF box = outer.adjusted(reach, reach, -reach, -reach);
-            p.setPen(Qt::NoPen);
-            p.setBrush(tint);
-            p.drawRoundedRect(box, CornerRadius, CornerRadius);
+            drawRoundedRect(p, Qt::NoPen, tint, box, CornerRadius);
             if (m_node.alive) {
                 const QRectF body = box.adjusted(0, HeaderHeight * m_scale, 0, 0);
                 p.setBrush(m_theme.surface);
                 p.drawRoundedRect(body, CornerRadius, CornerRadius);
                 p.fillRect(body.adjusted(0, 0, 0, -CornerRadius), m_theme.surface);
             }
-            p.setPen(outline);
-            p.setBrush(Qt::NoBrush);
-            p.drawRoundedRect(box, CornerRadius, CornerRadius);
+            drawRoundedRect(p, outline, Qt::NoBrush, box, CornerRadius);
         });
     }
 
@@ -140,9 +135,7 @@ private:
         const NodeCardData& data = m_node.data;
         if (data.path.isEmpty()) return;
         if (data.isValueNew) {
-            m_p.setPen(Qt::NoPen);
-            m_p.setBrush(m_theme.okTint);
-            m_p.drawRoundedRect(line.adjusted(-4, 0, 4, 1), 3, 3);
+            drawRoundedRect(m_p, Qt::NoPen, m_theme.okTint, line.adjusted(-4, 0, 4, 1), 3);
         }
         const bool exists = !data.value.isEmpty();
         const QFont plain = uiFont(FontSize::Small);

@@ -6,6 +6,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
@@ -68,10 +69,12 @@ public:
             const Line& line = m_lines[i];
             p.fillRect(line.box.adjusted(-2, 0, 2, 0), background);
             if (line.fault) paintWarningIcon(p, line.box, theme);
-            p.setFont(line.font);
-            p.setPen(line.fault ? theme.statusError : i < m_details ? roleColor(node, theme) : theme.mutedText);
-            p.drawText(line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                       line.text);
+            drawText(p, line.font,
+                     line.fault      ? theme.statusError
+                     : i < m_details ? roleColor(node, theme)
+                                     : theme.mutedText,
+                     line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
+                     line.text);
         }
     }
 
@@ -158,9 +161,8 @@ private:
     /// Paints the warning triangle before the text of a fault.
     static void paintWarningIcon(QPainter& p, const QRectF& line, const Theme& theme) {
         const QPointF c(line.left() + 6, line.center().y());
-        p.setPen(QPen(theme.statusError, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        p.setBrush(Qt::NoBrush);
-        p.drawPolygon(QPolygonF{c + QPointF(0, -5), c + QPointF(5.5, 4.5), c + QPointF(-5.5, 4.5)});
+        drawPolygon(p, QPen(theme.statusError, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin), Qt::NoBrush,
+                    QPolygonF{c + QPointF(0, -5), c + QPointF(5.5, 4.5), c + QPointF(-5.5, 4.5)});
         p.drawLine(c + QPointF(0, -1.5), c + QPointF(0, 2));
     }
 
@@ -180,13 +182,12 @@ void paintClients(QPainter& p, const NodeItem& node, const TopologyLayout& layou
         const QLineF connector(c, at);
         p.setPen(QPen(theme.request, 1));
         if (!layout.hasCards()) p.drawLine(connector.pointAt((layout.nodeRadius + 2) / connector.length()), at);
-        p.setPen(QPen(theme.request, 1.5));
         const ClientSymbol& client = node.clients[i];
-        p.setBrush(client.isExternal ? theme.request : theme.surface);
         const bool hasIcon = client.isGuiClient || client.isWatching;
         const qreal half = hasIcon ? 7.5 : 5;
         const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
-        p.drawRoundedRect(box, half * 0.4, half * 0.4);
+        drawRoundedRect(p, QPen(theme.request, 1.5), client.isExternal ? theme.request : theme.surface, box,
+                        half * 0.4);
         if (hasIcon)
             paintIcon(p, client.isWatching ? Icon::Watch : Icon::Write, box.adjusted(1.5, 1.5, -1.5, -1.5),
                       client.isExternal ? theme.surface : theme.request);
@@ -204,11 +205,10 @@ void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
     const QPointF base(box.center().x(), box.bottom());
     const qreal w = box.width() / 2;
     const qreal h = box.height();
-    p.setPen(Qt::NoPen);
-    p.setBrush(color);
-    p.drawPolygon(QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
-                            base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
-                            base + QPointF(w, 0)});
+    drawPolygon(p, Qt::NoPen, color,
+                QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
+                          base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
+                          base + QPointF(w, 0)});
 }
 
 QColor roleTint(const NodeItem& node, const Theme& theme) {
@@ -227,9 +227,7 @@ void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, con
     if (node.alive ? !node.frozen : !node.hasStarted) return;
     const QPointF at = c + QPointF(r, -r) * 0.74;
     const qreal half = r * 0.27;
-    p.setPen(Qt::NoPen);
-    p.setBrush(background);
-    p.drawEllipse(at, half * 1.2, half * 1.2);
+    drawCircle(p, Qt::NoPen, background, at, half * 1.2);
     const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
     paintIcon(p, node.alive ? Icon::Freeze : Icon::Close, box, node.alive ? theme.frozenNode : theme.statusError);
 }
@@ -263,9 +261,8 @@ void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& la
     const qreal part = node.name.size() > 1 && node.name.front().isLetter() ? NameHeightRatio : NumberHeightRatio;
     QFont number = uiFont(FontSize::Body, true);
     number.setPixelSize(std::max(static_cast<int>(FontSize::Small), static_cast<int>(std::lround(r * part))));
-    p.setFont(number);
-    p.setPen(node.alive ? theme.text : theme.downNode);
-    p.drawText(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), Qt::AlignCenter, node.name);
+    drawText(p, number, node.alive ? theme.text : theme.downNode, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r),
+             Qt::AlignCenter, node.name);
     if (isCrowned(node)) paintCrown(p, crownBox(c, r), roleColor(node, theme));
 }
 

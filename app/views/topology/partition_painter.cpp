@@ -3,6 +3,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/scene_painter.h"
@@ -43,9 +44,7 @@ SideStyle styleOf(SideStatus state, const Theme& theme) {
 
 void paintStatusIcon(QPainter& p, Icon icon, QPointF at, qreal scale, const SideStyle& style) {
     const qreal r = IconRadius * scale;
-    p.setPen(Qt::NoPen);
-    p.setBrush(style.color);
-    p.drawEllipse(at, r, r);
+    drawCircle(p, Qt::NoPen, style.color, at, r);
     const qreal half = r * (icon == Icon::Clock ? 0.82 : 0.68);
     paintIcon(p, icon, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), style.background);
 }
@@ -96,9 +95,7 @@ void paintTitle(QPainter& p, const PartitionSideItem& side, const QRectF& box, c
     const int minNarrowSize = uiFont(FontSize::Small).pixelSize();
     while (font.pixelSize() > minNarrowSize && QFontMetricsF(font).size(0, title).width() > box.width())
         font.setPixelSize(font.pixelSize() - 1);
-    p.setFont(font);
-    p.setPen(color);
-    p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, title);
+    drawText(p, font, color, box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, title);
 }
 
 /// Returns the box of the scissors icon in the middle of the gap between two partition sides. The partition's duration
@@ -129,9 +126,7 @@ void paintPartitionSides(QPainter& p, const TopologyScene& scene, const Topology
         const QRectF box = layout.sides[i].box;
         QPen frame(style.color, 1.5);
         if (scene.sides[i].status != SideStatus::HasQuorum) frame.setDashPattern({6, 4});
-        p.setPen(frame);
-        p.setBrush(style.background);
-        p.drawRoundedRect(box, 14, 14);
+        drawRoundedRect(p, frame, style.background, box, 14);
         const qreal middle = IconOffset * scale;
         paintStatusIcon(p, style.icon, box.topLeft() + QPointF(middle, middle), scale, style);
         const qreal left = (IconOffset + IconRadius + 9) * scale;

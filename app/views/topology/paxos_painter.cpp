@@ -6,6 +6,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/paxos_layout.h"
@@ -73,9 +74,8 @@ private:
         m_p.drawRoundedRect(box, 6, 6);
         const QPointF mark(box.left() + edge + half, box.center().y());
         if (half > 0) paintValueMarker(m_p, number, mark, half, valueColor(number, m_theme));
-        m_p.setFont(font);
-        m_p.setPen(m_theme.text);
-        m_p.drawText(box.adjusted(edge + 2 * half + gap, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, text);
+        drawText(m_p, font, m_theme.text, box.adjusted(edge + 2 * half + gap, 0, 0, 0),
+                 Qt::AlignLeft | Qt::AlignVCenter, text);
     }
 
     void paintTitles() {
@@ -129,14 +129,11 @@ private:
 
     void paintBox(const NodeItem& node, const QRectF& box) {
         if (node.isSelected) {
-            m_p.setPen(QPen(m_theme.accent, 2));
-            m_p.setBrush(m_theme.selectionBackground);
-            m_p.drawRoundedRect(box.adjusted(-6, -6, 6, 6), 9, 9);
+            drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, box.adjusted(-6, -6, 6, 6), 9);
         }
         constexpr qreal Rim = 30;  // a node's box gets the same outline width as a round node of this radius
-        m_p.setPen(nodeOutlinePen(node, Rim, m_theme));
-        m_p.setBrush(node.alive ? m_theme.followerTint : m_theme.raisedSurface);
-        m_p.drawRoundedRect(box, 6, 6);
+        drawRoundedRect(m_p, nodeOutlinePen(node, Rim, m_theme),
+                        node.alive ? m_theme.followerTint : m_theme.raisedSurface, box, 6);
         const qreal r = std::min(box.height() / 2, 34 * m_scale);
         paintStatusBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
     }
@@ -289,9 +286,7 @@ private:
         paintAcceptorSlices(tally, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale);
         QPen rim(color, tally.isChosen ? 2.6 : 1.6);
         if (!tally.hasQuorum && !tally.isChosen) rim.setDashPattern({3, 2});
-        m_p.setPen(rim);
-        m_p.setBrush(Qt::NoBrush);
-        m_p.drawEllipse(c, radius + 2, radius + 2);
+        drawCircle(m_p, rim, Qt::NoBrush, c, radius + 2);
         const qreal left = c.x() + radius + 16 * m_scale;
         PaxosValueLabel title(m_theme);
         title.add(tally.title, uiFont(FontSize::Button, true), m_theme.text);

@@ -2,6 +2,8 @@
 
 #include <QRadialGradient>
 
+#include "app/ui/style/painting.h"
+
 namespace qs::app {
 
 void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot, const Theme& theme) {
@@ -15,9 +17,7 @@ void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot
     p.save();
     p.setRenderHint(QPainter::Antialiasing);
     p.fillRect(area, light);
-    p.setPen(QPen(theme.accent, 2));
-    p.setBrush(Qt::NoBrush);
-    p.drawEllipse(spot.center, spot.radius, spot.radius);
+    drawCircle(p, QPen(theme.accent, 2), Qt::NoBrush, spot.center, spot.radius);
     p.restore();
 }
 

@@ -1,8 +1,8 @@
 // Paints the quorum tally of a proposal: its zxid, one mark per voter, and the number of ACKs.
-#include <QPainter>
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
@@ -20,26 +20,19 @@ void paintTallyVoter(QPainter& p, const TallyVoter& voter, const QRectF& box, co
     if (voter.isAcknowledged) return paintNodeBadge(p, box, name, color, theme);
     QPen outline(voter.isLogged ? color : theme.mutedText, 1.3);
     if (!voter.isLogged) outline.setDashPattern({2.5, 2});
-    p.setPen(outline);
-    p.setBrush(Qt::NoBrush);
-    p.drawEllipse(box.adjusted(0.5, 0.5, -0.5, -0.5));
-    p.setFont(uiFont(FontSize::Small));
-    p.setPen(voter.isUnreachable ? theme.mutedText : theme.text);
-    p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, name);
+    drawEllipse(p, outline, Qt::NoBrush, box.adjusted(0.5, 0.5, -0.5, -0.5));
+    drawText(p, uiFont(FontSize::Small), voter.isUnreachable ? theme.mutedText : theme.text, box,
+             Qt::AlignCenter | Qt::TextDontClip, name);
     if (voter.isUnreachable) p.drawLine(box.bottomLeft(), box.topRight());
 }
 
 void paintQuorumTally(QPainter& p, const ProposalItem& tally, const QRectF& box, qreal scale, const Theme& theme) {
     const QColor color = tally.isCommitted ? theme.statusOk : theme.proposal;
-    p.setPen(QPen(tally.isCommitted ? color : theme.controlBorder, 1));
-    p.setBrush(theme.surface);
-    p.drawRoundedRect(box, 6, 6);
+    drawRoundedRect(p, QPen(tally.isCommitted ? color : theme.controlBorder, 1), theme.surface, box, 6);
     const QRectF inside = box.adjusted(4 * scale, 3 * scale, -4 * scale, -3 * scale);
     const auto drawLine = [&](const QString& text, const QFont& font, const QColor& ink, Qt::Alignment edge) {
-        p.setFont(font);
-        p.setPen(ink);
-        p.drawText(inside, static_cast<int>(Qt::AlignHCenter | edge),
-                   QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, inside.width()));
+        drawText(p, font, ink, inside, static_cast<int>(Qt::AlignHCenter | edge),
+                 QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, inside.width()));
     };
     drawLine(tally.title, uiFont(FontSize::Table, true), color, Qt::AlignTop);
     drawLine(tally.ackCountText, uiFont(FontSize::Small), theme.text, Qt::AlignBottom);

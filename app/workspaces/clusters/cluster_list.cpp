@@ -4,6 +4,7 @@
 
 #include "app/backend/remote/saved_connection.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/remote/connection_color.h"
 
@@ -28,17 +29,15 @@ public:
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
         if (option.state & QStyle::State_Selected) {
-            painter->setPen(QPen(theme.accent, option.state & QStyle::State_HasFocus ? 2 : 1));
-            painter->setBrush(theme.selectionBackground);
-            painter->drawRoundedRect(QRectF(option.rect).adjusted(1.5, 1.5, -1.5, -1.5), 6, 6);
+            drawRoundedRect(*painter, QPen(theme.accent, option.state & QStyle::State_HasFocus ? 2 : 1),
+                            theme.selectionBackground, QRectF(option.rect).adjusted(1.5, 1.5, -1.5, -1.5), 6);
         }
         QRectF line = option.rect.adjusted(scaled(Padding), scaled(Padding), -scaled(Padding), 0);
         line.setHeight(scaled(LineHeight));
         const QString state = index.data(ClusterList::StateRole).toString();
         const auto color = index.data(ClusterList::StateColorRole).value<QColor>();
-        painter->setFont(uiFont(FontSize::Small));
-        painter->setPen(color.isValid() ? color : theme.mutedText);
-        painter->drawText(line, Qt::AlignRight | Qt::AlignVCenter, state);
+        drawText(*painter, uiFont(FontSize::Small), color.isValid() ? color : theme.mutedText, line,
+                 Qt::AlignRight | Qt::AlignVCenter, state);
         const int stateWidth = painter->fontMetrics().horizontalAdvance(state) + scaled(Padding);
         const bool isHeading = !(index.flags() & Qt::ItemIsSelectable);
         painter->setFont(uiFont(isHeading ? FontSize::Small : FontSize::Body, true));

@@ -1,11 +1,11 @@
 #include "app/workspaces/compare/compare_timeline.h"
 
-#include <QPainter>
 #include <algorithm>
 #include <cmath>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/widgets/tooltip_refresh.h"
 #include "app/views/topology/topology_text.h"
 #include "app/workspaces/compare/compare_text.h"
@@ -88,12 +88,11 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const auto rowCount = static_cast<int>(m_state->systems.size()) + 1;
     for (int row = 0; row < rowCount; ++row) {
-        p.setPen(row == 0 ? theme.mutedText : theme.text);
         const std::size_t system = static_cast<std::size_t>(std::max(row, 1)) - 1;
         const int top = row * rowHeight();
-        p.setFont(uiFont(FontSize::Small, row > 0));
-        p.drawText(QRect(0, top, nameColumnWidth() - scaled(NamesGap), rowHeight()), Qt::AlignVCenter,
-                   row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
+        drawText(p, uiFont(FontSize::Small, row > 0), row == 0 ? theme.mutedText : theme.text,
+                 QRect(0, top, nameColumnWidth() - scaled(NamesGap), rowHeight()), Qt::AlignVCenter,
+                 row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
         p.setFont(uiFont(FontSize::Small));
         for (const Bar& bar : barsForRow(row, theme)) {
             const double left = timeToX(bar.startTime);

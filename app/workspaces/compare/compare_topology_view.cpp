@@ -4,13 +4,13 @@
 #include <QFocusEvent>
 #include <QHelpEvent>
 #include <QMenu>
-#include <QPainter>
 #include <QToolTip>
 #include <algorithm>
 
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 #include "app/ui/widgets/tooltip_refresh.h"
 #include "app/workspaces/compare/compare_text.h"
@@ -114,9 +114,8 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
     line.add(IndexedPaxosValue{{}, number}, font).add(valueText(side), font, valueColor(number, theme));
     const qreal minWidth = std::min<qreal>(scaled(MinValueWidth), valueArea(side).width() - 2 * ValueMargin);
     const qreal wide = std::max(line.width() + scaled(ValueMargin), minWidth);
-    p.setPen(QPen(valueColor(number, theme), 1.5));
-    p.setBrush(theme.surface);
-    p.drawRoundedRect(QRectF(middle - QPointF(wide, high) / 2, QSizeF(wide, high)), 6, 6);
+    drawRoundedRect(p, QPen(valueColor(number, theme), 1.5), theme.surface,
+                    QRectF(middle - QPointF(wide, high) / 2, QSizeF(wide, high)), 6);
     line.paintCentered(p, middle);
 }
 
@@ -128,15 +127,12 @@ void CompareTopologyView::paintEvent(QPaintEvent* event) {
     for (std::size_t side = 0; side < m_values.size(); ++side)
         paintValue(p, side, theme);
     if (hasFocus() && m_showsFocusRing) {
-        p.setPen(QPen(theme.accent, 2));
-        p.setBrush(Qt::NoBrush);
-        p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
+        drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
     }
     if (!m_scene.sides.empty() || m_scene.connectivity) return;
-    p.setFont(uiFont(FontSize::Body));
-    p.setPen(theme.mutedText);
     const QRectF status(ValueMargin, contentsRect().bottom(), valueArea(0).left() - ValueMargin, scaled(ValueHeight));
-    p.drawText(status, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, m_status);
+    drawText(p, uiFont(FontSize::Body), theme.mutedText, status, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
+             m_status);
 }
 
 void CompareTopologyView::addFaultAction(QMenu& menu, const FaultMenuItem& act) {

@@ -1,12 +1,12 @@
 #include "app/workspaces/compare/distance_plots.h"
 
 #include <QHelpEvent>
-#include <QPainter>
 #include <QToolTip>
 #include <algorithm>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/views/history/charts/axis_scale.h"
 
@@ -98,10 +98,9 @@ void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotA
         p.drawText(QRectF(at.x() - line, plotArea.bottom() + 2, 2 * line, line), Qt::AlignCenter,
                    QString::number(value.x()));
     }
-    p.setFont(uiFont(FontSize::Small, true));
-    p.setPen(theme.text);
-    p.drawText(QRectF(plotArea.left(), plotArea.top() - line - 6, plotArea.width(), line),
-               Qt::AlignLeft | Qt::AlignVCenter, plot.yTitle);
+    drawText(p, uiFont(FontSize::Small, true), theme.text,
+             QRectF(plotArea.left(), plotArea.top() - line - 6, plotArea.width(), line),
+             Qt::AlignLeft | Qt::AlignVCenter, plot.yTitle);
     p.drawText(QRectF(plotArea.left(), plotArea.bottom() + line, plotArea.width(), line),
                Qt::AlignRight | Qt::AlignVCenter, plot.xTitle);
 }
@@ -140,11 +139,9 @@ void DistancePlots::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     if (!m_hasDistanceChanged) {
-        p.setFont(uiFont(FontSize::Body));
-        p.setPen(themeOf(palette()).mutedText);
-        p.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                   tr("The distances have not changed yet.\n"
-                      "Select one of the last two items in the Partition menu."));
+        drawText(p, uiFont(FontSize::Body), themeOf(palette()).mutedText, rect(), Qt::AlignCenter | Qt::TextWordWrap,
+                 tr("The distances have not changed yet.\n"
+                    "Select one of the last two items in the Partition menu."));
         return;
     }
     for (std::size_t i = 0; i < m_plots.size(); ++i) {

@@ -2,12 +2,12 @@
 
 #include <QFontMetrics>
 #include <QHelpEvent>
-#include <QPainter>
 #include <QToolTip>
 #include <algorithm>
 #include <utility>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/tooltip_refresh.h"
 
@@ -38,9 +38,9 @@ void paintGauge(QPainter& p, const MetricRow::Gauge& gauge, QPoint left, const T
     }
     const int side = scaled(BoxSide);
     for (int i = 0; i < gauge.totalSegments; ++i) {
-        p.setPen(QPen(theme.followerNode, 1.5));
-        p.setBrush(i < gauge.filledSegments ? QBrush(theme.followerNode) : QBrush(Qt::NoBrush));
-        p.drawRoundedRect(QRectF(left.x() + i * scaled(BoxSide + BoxGap), left.y() - side / 2.0, side, side), 2, 2);
+        drawRoundedRect(p, QPen(theme.followerNode, 1.5),
+                        i < gauge.filledSegments ? QBrush(theme.followerNode) : QBrush(Qt::NoBrush),
+                        QRectF(left.x() + i * scaled(BoxSide + BoxGap), left.y() - side / 2.0, side, side), 2);
     }
 }
 
@@ -105,10 +105,8 @@ void MetricTable::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const ColumnOffsets at = columns();
     const auto draw = [&p](const QRect& box, const QFont& font, const QColor& color, const QString& text) {
-        p.setFont(font);
-        p.setPen(color);
-        p.drawText(box, Qt::AlignVCenter | Qt::TextDontClip,
-                   QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
+        drawText(p, font, color, box, Qt::AlignVCenter | Qt::TextDontClip,
+                 QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
     };
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const MetricRow& line = m_rows[i];

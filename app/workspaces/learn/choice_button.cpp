@@ -1,11 +1,11 @@
 #include "app/workspaces/learn/choice_button.h"
 
-#include <QPainter>
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
 namespace qs::app {
@@ -76,18 +76,12 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
 
     const int side = scaled(IndicatorSize);
     const QRectF circle(scaled(IndicatorMargin), (height() - side) / 2.0, side, side);
-    p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(isChecked() ? mark : theme.mutedText, 1.6));
-    p.drawEllipse(circle.adjusted(1, 1, -1, -1));
+    drawEllipse(p, QPen(isChecked() ? mark : theme.mutedText, 1.6), Qt::NoBrush, circle.adjusted(1, 1, -1, -1));
     if (isChecked()) {
-        p.setPen(Qt::NoPen);
-        p.setBrush(mark);
-        p.drawEllipse(circle.center(), side * 0.26, side * 0.26);
+        drawCircle(p, Qt::NoPen, mark, circle.center(), side * 0.26);
     }
-    p.setFont(uiFont(FontSize::Body));
-    p.setPen(theme.text);
     const QRect textRect = textBox(rect());
-    p.drawText(textRect, ChoiceTextFlags, text());
+    drawText(p, uiFont(FontSize::Body), theme.text, textRect, ChoiceTextFlags, text());
     if (!right && !wrong) return;
     const int size = scaled(MarkSize);
     paintIcon(p, right ? Icon::Checkmark : Icon::Close,

@@ -1,12 +1,12 @@
 #include "app/workspaces/learn/quorum_diagram.h"
 
-#include <QPainter>
 #include <algorithm>
 
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 
 namespace qs::app {
@@ -106,9 +106,7 @@ void QuorumDiagram::paintEvent(QPaintEvent*) {
                 paintNodeBadge(p, badge, name, theme.statusOk, theme);
                 continue;
             }
-            p.setPen(QPen(theme.mutedText, 1, Qt::DotLine));
-            p.setBrush(Qt::NoBrush);
-            p.drawEllipse(badge);
+            drawEllipse(p, QPen(theme.mutedText, 1, Qt::DotLine), Qt::NoBrush, badge);
         }
         x += step;
     }

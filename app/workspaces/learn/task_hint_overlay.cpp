@@ -1,13 +1,13 @@
 #include "app/workspaces/learn/task_hint_overlay.h"
 
 #include <QEvent>
-#include <QPainter>
 #include <algorithm>
 
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 #include "app/views/playback/proposal_controller.h"
 #include "app/views/playback/quick_write_controller.h"
@@ -136,9 +136,7 @@ void TaskHintOverlay::paintEvent(QPaintEvent*) {
         ring.width() > ring.height() + 1 ? 2 * scaled(RingGap) : ring.height() / 2;  // a card or a circle
     p.drawRoundedRect(ring, radius, radius);
     paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
-    p.setFont(uiFont(FontSize::Body, true));
-    p.setPen(theme.textOnAccent);
-    p.drawText(m_paintedLabelRect, Qt::AlignCenter, m_hint.text);
+    drawText(p, uiFont(FontSize::Body, true), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter, m_hint.text);
 }
 
 }  // namespace qs::app

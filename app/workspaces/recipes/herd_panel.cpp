@@ -2,13 +2,13 @@
 
 #include <QAbstractButton>
 #include <QEvent>
-#include <QPainter>
 #include <QToolButton>
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
@@ -52,15 +52,12 @@ protected:
         const QRectF inside = QRectF(rect()).adjusted(scaled(14), scaled(9), -scaled(14), -scaled(9));
         const qreal side = scaled(14);
         const QRectF ring(inside.left(), inside.top() + scaled(3), side, side);
-        p.setPen(QPen(isChecked() ? mark : theme.mutedText, 1.5));
-        p.setBrush(Qt::NoBrush);
-        p.drawEllipse(ring);
+        drawEllipse(p, QPen(isChecked() ? mark : theme.mutedText, 1.5), Qt::NoBrush, ring);
         p.setPen(Qt::NoPen);
         p.setBrush(mark);
         if (isChecked()) p.drawEllipse(ring.adjusted(3.5, 3.5, -3.5, -3.5));
-        p.setPen(foreground);
-        p.setFont(uiFont(FontSize::Heading, true));
-        p.drawText(inside, Qt::AlignRight | Qt::AlignTop, QString::number(m_number));
+        drawText(p, uiFont(FontSize::Heading, true), foreground, inside, Qt::AlignRight | Qt::AlignTop,
+                 QString::number(m_number));
         const QRectF textRect = inside.adjusted(side + scaled(10), 0, 0, 0);
         p.setFont(uiFont(FontSize::Body, true));
         p.drawText(textRect, Qt::AlignLeft | Qt::AlignTop, text());

@@ -2,6 +2,7 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 
 namespace qs::app {
 
@@ -29,9 +30,7 @@ public:
 
     void drawFrame(const RecipeFrame& frame) {
         constexpr qreal FrameRadius = 24;
-        m_p.setPen(QPen(m_theme.border, 1));
-        m_p.setBrush(m_theme.background);
-        m_p.drawRoundedRect(frame.box, FrameRadius, FrameRadius);
+        drawRoundedRect(m_p, QPen(m_theme.border, 1), m_theme.background, frame.box, FrameRadius);
         const QRectF line = frame.box.adjusted(scaled(20), scaled(8), -scaled(20), 0);
         drawTextLine({line.topLeft(), QSizeF(line.width(), scaled(32))}, frame.title, uiFont(FontSize::Body, true),
                      m_theme.text);
@@ -41,9 +40,8 @@ public:
         using enum RecipeCard::Style;
         const bool dashed = card.style == Stale || card.style == Error;
         const QColor line = colorOf(card.style);
-        m_p.setPen(QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine));
-        m_p.setBrush(card.style == Holder ? m_theme.okTint : m_theme.surface);
-        m_p.drawRoundedRect(card.box, Radius, Radius);
+        drawRoundedRect(m_p, QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine),
+                        card.style == Holder ? m_theme.okTint : m_theme.surface, card.box, Radius);
         card.isTextOnly ? drawTextCard(card) : drawCardLines(card, line);
     }
 
@@ -75,9 +73,8 @@ public:
     }
 
     void drawResource(const SharedResource& resource) {
-        m_p.setPen(QPen(m_theme.followerNode, resource.representsResource ? 2 : 1));
-        m_p.setBrush(resource.representsResource ? m_theme.followerTint : m_theme.surface);
-        m_p.drawRoundedRect(resource.box, Radius, Radius);
+        drawRoundedRect(m_p, QPen(m_theme.followerNode, resource.representsResource ? 2 : 1),
+                        resource.representsResource ? m_theme.followerTint : m_theme.surface, resource.box, Radius);
         const int step = scaled(24);
         QRectF line = resource.box.adjusted(scaled(Inset), (resource.box.height() - 3 * step) / 2, -scaled(8), 0);
         line.setHeight(step);
@@ -102,9 +99,8 @@ public:
     }
 
     void drawPlaceholder(const QString& text, const QRectF& bounds) {
-        m_p.setFont(uiFont(FontSize::Caption));
-        m_p.setPen(m_theme.mutedText);
-        m_p.drawText(bounds.adjusted(scaled(32), 0, -scaled(32), 0), Qt::AlignCenter | Qt::TextWordWrap, text);
+        drawText(m_p, uiFont(FontSize::Caption), m_theme.mutedText, bounds.adjusted(scaled(32), 0, -scaled(32), 0),
+                 Qt::AlignCenter | Qt::TextWordWrap, text);
     }
 
 private:
@@ -113,9 +109,7 @@ private:
                        Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
         const QString shown = metrics.elidedText(text, Qt::ElideMiddle, box.width());
-        m_p.setFont(font);
-        m_p.setPen(color);
-        m_p.drawText(box, static_cast<int>(align) | Qt::TextSingleLine, shown);
+        drawText(m_p, font, color, box, static_cast<int>(align) | Qt::TextSingleLine, shown);
         return box.left() + metrics.horizontalAdvance(shown);
     }
 
@@ -161,9 +155,7 @@ private:
             bar.setLeft(end + scaled(10));
             bar.moveTop(line.center().y() - height / 2);
         }
-        m_p.setPen(Qt::NoPen);
-        m_p.setBrush(m_theme.border);
-        m_p.drawRoundedRect(bar, 2, 2);
+        drawRoundedRect(m_p, Qt::NoPen, m_theme.border, bar, 2);
         bar.setWidth(bar.width() * *card.remainingTimeoutFraction);
         m_p.setBrush(card.isExpiring ? m_theme.lookingNode : color);
         m_p.drawRoundedRect(bar, 2, 2);
@@ -177,9 +169,8 @@ private:
         inside.setTop(line.bottom() + scaled(4));
         const QRectF needed =
             QFontMetricsF(uiFont(FontSize::Body)).boundingRect(inside, Qt::TextWordWrap, card.stateText);
-        m_p.setFont(uiFont(needed.height() <= inside.height() ? FontSize::Body : FontSize::Small));
-        m_p.setPen(m_theme.text);
-        m_p.drawText(inside, Qt::TextWordWrap, card.stateText);
+        drawText(m_p, uiFont(needed.height() <= inside.height() ? FontSize::Body : FontSize::Small), m_theme.text,
+                 inside, Qt::TextWordWrap, card.stateText);
     }
 
     QColor colorOf(RecipeCard::Style look) const {
@@ -207,9 +198,8 @@ private:
         const QLineF unit = shaft.unitVector();
         const QPointF along(unit.dx() * scaled(ArrowheadLength), unit.dy() * scaled(ArrowheadLength));
         const QPointF across(-along.y() / 2, along.x() / 2);
-        m_p.setPen(Qt::NoPen);
-        m_p.setBrush(color);
-        m_p.drawPolygon(QPolygonF({shaft.p2(), shaft.p2() - along + across, shaft.p2() - along - across}));
+        drawPolygon(m_p, Qt::NoPen, color,
+                    QPolygonF({shaft.p2(), shaft.p2() - along + across, shaft.p2() - along - across}));
     }
 
     void drawBoxedLabel(const RecipeArrow& arrow, const QPointF& middle, bool isVertical, const QColor& color) {
@@ -219,9 +209,7 @@ private:
         const qreal height = scaled(32);
         const QRectF box = isVertical ? QRectF(middle.x() + scaled(14), middle.y() - height / 2, width, height)
                                       : QRectF(middle.x() - width / 2, middle.y() - height - scaled(8), width, height);
-        m_p.setPen(QPen(color, 1.5));
-        m_p.setBrush(m_theme.surface);
-        m_p.drawRoundedRect(box, Radius, Radius);
+        drawRoundedRect(m_p, QPen(color, 1.5), m_theme.surface, box, Radius);
         drawTextLine(box.adjusted(scaled(10), 0, 0, 0), arrow.boxedLabel, font, m_theme.text);
         const bool refused = arrow.style == RecipeArrow::Style::RejectedWrite;
         const QRectF mark(box.right() - side - scaled(9), box.center().y() - side / 2.0, side, side);

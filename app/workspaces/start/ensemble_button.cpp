@@ -1,10 +1,10 @@
 #include "app/workspaces/start/ensemble_button.h"
 
-#include <QPainter>
 #include <QtMath>
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
 namespace qs::app {
@@ -23,9 +23,7 @@ void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) 
     const qreal node = side / 9;
     if (m_voters == PaxosDiagram) return paintRoles(painter, bounds.center(), side, theme, foreground);
     const qreal ring = side / 2 - node;
-    painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(theme.border, 1.5));
-    painter.drawEllipse(bounds.center(), ring, ring);
+    drawCircle(painter, QPen(theme.border, 1.5), Qt::NoBrush, bounds.center(), ring);
     painter.setPen(QPen(foreground, 1.8));
     painter.setBrush(theme.surface);
     for (int i = 0; i < m_voters; ++i) {

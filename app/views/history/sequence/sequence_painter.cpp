@@ -1,6 +1,5 @@
 #include "app/views/history/sequence/sequence_painter.h"
 
-#include <QPainter>
 #include <algorithm>
 #include <cmath>
 
@@ -8,6 +7,7 @@
 #include "app/model/text/role_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 
 namespace qs::app {
 
@@ -140,9 +140,7 @@ void SequencePainter::paintPhase(std::size_t begin, std::size_t end, bool isShad
     if (end - begin < 3) return;
     label.setTop(label.bottom() - 2);
     label.setBottom(band.bottom());
-    m_p.setFont(m_font);
-    m_p.setPen(m_theme.mutedText);
-    m_p.drawText(label, Qt::TextWordWrap, SequenceText::phaseSummary(phase));
+    drawText(m_p, m_font, m_theme.mutedText, label, Qt::TextWordWrap, SequenceText::phaseSummary(phase));
 }
 
 /// The lifeline of a node is a bar in the color of its role. It is hollow while the node is LOOKING, and a dotted line
@@ -164,10 +162,8 @@ void SequencePainter::paintLifelines(const SequenceRow& row, const QRectF& rect)
 
 void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
     const trace::Record& record = m_index.records().at(row.seq);
-    m_p.setFont(m_font);
-    m_p.setPen(m_theme.mutedText);
-    m_p.drawText(QRectF(0, rect.top(), m_geometry.left - scaled(8), rect.height()), OneLineText | Qt::AlignRight,
-                 QString::number(static_cast<double>(record.at.ms()) / 1e3, 'f', 3));
+    drawText(m_p, m_font, m_theme.mutedText, QRectF(0, rect.top(), m_geometry.left - scaled(8), rect.height()),
+             OneLineText | Qt::AlignRight, QString::number(static_cast<double>(record.at.ms()) / 1e3, 'f', 3));
     const SequenceRowContent content = m_text.contentOf(row);
     if (!content.name.isEmpty()) return paintArrow(content, rect);
 
@@ -192,9 +188,7 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
         const QPointF anchor(x, box.center().y());
         m_p.setPen(QPen(color, 1.2));
         m_p.drawLine(anchor, QPointF(std::clamp(x, box.left(), box.right()), anchor.y()));
-        m_p.setPen(QPen(m_theme.surface, 1));
-        m_p.setBrush(color);
-        m_p.drawEllipse(anchor, LifelineHalfWidth, LifelineHalfWidth);
+        drawCircle(m_p, QPen(m_theme.surface, 1), color, anchor, LifelineHalfWidth);
     }
     const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
     paintBox(content.detail, box, color, 4, isInferred ? Qt::DashLine : Qt::SolidLine);
@@ -202,13 +196,11 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
 
 void SequencePainter::paintBox(const QString& text, QRectF box, const QColor& color, qreal radius,
                                Qt::PenStyle border) {
-    m_p.setPen(QPen(color == m_theme.text || color == m_theme.mutedText ? m_theme.controlBorder : color, 1, border));
-    m_p.setBrush(m_theme.surface);
-    m_p.drawRoundedRect(box, radius, radius);
-    m_p.setFont(m_font);
-    m_p.setPen(color);
-    m_p.drawText(box, OneLineText | Qt::AlignHCenter,
-                 QFontMetricsF(m_font).elidedText(text, Qt::ElideRight, box.width() - 8));
+    drawRoundedRect(
+        m_p, QPen(color == m_theme.text || color == m_theme.mutedText ? m_theme.controlBorder : color, 1, border),
+        m_theme.surface, box, radius);
+    drawText(m_p, m_font, color, box, OneLineText | Qt::AlignHCenter,
+             QFontMetricsF(m_font).elidedText(text, Qt::ElideRight, box.width() - 8));
 }
 
 /// A message in flight is dashed. One that does not arrive is a stub, which ends in a cross if it is lost and in a
@@ -244,12 +236,9 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
         m_p.fillRect(
             label.intersected(QRectF(x - LifelineHalfWidth - 1, rect.top(), 2 * LifelineHalfWidth + 2, rect.height())),
             backdrop);
-    m_p.setFont(m_boldFont);
-    m_p.setPen(color);
-    m_p.drawText(label, OneLineText, content.name);
-    m_p.setFont(m_font);
-    m_p.setPen(content.delivery == Lost ? m_theme.statusError : m_theme.text);
-    m_p.drawText(label.adjusted(nameWidth, 0, 0, 0), OneLineText, detail);
+    drawText(m_p, m_boldFont, color, label, OneLineText, content.name);
+    drawText(m_p, m_font, content.delivery == Lost ? m_theme.statusError : m_theme.text,
+             label.adjusted(nameWidth, 0, 0, 0), OneLineText, detail);
 
     const qreal lineY = isBesideStub ? label.center().y() : y;
     m_p.setPen(QPen(color, 1.2, content.delivery == InFlight ? Qt::DashLine : Qt::SolidLine));
@@ -266,10 +255,8 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
 void SequencePainter::paintHeader() {
     const QRectF header(0, 0, m_geometry.size.width(), m_geometry.headerHeight);
     m_p.fillRect(header, m_theme.surface);
-    m_p.setFont(m_font);
-    m_p.setPen(m_theme.mutedText);
-    m_p.drawText(QRectF(0, 0, m_geometry.left - scaled(8), header.height()), OneLineText | Qt::AlignRight,
-                 tr("Time (s)"));
+    drawText(m_p, m_font, m_theme.mutedText, QRectF(0, 0, m_geometry.left - scaled(8), header.height()),
+             OneLineText | Qt::AlignRight, tr("Time (s)"));
     const bool showsRoles = m_reachedRowCount > m_geometry.firstRow &&
                             m_reachedRowCount <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
     const bool hasRoles = traitsOf(m_index.settings().protocol).hasLeader;
@@ -291,9 +278,7 @@ void SequencePainter::paintHeader() {
             titles.removeFirst();
         QRectF box(0, 0, widthOf(titles.first(), true) + scaled(18), header.height() - scaled(8));
         box.moveCenter({x, header.center().y()});
-        m_p.setPen(QPen(color, 1.4));
-        m_p.setBrush(m_theme.surface);
-        m_p.drawRoundedRect(box, 5, 5);
+        drawRoundedRect(m_p, QPen(color, 1.4), m_theme.surface, box, 5);
         m_p.setFont(m_boldFont);
         m_p.drawText(box, OneLineText | Qt::AlignHCenter, titles.first());
     }

@@ -1,12 +1,12 @@
 #include "app/views/history/timeline/history_bar.h"
 
 #include <QKeyEvent>
-#include <QPainter>
 #include <algorithm>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 
 namespace qs::app {
@@ -89,9 +89,8 @@ void HistoryBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
     const QRectF bar = barRect();
-    p.setFont(uiFont(FontSize::Small));
-    p.setPen(m_index.extent().isIncomplete ? theme.statusError : theme.mutedText);
-    p.drawText(QRectF(0, bar.top(), bar.left(), bar.height()), Qt::AlignVCenter, startLabel());
+    drawText(p, uiFont(FontSize::Small), m_index.extent().isIncomplete ? theme.statusError : theme.mutedText,
+             QRectF(0, bar.top(), bar.left(), bar.height()), Qt::AlignVCenter, startLabel());
     p.fillRect(bar, theme.followerTint);
     paintActivity(p);
     const double left = pixelOf(m_index.records().checkpoint().time);

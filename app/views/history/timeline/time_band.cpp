@@ -7,6 +7,7 @@
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
 #include "app/views/history/timeline/time_band_painter.h"
 
 namespace qs::app {
@@ -72,9 +73,7 @@ void TimeBand::paintEvent(QPaintEvent*) {
     TimeBandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole()))
         .paint(p, holderBars(), forks());
     if (!m_showsFocus) return;
-    p.setPen(QPen(theme.accent, 2));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
+    drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
 }
 
 /// Reads new trace records. The band does not scroll while an earlier time is displayed. A hidden band skips the

@@ -6,6 +6,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/common/fault_icon.h"
 
@@ -104,13 +105,9 @@ void TimeBandPainter::paintFork(QPainter& p, VirtualTime time, const QString& le
     p.save();
     p.setPen(QPen(m_theme.accent, 1.5, Qt::DashLine));
     p.drawLine(QPointF(x, 2), QPointF(x, m_geometry.size.height()));
-    p.setPen(Qt::NoPen);
-    p.setBrush(m_theme.accent);
-    p.drawRoundedRect(label, 3, 3);
+    drawRoundedRect(p, Qt::NoPen, m_theme.accent, label, 3);
     paintIcon(p, Icon::Branch, {label.left() + 2, label.top(), side, side}, m_theme.textOnAccent);
-    p.setPen(m_theme.textOnAccent);
-    p.setFont(font);
-    p.drawText(label.adjusted(side, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip, letters);
+    drawText(p, font, m_theme.textOnAccent, label.adjusted(side, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip, letters);
     p.restore();
 }
 
@@ -261,10 +258,9 @@ void TimeBandPainter::paintSymbol(QPainter& p, const TimeBandEvent& event, doubl
     p.drawLine(middle, QPointF(x, m_geometry.barRowRect().top()));
     if (event.kind == TimeBandEvent::Kind::Committed) {
         const double r = scaled(DiamondRadius);
-        p.setPen(Qt::NoPen);
-        p.setBrush(color);
-        p.drawPolygon(QPolygonF{middle + QPointF(0, -r), middle + QPointF(r, 0), middle + QPointF(0, r),
-                                middle + QPointF(-r, 0)});
+        drawPolygon(p, Qt::NoPen, color,
+                    QPolygonF{middle + QPointF(0, -r), middle + QPointF(r, 0), middle + QPointF(0, r),
+                              middle + QPointF(-r, 0)});
         return;
     }
     const double r = scaled(SymbolSize) / 2.0;
@@ -289,9 +285,8 @@ void TimeBandPainter::paintPlayhead(QPainter& p) const {
     const double wing = scaled(7);
     p.setPen(QPen(m_theme.accent, 2));
     p.drawLine(QPointF(x, 4), QPointF(x, bottom));
-    p.setPen(Qt::NoPen);
-    p.setBrush(m_theme.accent);
-    p.drawPolygon(QPolygonF{QPointF(x - wing, 4), QPointF(x + wing, 4), QPointF(x, 4 + wing * 1.15)});
+    drawPolygon(p, Qt::NoPen, m_theme.accent,
+                QPolygonF{QPointF(x - wing, 4), QPointF(x + wing, 4), QPointF(x, 4 + wing * 1.15)});
 }
 
 }  // namespace qs::app

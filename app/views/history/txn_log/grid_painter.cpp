@@ -1,12 +1,12 @@
 #include "app/views/history/txn_log/grid_painter.h"
 
-#include <QPainter>
 #include <QStaticText>
 #include <algorithm>
 
 #include "app/model/text/role_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/paint_cache.h"
+#include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
 
 namespace qs::app {
@@ -147,9 +147,8 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
 }
 
 void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const {
-    p.setPen(QPen(m_theme.accent, hasFocus ? 2 : 1));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(QRectF(m_grid.cellRect(current)).adjusted(1.5, 0.5, -1.5, -0.5), 4, 4);
+    drawRoundedRect(p, QPen(m_theme.accent, hasFocus ? 2 : 1), Qt::NoBrush,
+                    QRectF(m_grid.cellRect(current)).adjusted(1.5, 0.5, -1.5, -0.5), 4);
 }
 
 void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
