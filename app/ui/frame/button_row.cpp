@@ -1,6 +1,5 @@
 #include "app/ui/frame/button_row.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 
 #include "app/ui/frame/control_bar.h"
@@ -20,6 +19,7 @@ ButtonRow::ButtonRow(QWidget* parent)
     m_statusLabel->setForegroundRole(QPalette::PlaceholderText);
     m_statusLabel->setFont(uiFont(FontSize::Body));
     m_row->addWidget(m_statusLabel, 1);
+    onFontChange(this, [this] { m_statusLabel->setFont(uiFont(FontSize::Body)); });
 }
 
 LargeButton* ButtonRow::addLargeButton(Icon icon, const QString& name, const QString& text) {
@@ -41,11 +41,6 @@ void ButtonRow::setButtonState(LargeButton& button, const QString& disabledReaso
 
 void ButtonRow::setStatusText(const QString& text) {
     if (m_statusLabel->text() != text) m_statusLabel->setText(text);
-}
-
-void ButtonRow::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) m_statusLabel->setFont(uiFont(FontSize::Body));
 }
 
 }  // namespace qs::app

@@ -30,8 +30,6 @@ protected:
     /// and uses the reason as its tooltip.
     static void setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip);
 
-    void changeEvent(QEvent* event) override;
-
 private:
     QHBoxLayout* m_row;
     QLabel* m_statusLabel;

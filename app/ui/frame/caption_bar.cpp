@@ -81,6 +81,7 @@ CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent
     row->addSpacing(8);
     if (actions.explain) row->addWidget(makeButton(actions.explain, u"sentenceWhy"_s));
     updateAppearance();
+    onFontChange(this, [this] { updateAppearance(); });
 }
 
 QToolButton* CaptionBar::makeStepButton(QAction* action, const QString& name) {
@@ -194,11 +195,6 @@ bool CaptionBar::event(QEvent* event) {
         u"%1 %2\n\n%3"_s.arg(m_caption.title, m_caption.description, m_caption.explanation).trimmed();
     QToolTip::showText(help->globalPos(), fullText, this);
     return true;
-}
-
-void CaptionBar::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) updateAppearance();
 }
 
 }  // namespace qs::app

@@ -1,6 +1,5 @@
 #include "app/ui/frame/frame_body.h"
 
-#include <QEvent>
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
@@ -29,6 +28,7 @@ FrameBody::FrameBody(QWidget* parent)
     connect(m_grip, &ResizeGrip::dragged, this,
             [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / fontScale())); });
     connect(m_grip, &ResizeGrip::resetRequested, this, [this] { setPanelWidth(DefaultPanelWidth); });
+    onFontChange(this, [this] { updateLayout(); });
 }
 
 void FrameBody::setPanels(const QList<Panel>& panels) {
@@ -88,11 +88,6 @@ void FrameBody::updateLayout() {
 
 void FrameBody::resizeEvent(QResizeEvent*) {
     updateLayout();
-}
-
-void FrameBody::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) updateLayout();
 }
 
 }  // namespace qs::app

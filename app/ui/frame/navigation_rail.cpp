@@ -97,6 +97,7 @@ private:
 NavigationRail::NavigationRail(QWidget* parent) : QWidget(parent), m_group(new QButtonGroup(this)) {
     setObjectName(QStringLiteral("rail"));
     m_group->setExclusive(false);
+    onFontChange(this, [this] { updateLayout(); });
 }
 
 void NavigationRail::setPanels(const QList<Panel>& panels) {
@@ -157,11 +158,6 @@ void NavigationRail::resizeEvent(QResizeEvent*) {
 /// Updates the layout, because the font may have changed while the sidebar was hidden.
 void NavigationRail::showEvent(QShowEvent*) {
     updateLayout();
-}
-
-void NavigationRail::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) updateLayout();
 }
 
 }  // namespace qs::app

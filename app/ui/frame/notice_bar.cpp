@@ -57,6 +57,10 @@ NoticeBar::NoticeBar(QWidget* parent)
     m_close->setAccessibleName(tr("Dismiss notice"));
     m_close->hide();
     connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeRequested);
+    onFontChange(this, [this] {
+        updateGeometry();
+        updateLayout();
+    });
 }
 
 void NoticeBar::setNotice(const QString& message) {
@@ -111,13 +115,6 @@ void NoticeBar::paintEvent(QPaintEvent*) {
 }
 
 void NoticeBar::resizeEvent(QResizeEvent*) {
-    updateLayout();
-}
-
-void NoticeBar::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::FontChange) return;
-    updateGeometry();
     updateLayout();
 }
 

@@ -56,6 +56,7 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     updateAppearance();
     connect(m_floatButton, &QAbstractButton::clicked, this, &PanelFrame::floatRequested);
     connect(m_closeButton, &QAbstractButton::clicked, this, &PanelFrame::closeRequested);
+    onFontChange(this, [this] { updateAppearance(); });
 }
 
 QWidget* PanelFrame::releaseContent() {
@@ -106,11 +107,6 @@ void PanelFrame::keyPressEvent(QKeyEvent* event) {
 void PanelFrame::closeEvent(QCloseEvent* event) {
     event->accept();
     emit closeRequested();
-}
-
-void PanelFrame::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) updateAppearance();
 }
 
 }  // namespace qs::app

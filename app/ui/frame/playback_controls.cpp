@@ -1,6 +1,5 @@
 #include "app/ui/frame/playback_controls.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <utility>
@@ -40,6 +39,7 @@ PlaybackControls::PlaybackControls(const QString& name, QAction* pause, QWidget*
     m_row->setSpacing(6);
     m_row->addWidget(m_clock);
     PlaybackControls::updateSizes();
+    onFontChange(this, [this] { updateSizes(); });
 }
 
 void PlaybackControls::showTime(std::int64_t timeUs) {
@@ -67,11 +67,6 @@ void PlaybackControls::updateSizes() {
     m_pause->setFixedWidth(scaled(106));
     m_clock->setFont(uiFont(FontSize::Table, true));
     m_clock->setFixedWidth(scaled(80));
-}
-
-void PlaybackControls::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) updateSizes();
 }
 
 }  // namespace qs::app

@@ -45,7 +45,6 @@ protected:
     QPushButton* addButton(const QString& name, QAction* action, int column);
     /// Sets the fixed widths, which depend on the font size.
     virtual void updateSizes();
-    void changeEvent(QEvent* event) override;
 
     QHBoxLayout* const m_row;
 

@@ -1,6 +1,5 @@
 #include "app/ui/frame/tab_strip.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QSignalBlocker>
@@ -73,6 +72,7 @@ TabStrip::TabStrip(QWidget* parent)
     connect(m_exitButton, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
     setFixedHeight(scaled(Height));
     connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::currentChanged);
+    onFontChange(this, [this] { setFixedHeight(scaled(Height)); });
 }
 
 void TabStrip::addWorkspaceTab(const QString& title, const QString& tip) {
@@ -99,11 +99,6 @@ void TabStrip::setPresenterMode(bool on) {
 void TabStrip::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
-}
-
-void TabStrip::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) setFixedHeight(scaled(Height));
 }
 
 }  // namespace qs::app

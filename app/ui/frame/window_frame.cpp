@@ -45,6 +45,7 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
     connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabs->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
     setBarHeights();
+    onFontChange(this, [this] { setBarHeights(); });
 }
 
 void WindowFrame::addWorkspace(const Workspace& workspace) {
@@ -152,11 +153,6 @@ bool WindowFrame::event(QEvent* event) {
 void WindowFrame::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     if (m_presenterMode) updateBarVisibility();
-}
-
-void WindowFrame::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) setBarHeights();
 }
 
 }  // namespace qs::app

@@ -1,9 +1,11 @@
 #include "app/ui/style/fonts.h"
 
 #include <QApplication>
+#include <QEvent>
 #include <QFontDatabase>
 #include <QFontInfo>
 #include <QPainter>
+#include <QWidget>
 #include <algorithm>
 #include <cmath>
 
@@ -31,6 +33,19 @@ void preferSimplifiedChineseFonts() {
         // The family may be an alias such as "Sans Serif". Keep the font it resolves to as the first choice.
         QFont::insertSubstitutions(family, QStringList{QFontInfo(QFont(family)).family()} + simplified);
 }
+
+class FontWatcher : public QObject {
+public:
+    FontWatcher(QObject* parent, std::function<void()> handler) : QObject(parent), m_handler(std::move(handler)) {}
+
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() == QEvent::FontChange) m_handler();
+        return false;
+    }
+
+private:
+    const std::function<void()> m_handler;
+};
 
 }  // namespace
 
@@ -72,6 +87,10 @@ QFont scaledFont(const QFont& font, qreal factor) {
     const auto wanted = static_cast<int>(std::lround(QFontInfo(font).pixelSize() * factor));
     out.setPixelSize(std::max(static_cast<int>(FontSize::Small), wanted));
     return out;
+}
+
+void onFontChange(QWidget* widget, std::function<void()> handler) {
+    widget->installEventFilter(new FontWatcher(widget, std::move(handler)));
 }
 
 ScopedFontScale::ScopedFontScale(qreal factor) : m_originalFont(QApplication::font()) {

@@ -4,8 +4,10 @@
 
 #include <QFont>
 #include <QRectF>
+#include <functional>
 
 class QPainter;
+class QWidget;
 
 namespace qs::app {
 
@@ -29,6 +31,8 @@ int scaled(int pixels);
 QFont uiFont(FontSize size, bool bold = false);
 /// Returns `font` scaled by `factor`, but no smaller than FontSize::Small.
 QFont scaledFont(const QFont& font, qreal factor);
+/// Calls `handler` whenever the font of `widget` changes, which is when sizes from scaled() become stale.
+void onFontChange(QWidget* widget, std::function<void()> handler);
 
 /// Draws one line of text at the left edge of `box`, centered vertically, and returns its width. This is faster than
 /// the overloads of QPainter::drawText() that take a rectangle.

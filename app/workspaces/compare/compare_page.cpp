@@ -109,6 +109,7 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
     connect(&m_pollTimer, &QTimer::timeout, this, &ComparePage::pollState);
     setFocusProxy(m_panes.front()->topologyView());
     refresh();
+    onFontChange(this, [this] { updateHeights(); });
 }
 
 void ComparePage::connectPane(std::size_t system) {
@@ -381,11 +382,6 @@ void ComparePage::hideEvent(QHideEvent* event) {
 void ComparePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     updateHeights();
-}
-
-void ComparePage::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) updateHeights();
 }
 
 void ComparePage::paintEvent(QPaintEvent*) {

@@ -1,7 +1,6 @@
 #include "app/workspaces/explore/challenge_panel.h"
 
 #include <QComboBox>
-#include <QEvent>
 #include <QGridLayout>
 #include <QKeySequence>
 #include <QPushButton>
@@ -74,6 +73,7 @@ ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& chal
     connect(&m_pollTimer, &QTimer::timeout, this, &ChallengePanel::pollSolver);
     if (challenge.showsSolution) m_demoTimer.start(DemoMoveMs);
     refresh();
+    onFontChange(this, [this] { applyStyle(); });
 }
 
 QComboBox* ChallengePanel::createRulesBox() {
@@ -108,11 +108,6 @@ void ChallengePanel::setUpLayout() {
 void ChallengePanel::applyStyle() {
     m_title->setFont(uiFont(FontSize::Caption, true));
     m_state->setFont(uiFont(FontSize::Body, true));
-}
-
-void ChallengePanel::changeEvent(QEvent* event) {
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::FontChange) applyStyle();
 }
 
 void ChallengePanel::refresh() {

@@ -38,9 +38,6 @@ signals:
     /// replaces the message list.
     void winStateChanged(bool isWon);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     using Verdict = ChallengeEvaluator::Verdict;
 

@@ -1,6 +1,5 @@
 #include "app/workspaces/learn/lesson_view.h"
 
-#include <QEvent>
 #include <utility>
 
 #include "app/ui/frame/button_row.h"
@@ -36,6 +35,7 @@ LessonView::LessonView(const ViewContext& context, LessonState& lesson, const Le
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &LessonView::updatePlaybackState);
     connect(&context.live, &LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
     showLock();
+    onFontChange(this, [this] { updatePanel(); });
 }
 
 /// The panel's width depends on the font size, so the panel is recreated when the font changes.
@@ -67,11 +67,6 @@ void LessonView::updatePlaybackState() {
                               : m_context.live.speedSetting().paused ? Paused
                                                                      : Running);
     showHint();
-}
-
-void LessonView::changeEvent(QEvent* event) {
-    QStackedWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) updatePanel();
 }
 
 /// Updates the hint. If the lesson failed because the student injected a fault after an explanation, replays the lesson

@@ -16,9 +16,6 @@ class LessonView : public QStackedWidget {
 public:
     LessonView(const ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void updatePanel();
     void onLessonChanged();

@@ -2,7 +2,6 @@
 
 #include <QClipboard>
 #include <QComboBox>
-#include <QEvent>
 #include <QFile>
 #include <QGuiApplication>
 #include <QPainter>
@@ -60,6 +59,7 @@ CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
     connect(&live, &LiveStatus::connectionsChanged, this, &CodePanel::loadCode);
     applyStyle();
     loadCode();
+    onFontChange(this, [this] { applyStyle(); });
 }
 
 void CodePanel::showRecipe(command::Recipe recipe) {
@@ -85,11 +85,6 @@ void CodePanel::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.background);
     p.fillRect(0, 0, 1, height(), theme.border);
-}
-
-void CodePanel::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) applyStyle();
 }
 
 }  // namespace qs::app

@@ -1,7 +1,6 @@
 #include "app/workspaces/recipes/herd_panel.h"
 
 #include <QAbstractButton>
-#include <QEvent>
 #include <QToolButton>
 #include <algorithm>
 
@@ -144,6 +143,7 @@ HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
     connect(m_many, &QToolButton::clicked, this, &HerdPanel::toggleClientCount);
     updateTexts();
     applyStyle();
+    onFontChange(this, [this] { applyStyle(); });
 }
 
 /// Sets the text that differs between locks and elections.
@@ -226,11 +226,6 @@ void HerdPanel::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.background);
     p.fillRect(0, 0, 1, height(), theme.border);
-}
-
-void HerdPanel::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) applyStyle();
 }
 
 }  // namespace qs::app

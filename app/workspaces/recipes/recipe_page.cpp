@@ -2,7 +2,6 @@
 
 #include <QComboBox>
 #include <QElapsedTimer>
-#include <QEvent>
 #include <QLineEdit>
 #include <QPainter>
 #include <QSignalBlocker>
@@ -97,6 +96,11 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
     connect(&context.live, &LiveStatus::playbackChanged, this, [this] {
         const bool isPaused = m_context.live.speedSetting().paused;
         if (std::exchange(m_wasPaused, isPaused) != isPaused) refresh();
+    });
+    onFontChange(this, [this] {
+        // Defer the layout, because the buttons receive the font change after the page does.
+        QTimer::singleShot(0, this, &RecipePage::fitHeader);
+        updateSidePanel();
     });
 }
 
@@ -390,14 +394,6 @@ bool RecipePage::isRunInUse() const {
 void RecipePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     fitHeader();
-    updateSidePanel();
-}
-
-void RecipePage::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::FontChange) return;
-    // Defer the layout, because the buttons receive the font change after the page does.
-    QTimer::singleShot(0, this, &RecipePage::fitHeader);
     updateSidePanel();
 }
 
