@@ -13,8 +13,6 @@ constexpr int FrameMs = 16;
 HistoryFeed::HistoryFeed(BackendHandle& handle, Run& run, LiveStatus& live, const HistoryPagerOptions& options)
     : m_handle(handle), m_run(run), m_live(live), m_pager(handle.backend(), options) {
     m_wall.start();
-    m_nextUpdate.setSingleShot(true);
-    connect(&m_nextUpdate, &QTimer::timeout, this, &HistoryFeed::applyNextUpdate);
     m_frame.setTimerType(Qt::PreciseTimer);
     m_frame.setInterval(FrameMs);
     connect(&m_frame, &QTimer::timeout, this, &HistoryFeed::updateDisplayTime);

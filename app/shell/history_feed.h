@@ -11,6 +11,7 @@
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 #include "app/shell/canvas_clock.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::app {
 
@@ -46,7 +47,7 @@ private:
     QTimer m_frame;                          ///< Advances the animation between batches.
     VirtualTime m_newestTime;                ///< The latest time that an update has reached.
     std::deque<HistoryUpdatePtr> m_updates;  ///< Updates that have been received but not applied.
-    QTimer m_nextUpdate;
+    SingleShotTimer m_nextUpdate{this, &HistoryFeed::applyNextUpdate};
 };
 
 }  // namespace qs::app

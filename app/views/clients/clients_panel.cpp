@@ -33,11 +33,9 @@ ClientsPanel::ClientsPanel(const ViewContext& context, const QString& host, QWid
     scroll->setWidget(m_connectionPanel);
     addTab(m_sessions, tr("&Sessions"));
     addTab(scroll, tr("Connect a &client"));
-    m_timer.setSingleShot(true);
     const auto refreshLater = [this] {
-        if (isVisible() && !m_timer.isActive()) m_timer.start(RefreshMs);
+        if (isVisible()) m_timer.startIfIdle(RefreshMs);
     };
-    connect(&m_timer, &QTimer::timeout, this, &ClientsPanel::refreshNow);
     connect(&context.run.index, &TraceIndex::updated, this, refreshLater);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &ClientsPanel::refreshNow);
     connect(&context.live, &LiveStatus::connectionsChanged, this, &ClientsPanel::refreshNow);

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <QTabWidget>
-#include <QTimer>
 
 #include "app/model/clients/gui_client.h"
 #include "app/model/run/view_context.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::app {
 
@@ -37,7 +37,7 @@ private:
     SessionView* m_sessions;
     ExternalClientPanel* m_connectionPanel;
     NodeId m_replica;  ///< The replica whose sessions are shown: the current or most recent leader.
-    QTimer m_timer;
+    SingleShotTimer m_timer{this, &ClientsPanel::refreshNow};
 };
 
 }  // namespace qs::app

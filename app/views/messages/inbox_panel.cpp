@@ -14,10 +14,8 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
           named(new QCheckBox(tr("&Manual delivery: hold every message"), this), QStringLiteral("inboxByHand"))),
       m_column(vbox(this, {16, 0, 16, 16}, {m_manualDelivery})) {
     constexpr int RefreshIntervalMs = 100;
-    m_refreshTimer.setSingleShot(true);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &InboxPanel::refreshNow);
     connect(&index, &TraceIndex::updated, this, [this] {
-        if (isVisible() && !m_refreshTimer.isActive()) m_refreshTimer.start(RefreshIntervalMs);
+        if (isVisible()) m_refreshTimer.startIfIdle(RefreshIntervalMs);
     });
     connect(&index, &TraceIndex::cursorChanged, this, &InboxPanel::refreshNow);
     connect(&view, &ViewState::messageFilterChanged, this, &InboxPanel::refreshNow);

@@ -3,10 +3,10 @@
 // view.
 #pragma once
 
-#include <QTimer>
 #include <QWidget>
 
 #include "app/model/run/live_status.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/messages/inbox_model.h"
 
 class QCheckBox;
@@ -32,7 +32,7 @@ protected:
     QVBoxLayout* const m_column;
 
 private:
-    QTimer m_refreshTimer;
+    SingleShotTimer m_refreshTimer{this, &InboxPanel::refreshNow};
 };
 
 }  // namespace qs::app

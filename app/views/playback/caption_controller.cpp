@@ -66,12 +66,10 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
     m_backAction->setToolTip(tr("Go to the previous caption (Alt+Left)"));
     m_goToLiveAction->setToolTip(tr("Return to the live view and follow new events (Ctrl+End)"));
     m_timer.setSingleShot(true);
-    m_noticeTimer.setSingleShot(true);
     m_noticeTimer.setTimerType(Qt::PreciseTimer);  // the notice's age is derived from the remaining time
     connect(&m_timer, &QTimer::timeout, this, [this] {
         if (m_isStale) refreshThrottled();
     });
-    connect(&m_noticeTimer, &QTimer::timeout, this, &CaptionController::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &CaptionController::refreshThrottled);
     connect(&m_state, &ViewState::selectionChanged, this, &CaptionController::refreshNow);
     connect(&m_index, &TraceIndex::cursorChanged, this, &CaptionController::refreshNow);

@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include "app/model/run/view_context.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 class QAction;
 
@@ -85,7 +86,7 @@ private:
     /// The sequence number of the caption that was displayed when the current notice appeared.
     quint64 m_noticeCaptionSeq = 0;
     /// Measures the notice's minimum display time, during which only the user can dismiss the notice.
-    QTimer m_noticeTimer;
+    SingleShotTimer m_noticeTimer{this, &CaptionController::refreshNow};
     bool m_wasPaused;
     QTimer m_timer;          ///< Runs after each refresh until the next one is allowed.
     bool m_isStale = false;  ///< Records have arrived since the last refresh.

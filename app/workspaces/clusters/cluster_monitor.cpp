@@ -33,9 +33,7 @@ QThreadPool& pool() {
 }  // namespace
 
 ClusterMonitor::ClusterMonitor(QWidget& view) : QObject(&view), m_view(view) {
-    m_timer.setSingleShot(true);
     view.installEventFilter(this);
-    connect(&m_timer, &QTimer::timeout, this, &ClusterMonitor::poll);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &ClusterMonitor::onPolled);
 }
 

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <QFutureWatcher>
-#include <QTimer>
 #include <memory>
 
 #include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/cluster_log.h"
 #include "app/backend/daemon/daemon_connection.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::app {
 
@@ -54,7 +54,7 @@ private:
     void onPolled();
 
     QWidget& m_view;
-    QTimer m_timer;
+    SingleShotTimer m_timer{this, &ClusterMonitor::poll};
     QFutureWatcher<void> m_watcher;
     std::shared_ptr<Poll> m_next = std::make_shared<Poll>();
     std::shared_ptr<Poll> m_running;  ///< Null between polls.

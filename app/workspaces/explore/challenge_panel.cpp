@@ -57,11 +57,7 @@ ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& chal
     m_play->hide();
     setUpLayout();
     applyStyle();
-    m_refreshTimer.setSingleShot(true);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &ChallengePanel::refresh);
-    connect(&context.run.index, &TraceIndex::updated, this, [this] {
-        if (!m_refreshTimer.isActive()) m_refreshTimer.start(ChallengeRefreshMs);
-    });
+    connect(&context.run.index, &TraceIndex::updated, this, [this] { m_refreshTimer.startIfIdle(ChallengeRefreshMs); });
     connect(&context.live, &LiveStatus::refreshRequested, this, &ChallengePanel::refresh);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &ChallengePanel::refresh);
     connect(&context.run.viewState, &ViewState::selectionChanged, this, &ChallengePanel::onSelectionChanged);

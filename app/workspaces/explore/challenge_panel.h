@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "app/model/run/view_context.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/workspaces/explore/challenge_evaluator.h"
 #include "app/workspaces/explore/challenge_solver.h"
 
@@ -82,7 +83,7 @@ private:
     QPushButton* m_restart;
     QPushButton* m_hintButton;
     QPushButton* m_play;
-    QTimer m_refreshTimer;
+    SingleShotTimer m_refreshTimer{this, &ChallengePanel::refresh};
     QTimer m_demoTimer;  ///< Paces the moves of a demo.
     ChallengeSolver m_solver;
     QTimer m_pollTimer;          ///< Polls the solver while it is running.

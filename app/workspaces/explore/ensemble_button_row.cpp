@@ -30,11 +30,8 @@ EnsembleButtonRow::EnsembleButtonRow(const ViewContext& context, QWidget* parent
 void EnsembleButtonRow::finishSetup() {
     m_heal = addLargeButton(Icon::Heal, u"largeHeal"_s, tr("Heal"));
     connect(m_heal, &LargeButton::clicked, this, [this] { clearAllFaults(m_context); });
-    m_refreshTimer.setSingleShot(true);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &EnsembleButtonRow::refresh);
-    connect(&m_context.run.index, &TraceIndex::updated, this, [this] {
-        if (!m_refreshTimer.isActive()) m_refreshTimer.start(EnsembleRefreshMs);
-    });
+    connect(&m_context.run.index, &TraceIndex::updated, this,
+            [this] { m_refreshTimer.startIfIdle(EnsembleRefreshMs); });
     connect(&m_context.live, &LiveStatus::refreshRequested, this, &EnsembleButtonRow::refresh);
     connect(&m_context.run.index, &TraceIndex::cursorChanged, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live.branches(), &BranchState::changed, this, &EnsembleButtonRow::refresh);

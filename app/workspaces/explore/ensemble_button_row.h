@@ -2,10 +2,9 @@
 // describes the active or scheduled faults. While viewing history, it explains why the buttons are disabled.
 #pragma once
 
-#include <QTimer>
-
 #include "app/model/run/view_context.h"
 #include "app/ui/frame/button_row.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 namespace qs::app {
 
@@ -32,7 +31,7 @@ private:
     QString historyStatusText() const;
 
     LargeButton* m_heal = nullptr;
-    QTimer m_refreshTimer;
+    SingleShotTimer m_refreshTimer{this, &EnsembleButtonRow::refresh};
 };
 
 }  // namespace qs::app

@@ -31,11 +31,7 @@ RecipeButtonRow::RecipeButtonRow(const ViewContext& context, std::shared_ptr<con
     addRegistryButtons();
     addConfigButtons();
     addNamingButtons();
-    m_refreshTimer.setSingleShot(true);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &RecipeButtonRow::refresh);
-    connect(&context.run.index, &TraceIndex::updated, this, [this] {
-        if (!m_refreshTimer.isActive()) m_refreshTimer.start(RowRefreshMs);
-    });
+    connect(&context.run.index, &TraceIndex::updated, this, [this] { m_refreshTimer.startIfIdle(RowRefreshMs); });
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &RecipeButtonRow::refresh);
     connect(&context.live, &LiveStatus::refreshRequested, this, &RecipeButtonRow::refresh);
     refresh();

@@ -1,13 +1,13 @@
 // The main buttons for the selected recipe. They affect only the built-in clients.
 #pragma once
 
-#include <QTimer>
 #include <functional>
 #include <memory>
 #include <vector>
 
 #include "app/model/run/view_context.h"
 #include "app/ui/frame/button_row.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/workspaces/recipes/recipe_selection.h"
 
 namespace qs::app {
@@ -65,7 +65,7 @@ private:
     const ViewContext m_context;
     const std::shared_ptr<const RecipeSelection> m_shown;
     std::vector<RecipeAction> m_actions;
-    QTimer m_refreshTimer;
+    SingleShotTimer m_refreshTimer{this, &RecipeButtonRow::refresh};
 };
 
 }  // namespace qs::app

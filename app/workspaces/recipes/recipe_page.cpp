@@ -86,8 +86,6 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
         m_hooks.fastForward(m_shown->recipe);
     });
     updateSidePanel();
-    m_refreshTimer.setSingleShot(true);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &RecipePage::refresh);
     const TraceIndex& index = context.run.index;
     connect(&index, &TraceIndex::restarted, this, [this] { m_paths.rewind(); });
     connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);

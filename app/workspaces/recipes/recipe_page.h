@@ -4,7 +4,6 @@
 #pragma once
 
 #include <QDeadlineTimer>
-#include <QTimer>
 #include <QWidget>
 #include <functional>
 #include <map>
@@ -13,6 +12,7 @@
 
 #include "app/model/recipes/recipe_paths.h"
 #include "app/model/run/view_context.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "app/workspaces/recipes/recipe_selection.h"
 
@@ -107,7 +107,7 @@ private:
     HerdPanel* m_herdPanel;
     CodePanel* m_code;
     QToolButton* m_codeButton;
-    QTimer m_refreshTimer;
+    SingleShotTimer m_refreshTimer{this, &RecipePage::refresh};
     QDeadlineTimer m_nextRefresh;  ///< The earliest time for the next refresh.
 };
 

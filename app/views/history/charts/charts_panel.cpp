@@ -51,8 +51,6 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
     vbox(this, {16, 0, 16, 16}, {m_bar, {m_area, 1}})->setSpacing(8);
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->setSpacing(12);
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &ChartsPanel::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &ChartsPanel::scheduleRefresh);
     connect(&m_index, &TraceIndex::cursorChanged, this, &ChartsPanel::scheduleRefresh);
     connectBar();
@@ -194,7 +192,7 @@ void ChartsPanel::setTheme(const Theme& theme) {
 }
 
 void ChartsPanel::scheduleRefresh() {
-    if (isVisible() && !m_timer.isActive()) m_timer.start(RefreshMs);
+    if (isVisible()) m_timer.startIfIdle(RefreshMs);
 }
 
 void ChartsPanel::refreshNow() {

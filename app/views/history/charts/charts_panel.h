@@ -2,7 +2,6 @@
 // second as trace records arrive. Clicking a chart moves all views to the clicked time.
 #pragma once
 
-#include <QTimer>
 #include <QWidget>
 #include <map>
 #include <optional>
@@ -10,6 +9,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/history/charts/chart_content.h"
 
 class QBoxLayout;
@@ -70,7 +70,7 @@ private:
     QList<ChartKind> m_selectedCharts;         ///< The visible charts, in order of selection.
     TimeWindow m_window;
     std::optional<VirtualTime> m_frozenAt;
-    QTimer m_timer;
+    SingleShotTimer m_timer{this, &ChartsPanel::refreshNow};
 };
 
 }  // namespace qs::app

@@ -82,9 +82,7 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
     makeLog();
     makeInput();
     vbox(this, {16, 0, 16, 16}, {m_log, hbox({m_more, {m_line, 1}}), m_response})->setSpacing(4);
-    connect(&m_live, &LiveStatus::consoleLineAppended, this, [this] {
-        if (!m_flushTimer.isActive()) m_flushTimer.start();
-    });
+    connect(&m_live, &LiveStatus::consoleLineAppended, this, [this] { m_flushTimer.startIfIdle(FlushIntervalMs); });
     connect(&m_live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok, const QString& text) {
         if (!ok) showError(text);
     });
@@ -100,9 +98,6 @@ void CommandConsole::makeLog() {
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
     m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));
     m_log->hide();
-    m_flushTimer.setSingleShot(true);
-    m_flushTimer.setInterval(FlushIntervalMs);
-    connect(&m_flushTimer, &QTimer::timeout, this, &CommandConsole::flushLog);
     m_more->setCheckable(true);
     m_more->setArrowType(Qt::UpArrow);
     m_more->setAutoRaise(true);

@@ -4,12 +4,12 @@
 
 #include <QPointer>
 #include <QStringList>
-#include <QTimer>
 #include <QWidget>
 
 #include "app/model/history/trace_index.h"
 #include "app/model/run/live_status.h"
 #include "app/model/store/command_sink.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 class QCompleter;
 class QLabel;
@@ -65,7 +65,7 @@ private:
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;
     quint64 m_written = 0;  ///< Number of LiveStatus lines that have been appended to the log or skipped.
-    QTimer m_flushTimer;
+    SingleShotTimer m_flushTimer{this, &CommandConsole::flushLog};
     QStringList m_history;
     qsizetype m_historyIndex = 0;  ///< Equals m_history.size() while a new command is being edited.
     QString m_draft;               ///< The new command, saved while the user browses the history.

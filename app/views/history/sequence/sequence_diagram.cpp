@@ -18,8 +18,6 @@ SequenceDiagram::SequenceDiagram(const TraceIndex& index, const ClientInfo& clie
     setAccessibleName(tr("Sequence diagram"));
     setAccessibleDescription(tr("Press Up or Down to go to the previous or next message, and End to go live."));
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    m_catchUpTimer.setSingleShot(true);
-    connect(&m_catchUpTimer, &QTimer::timeout, this, &SequenceDiagram::readNewRecords);
     connect(&index, &TraceIndex::restarted, this, &SequenceDiagram::rebuild);
     connect(&index, &TraceIndex::updated, this, &SequenceDiagram::readNewRecords);
     connect(&index, &TraceIndex::cursorChanged, this, &SequenceDiagram::revealCursor);

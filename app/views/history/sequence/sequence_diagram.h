@@ -3,10 +3,10 @@
 #pragma once
 
 #include <QAbstractScrollArea>
-#include <QTimer>
 #include <optional>
 
 #include "app/model/store/view_state.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/history/sequence/sequence_painter.h"
 
 namespace qs::app {
@@ -41,7 +41,8 @@ private:
     const ClientInfo& m_clients;
     ViewState& m_state;
     std::optional<SequenceIndex> m_sequence;  ///< Always set. It is replaced when pings are shown or hidden.
-    QTimer m_catchUpTimer;                    ///< Calls readNewRecords() again while there are records left to index.
+    /// Calls readNewRecords() again while there are records left to index.
+    SingleShotTimer m_catchUpTimer{this, &SequenceDiagram::readNewRecords};
     Theme m_theme = lightTheme();
 };
 

@@ -52,8 +52,6 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
            "event, and + or - to zoom."));
     viewport()->setMouseTracking(true);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    m_catchUpTimer.setSingleShot(true);
-    connect(&m_catchUpTimer, &QTimer::timeout, this, &LogGrid::onUpdated);
     const auto rebuild = [this] {
         m_content = makeLogContent(m_index);
         if (!m_content->readNewRecords()) m_catchUpTimer.start();

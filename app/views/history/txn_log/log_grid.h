@@ -3,12 +3,12 @@
 #pragma once
 
 #include <QAbstractScrollArea>
-#include <QTimer>
 #include <memory>
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/history/txn_log/grid_painter.h"
 
 class QMenu;
@@ -72,7 +72,8 @@ private:
     const TraceIndex& m_index;
     ViewState& m_state;
     std::unique_ptr<LogContent> m_content;
-    QTimer m_catchUpTimer;  ///< Calls onUpdated() again while there are records left to index.
+    /// Calls onUpdated() again while there are records left to index.
+    SingleShotTimer m_catchUpTimer{this, &LogGrid::onUpdated};
     Theme m_theme = lightTheme();
     GridMetrics m_metrics;
     int m_zoom = 2;

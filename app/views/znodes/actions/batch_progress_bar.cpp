@@ -33,16 +33,13 @@ BatchProgressBar::BatchProgressBar(WriteBatch& batch, QWidget* parent)
     grid->addWidget(m_stop, 1, 1);
     connect(m_stop, &QPushButton::clicked, &m_batch, &WriteBatch::cancel);
     connect(&m_batch, &WriteBatch::changed, this, &BatchProgressBar::refresh);
-    m_messageTimer.setSingleShot(true);
-    m_messageTimer.setInterval(MessageTimeoutMs);
-    connect(&m_messageTimer, &QTimer::timeout, this, &BatchProgressBar::refresh);
     refresh();
 }
 
 void BatchProgressBar::showResult(const QString& message) {
     if (m_batch.isRunning()) return;
     m_label->setText(message);
-    m_messageTimer.start();
+    m_messageTimer.start(MessageTimeoutMs);
     refresh();
 }
 

@@ -2,9 +2,9 @@
 // nothing to show.
 #pragma once
 
-#include <QTimer>
 #include <QWidget>
 
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/actions/write_batch.h"
 
 class QLabel;
@@ -28,7 +28,7 @@ private:
     QLabel* m_label;
     QProgressBar* m_bar;
     QPushButton* m_stop;
-    QTimer m_messageTimer;  ///< Active while a message is shown.
+    SingleShotTimer m_messageTimer{this, &BatchProgressBar::refresh};  ///< Active while a message is shown.
 };
 
 }  // namespace qs::app

@@ -202,8 +202,6 @@ QHBoxLayout* ZnodePanel::makeTools() {
 }
 
 void ZnodePanel::connectTree() {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &ZnodePanel::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &ZnodePanel::scheduleRefresh);
     connect(&m_index, &TraceIndex::cursorChanged, this, &ZnodePanel::scheduleRefresh);
     connect(&m_state, &ViewState::selectionChanged, this, &ZnodePanel::syncSelection);
@@ -360,7 +358,7 @@ void ZnodePanel::resizeEvent(QResizeEvent* event) {
 // --- Display -------------------------------------------------------------------------------------------------------
 
 void ZnodePanel::scheduleRefresh() {
-    if (!m_timer.isActive()) m_timer.start(isVisible() ? RefreshMs : HiddenRefreshMs);
+    m_timer.startIfIdle(isVisible() ? RefreshMs : HiddenRefreshMs);
 }
 
 void ZnodePanel::showEvent(QShowEvent* event) {

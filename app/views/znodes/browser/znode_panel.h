@@ -2,7 +2,6 @@
 // the trace, and writes by sending ordinary requests from the GUI's client.
 #pragma once
 
-#include <QTimer>
 #include <QWidget>
 
 #include "app/model/clients/client_info.h"
@@ -10,6 +9,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/actions/input_monitor.h"
 #include "app/views/znodes/actions/write_batch.h"
 
@@ -116,7 +116,7 @@ private:
     HistoryView* m_history;
     WatchView* m_watches;
     ZnodeActions* m_actions;
-    QTimer m_timer;
+    SingleShotTimer m_timer{this, &ZnodePanel::refreshNow};
     QString m_readOnly;
     NodeId m_shown;               ///< The replica whose tree is displayed.
     std::string m_pendingPath;    ///< A znode to select as soon as it appears.

@@ -57,8 +57,6 @@ ZnodeTreeModel::ZnodeTreeModel(ZnodeSource& source, QObject* parent)
       m_source(source),
       m_columnCount(static_cast<int>(source.columnTitles().size())),
       m_top(std::make_unique<Item>()) {
-    m_nextPage.setSingleShot(true);
-    connect(&m_nextPage, &QTimer::timeout, this, &ZnodeTreeModel::continuePasses);
     connect(&source, &ZnodeSource::entriesChanged, this, &ZnodeTreeModel::applyChanges);
     connect(&source, &ZnodeSource::childrenFetched, this, [this](const std::string& path) {
         // The source may report children for a row that is no longer loaded, because a bulk update can replace a loaded

@@ -3,13 +3,13 @@
 #pragma once
 
 #include <QAbstractItemModel>
-#include <QTimer>
 #include <map>
 #include <memory>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/browser/znode_source.h"
 
 namespace qs::app {
@@ -102,7 +102,7 @@ private:
     bool m_needsLayout = false;
     /// The page-by-page loads in progress, keyed by the path of the parent znode.
     std::map<std::string, Pass> m_passes;
-    QTimer m_nextPage;
+    SingleShotTimer m_nextPage{this, &ZnodeTreeModel::continuePasses};
 };
 
 }  // namespace qs::app

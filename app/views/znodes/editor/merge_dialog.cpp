@@ -46,8 +46,6 @@ MergeDialog::MergeDialog(const QString& path, MergeInputs sides, const DataDispl
                      [this] { finish(Choice::Overwrite); });
     });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    m_debounceTimer.setSingleShot(true);
-    connect(&m_debounceTimer, &QTimer::timeout, this, &MergeDialog::onMineEdited);
     fillPanes();
     resize(860, 480);
 }

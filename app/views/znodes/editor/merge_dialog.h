@@ -4,9 +4,9 @@
 #pragma once
 
 #include <QDialog>
-#include <QTimer>
 #include <string>
 
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/editor/data_format.h"
 
 class QLabel;
@@ -64,7 +64,8 @@ private:
     QLabel* m_hint;
     QLabel* m_newer;
     QPushButton* m_save = nullptr;
-    QTimer m_debounceTimer;  ///< Delays comparing long text until typing pauses.
+    /// Delays comparing long text until typing pauses.
+    SingleShotTimer m_debounceTimer{this, &MergeDialog::onMineEdited};
 };
 
 }  // namespace qs::app

@@ -22,8 +22,6 @@ std::optional<SyntaxError> syntaxErrorIn(const QString& text, const DataDisplayO
 }  // namespace
 
 ZnodeDataEdit::ZnodeDataEdit(QWidget* parent) : LongLineEdit(parent) {
-    m_debounceTimer.setSingleShot(true);
-    connect(&m_debounceTimer, &QTimer::timeout, this, &ZnodeDataEdit::convertAsync);
     connect(&m_asyncConversion, &QFutureWatcherBase::finished, this, [this] {
         if (!m_isAsyncConversionCurrent) return;
         auto [conversion, checks] = m_asyncConversion.result();

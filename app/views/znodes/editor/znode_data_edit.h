@@ -4,12 +4,12 @@
 #pragma once
 
 #include <QFutureWatcher>
-#include <QTimer>
 #include <map>
 #include <optional>
 #include <string>
 
 #include "app/ui/widgets/long_line_edit.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/editor/data_format.h"
 
 namespace qs::app {
@@ -78,7 +78,7 @@ private:
     std::map<int, Origin> m_origins{{0, {}}};
     int m_tag = 0;
     int m_lastTag = 0;
-    QTimer m_debounceTimer;
+    SingleShotTimer m_debounceTimer{this, &ZnodeDataEdit::convertAsync};
     mutable bool m_isConverted = true;
     mutable Conversion m_conversion{{}, std::string()};  ///< The text and its bytes. Valid if m_isConverted is true.
     /// The result of the syntax check, or nullopt if the check is pending. Always nullopt while m_isConverted is false.
