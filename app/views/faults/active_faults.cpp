@@ -55,10 +55,11 @@ ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index
 
 ActiveFault shapeFault(const DetectedNetworkShape& found) {
     const command::NodeSelection all{command::NodeSelector::all()};
-    ActiveFault out{
-        found.shape == NetworkShape::Ring ? ActiveFaultList::tr("Ring: each node can reach only its two neighbors")
-                                          : ActiveFaultList::tr("Chain: each node can reach only adjacent nodes"),
-        ActiveFaultList::tr("Heal"), command::clear(FaultKind::Cut, all, all, true), networkShapeName(found.shape)};
+    ActiveFault out{found.shape == NetworkShape::Ring
+                        ? ActiveFaultList::tr("Ring: each node can reach only its two neighbors")
+                        : ActiveFaultList::tr("Chain: each node can reach only adjacent nodes"),
+                    ActiveFaultList::tr("Heal"), command::clear(FaultKind::Cut, all, all, true),
+                    networkShapeText(found.shape).name};
     if (found.additionalCutLinkCount == 0) return out;
     out.label = ActiveFaultList::tr("%1 (%n more link(s) cut)", nullptr, found.additionalCutLinkCount).arg(out.label);
     return out;

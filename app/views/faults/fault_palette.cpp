@@ -298,9 +298,9 @@ QGridLayout* FaultPalette::makeShapeButtons() {
     auto* grid = new QGridLayout;
     grid->setSpacing(8);
     for (const NetworkShape shape : NetworkShapes) {
-        auto* button = makeToolButton(u"networkShape"_s, networkShapeName(shape), {}, this);
+        auto* button = makeToolButton(u"networkShape"_s, networkShapeText(shape).name, {}, this);
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        button->setAccessibleDescription(networkShapeDescription(shape));
+        button->setAccessibleDescription(networkShapeText(shape).description);
         // The first two partition shapes have long names, so their buttons fill one row. The remaining three buttons
         // share the next row.
         const int position = static_cast<int>(m_shapes.size());
@@ -326,7 +326,7 @@ void FaultPalette::refreshNow() {
 void FaultPalette::refreshShapes() {
     for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
         const NetworkShapePlan plan = planNetworkShape(NetworkShapes[i], m_index, m_sink);
-        QStringList lines{networkShapeDescription(NetworkShapes[i])};
+        QStringList lines{networkShapeText(NetworkShapes[i]).description};
         for (const command::Command& each : plan.commands)
             lines.append(commandText(each));
         QToolButton* button = m_shapes[static_cast<qsizetype>(i)];

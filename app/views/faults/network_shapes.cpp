@@ -55,35 +55,22 @@ command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes) {
     return out;
 }
 
-QString networkShapeName(NetworkShape shape) {
+NetworkShapeText networkShapeText(NetworkShape shape) {
     switch (shape) {
         case NetworkShape::IsolatedLeader:
-            return Shapes::tr("Isolate leader");
+            return {Shapes::tr("Isolate leader"), Shapes::tr("The leader is isolated from all other nodes.")};
         case NetworkShape::Partition:
-            return Shapes::tr("Partition");
+            return {Shapes::tr("Partition"),
+                    Shapes::tr(
+                        "A minority is partitioned from the majority. The leader, if any, is on the minority side.")};
         case NetworkShape::Bridge:
-            return Shapes::tr("Bridge");
+            return {Shapes::tr("Bridge"),
+                    Shapes::tr("The two halves cannot reach each other, but a bridge node can reach both.")};
         case NetworkShape::Ring:
-            return Shapes::tr("Ring");
+            return {Shapes::tr("Ring"), Shapes::tr("Each node can reach only its two neighbors.")};
         case NetworkShape::Chain:
-            return Shapes::tr("Chain");
-    }
-    return {};
-}
-
-QString networkShapeDescription(NetworkShape shape) {
-    switch (shape) {
-        case NetworkShape::IsolatedLeader:
-            return Shapes::tr("The leader is isolated from all other nodes.");
-        case NetworkShape::Partition:
-            return Shapes::tr(
-                "A minority is partitioned from the majority. The leader, if any, is on the minority side.");
-        case NetworkShape::Bridge:
-            return Shapes::tr("The two halves cannot reach each other, but a bridge node can reach both.");
-        case NetworkShape::Ring:
-            return Shapes::tr("Each node can reach only its two neighbors.");
-        case NetworkShape::Chain:
-            return Shapes::tr("The nodes form a line, and each can reach only the adjacent nodes.");
+            return {Shapes::tr("Chain"),
+                    Shapes::tr("The nodes form a line, and each can reach only the adjacent nodes.")};
     }
     return {};
 }

@@ -18,8 +18,11 @@ inline constexpr std::array NetworkShapes{NetworkShape::IsolatedLeader, NetworkS
 
 command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes);
 
-QString networkShapeName(NetworkShape shape);
-QString networkShapeDescription(NetworkShape shape);  ///< Returns a one-sentence description.
+struct NetworkShapeText {
+    QString name;
+    QString description;  ///< One sentence.
+};
+NetworkShapeText networkShapeText(NetworkShape shape);
 
 struct NetworkShapePlan {
     /// The commands that create the shape. Empty if the shape is unavailable.

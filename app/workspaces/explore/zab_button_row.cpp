@@ -47,7 +47,7 @@ QMenu* ZabButtonRow::makePartitionMenu() {
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     for (const NetworkShape shape : NetworkShapes)
-        m_shapes.append(menu->addAction(networkShapeName(shape), this, [this, shape] { partition(shape); }));
+        m_shapes.append(menu->addAction(networkShapeText(shape).name, this, [this, shape] { partition(shape); }));
     if (m_context.live.capabilities().hasTimeControl && !m_context.run.index.liveState().isLeaderless()) {
         menu->addSeparator();
         QAction* action = menu->addAction(tr("Isolate the leader during a &write"), &m_context.live,

@@ -46,7 +46,7 @@ struct ChartContent {
     QList<Curve> curves;
     QList<AvailabilityLane> lanes;  ///< One row per replica. Used only by ChartKind::Availability.
     QList<double> electionTimes;    ///< Election times in virtual seconds, drawn as vertical lines.
-    bool isEmpty = true;            ///< True if all values are 0. The chart then shows ChartText::placeholder().
+    bool isEmpty = true;            ///< True if all values are 0. The chart then shows its placeholder.
 };
 
 /// A fault, shown as a band in every chart.
@@ -76,18 +76,12 @@ class ChartText {
     Q_DECLARE_TR_FUNCTIONS(ChartText)
 public:
     static ChartDescriptor descriptor(ChartKind kind);
-    static QString title(ChartKind kind);
-    static QString unit(ChartKind kind);
-    static QString description(ChartKind kind);
-    static QString placeholder(ChartKind kind);
     static QString serviceLabel(ServiceState serviceLabel);
     static QString faultBandLabel(const FaultBand& band);
     /// Returns a label such as "node 2".
     static QString nodeName(NodeId node);
     static QString pendingProposalsLabel();
 };
-/// Returns the chart's identifier for settings and object names. It is never shown to the user.
-QString idOf(ChartKind kind);
 
 /// Maximum number of points per curve. The limit is needed because Qt Charts draws large series slowly.
 inline constexpr int MaxCurvePoints = 300;

@@ -8,105 +8,65 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-QString idOf(ChartKind kind) {
+ChartDescriptor ChartText::descriptor(ChartKind kind) {
     switch (kind) {
         case ChartKind::Throughput:
-            return u"throughput"_s;
+            return {.id = u"throughput"_s,
+                    .title = tr("Throughput"),
+                    .unit = tr("commits per second"),
+                    .description = tr("Transactions committed by leaders per virtual second."),
+                    .placeholder = tr("No commits in this time range. Write to a znode to see a commit.")};
         case ChartKind::Latency:
-            return u"latency"_s;
+            return {.id = u"latency"_s,
+                    .title = tr("Write latency"),
+                    .unit = tr("ms"),
+                    .description = tr("Virtual time that a node takes to respond to a write after receiving it. p50 is "
+                                      "the median, and p99 "
+                                      "is the 99th percentile."),
+                    .placeholder = tr("No writes completed in this time range.")};
         case ChartKind::Lag:
-            return u"lag"_s;
+            return {
+                .id = u"lag"_s,
+                .title = tr("Commit lag"),
+                .unit = tr("transactions behind"),
+                .description = tr(
+                    "Transactions that a leader has committed but this node has not applied. For a crashed node, these "
+                    "are "
+                    "the transactions missed so far. After a node starts, all transactions count as unapplied until it "
+                    "syncs with the leader."),
+                .placeholder = tr("No node lagged in this time range."),
+                .hasIntegerValues = true};
         case ChartKind::Elections:
-            return u"elections"_s;
+            return {
+                .id = u"elections"_s,
+                .title = tr("Elections"),
+                .unit = tr("leaders established"),
+                .description = tr(
+                    "Number of leaders that have taken over since the run started. Each one is marked with a vertical "
+                    "line."),
+                .placeholder = tr("No leader has taken over yet."),
+                .hasIntegerValues = true};
         case ChartKind::Queues:
-            return u"queues"_s;
+            return {.id = u"queues"_s,
+                    .title = tr("Queues"),
+                    .unit = tr("messages in flight"),
+                    .description = tr("Messages in flight to each node (excluding heartbeats) and uncommitted "
+                                      "proposals. Shows the maximum "
+                                      "for each interval."),
+                    .placeholder = tr("Only heartbeats were sent in this time range."),
+                    .hasIntegerValues = true};
         case ChartKind::Availability:
             break;
     }
-    return u"availability"_s;
-}
-
-QString ChartText::title(ChartKind kind) {
-    switch (kind) {
-        case ChartKind::Throughput:
-            return tr("Throughput");
-        case ChartKind::Latency:
-            return tr("Write latency");
-        case ChartKind::Lag:
-            return tr("Commit lag");
-        case ChartKind::Elections:
-            return tr("Elections");
-        case ChartKind::Queues:
-            return tr("Queues");
-        case ChartKind::Availability:
-            break;
-    }
-    return tr("Availability");
-}
-
-QString ChartText::unit(ChartKind kind) {
-    switch (kind) {
-        case ChartKind::Throughput:
-            return tr("commits per second");
-        case ChartKind::Latency:
-            return tr("ms");
-        case ChartKind::Lag:
-            return tr("transactions behind");
-        case ChartKind::Elections:
-            return tr("leaders established");
-        case ChartKind::Queues:
-            return tr("messages in flight");
-        case ChartKind::Availability:
-            break;
-    }
-    return tr("by node");
-}
-
-QString ChartText::description(ChartKind kind) {
-    switch (kind) {
-        case ChartKind::Throughput:
-            return tr("Transactions committed by leaders per virtual second.");
-        case ChartKind::Latency:
-            return tr(
-                "Virtual time that a node takes to respond to a write after receiving it. p50 is the median, and p99 "
-                "is the 99th percentile.");
-        case ChartKind::Lag:
-            return tr(
-                "Transactions that a leader has committed but this node has not applied. For a crashed node, these are "
-                "the transactions missed so far. After a node starts, all transactions count as unapplied until it "
-                "syncs with the leader.");
-        case ChartKind::Elections:
-            return tr(
-                "Number of leaders that have taken over since the run started. Each one is marked with a vertical "
-                "line.");
-        case ChartKind::Queues:
-            return tr(
-                "Messages in flight to each node (excluding heartbeats) and uncommitted proposals. Shows the maximum "
-                "for each interval.");
-        case ChartKind::Availability:
-            break;
-    }
-    return tr(
-        "Periods when each node was serving client requests. A node without a leader does not serve requests. Even "
-        "while a node is serving, a write commits only if a quorum acknowledges it.");
-}
-
-QString ChartText::placeholder(ChartKind kind) {
-    switch (kind) {
-        case ChartKind::Throughput:
-            return tr("No commits in this time range. Write to a znode to see a commit.");
-        case ChartKind::Latency:
-            return tr("No writes completed in this time range.");
-        case ChartKind::Lag:
-            return tr("No node lagged in this time range.");
-        case ChartKind::Elections:
-            return tr("No leader has taken over yet.");
-        case ChartKind::Queues:
-            return tr("Only heartbeats were sent in this time range.");
-        case ChartKind::Availability:
-            break;
-    }
-    return tr("The run has not started.");
+    return {
+        .id = u"availability"_s,
+        .title = tr("Availability"),
+        .unit = tr("by node"),
+        .description = tr(
+            "Periods when each node was serving client requests. A node without a leader does not serve requests. Even "
+            "while a node is serving, a write commits only if a quorum acknowledges it."),
+        .placeholder = tr("The run has not started."),
+        .hasLanes = true};
 }
 
 QString ChartText::serviceLabel(ServiceState serviceLabel) {
@@ -136,17 +96,6 @@ QString ChartText::nodeName(NodeId node) {
 
 QString ChartText::pendingProposalsLabel() {
     return tr("pending proposals");
-}
-
-ChartDescriptor ChartText::descriptor(ChartKind kind) {
-    const bool isInteger = kind == ChartKind::Lag || kind == ChartKind::Elections || kind == ChartKind::Queues;
-    return {idOf(kind),
-            title(kind),
-            unit(kind),
-            description(kind),
-            placeholder(kind),
-            isInteger,
-            kind == ChartKind::Availability};
 }
 
 QString ChartDescriptor::formatValue(double value) const {

@@ -45,12 +45,13 @@ QWidget* ChartsBar::makeChips() {
     auto* row = hbox(chips, NoMargins, {});
     row->setSpacing(4);
     for (const ChartKind kind : ChartKinds) {
-        auto* action = new QAction(ChartText::title(kind), this);
+        const ChartDescriptor chart = ChartText::descriptor(kind);
+        auto* action = new QAction(chart.title, this);
         action->setCheckable(true);
-        action->setToolTip(ChartText::description(kind));
+        action->setToolTip(chart.description);
         connect(action, &QAction::triggered, this, [this, kind](bool on) { emit chartToggled(kind, on); });
         m_chartActions.emplace(kind, action);
-        auto* chip = named(new QToolButton(chips), u"chip_%1"_s.arg(idOf(kind)));
+        auto* chip = named(new QToolButton(chips), u"chip_%1"_s.arg(chart.id));
         chip->setDefaultAction(action);
         chip->setAutoRaise(true);  // Show a frame only while the button is checked or hovered.
         row->addWidget(chip);

@@ -31,7 +31,9 @@ QList<ChartKind> savedSelection() {
     QList<ChartKind> out;
     for (const QString& id : QSettings().value(SelectedChartsKey).toStringList()) {
         for (const ChartKind kind : ChartKinds) {
-            if (idOf(kind) == id && !out.contains(kind) && out.size() < ChartsPanel::MaxVisibleCharts) out.append(kind);
+            if (ChartText::descriptor(kind).id == id && !out.contains(kind) &&
+                out.size() < ChartsPanel::MaxVisibleCharts)
+                out.append(kind);
         }
     }
     if (out.isEmpty()) out = {ChartKind::Throughput, ChartKind::Latency, ChartKind::Availability};
@@ -102,7 +104,7 @@ void ChartsPanel::setChartSelected(ChartKind kind, bool on) {
     }
     QStringList ids;
     for (const ChartKind each : m_selectedCharts)
-        ids << idOf(each);
+        ids << ChartText::descriptor(each).id;
     QSettings().setValue(SelectedChartsKey, ids);
     showSelectedCharts();
 }

@@ -136,11 +136,11 @@ void SequencePainter::paintPhase(std::size_t begin, std::size_t end, bool isShad
     if (!hasRoomForPhaseNames(m_geometry.size)) return;
     QRectF label(x + scaled(8), band.top(), band.right() - x - scaled(10), m_geometry.rowHeight);
     m_p.setFont(m_boldFont);
-    m_p.drawText(label, OneLineText, SequenceText::phaseName(phase));
+    m_p.drawText(label, OneLineText, SequenceText::phaseText(phase).name);
     if (end - begin < 3) return;
     label.setTop(label.bottom() - 2);
     label.setBottom(band.bottom());
-    drawText(m_p, m_font, m_theme.mutedText, label, Qt::TextWordWrap, SequenceText::phaseSummary(phase));
+    drawText(m_p, m_font, m_theme.mutedText, label, Qt::TextWordWrap, SequenceText::phaseText(phase).summary);
 }
 
 /// The lifeline of a node is a bar in the color of its role. It is hollow while the node is LOOKING, and a dotted line

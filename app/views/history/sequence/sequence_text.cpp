@@ -121,50 +121,26 @@ QString SequenceText::toolTip(const SequenceRow& row) const {
     return lines.join(u'\n');
 }
 
-QString SequenceText::phaseName(SequencePhase phase) {
+PhaseText SequenceText::phaseText(SequencePhase phase) {
     switch (phase) {
         case SequencePhase::None:
             break;
         case SequencePhase::Election:
-            return tr("Election");
+            return {tr("Election"), tr("Nodes vote for the most up-to-date log")};
         case SequencePhase::Discovery:
-            return tr("Discovery");
+            return {tr("Discovery"), tr("Followers accept the leader's epoch")};
         case SequencePhase::Synchronization:
-            return tr("Synchronization");
+            return {tr("Synchronization"), tr("Followers catch up with the leader")};
         case SequencePhase::Broadcast:
-            return tr("Broadcast");
+            return {tr("Broadcast"), tr("The leader orders all writes")};
         case SequencePhase::PreVote:
-            return tr("Pre-vote");
+            return {tr("Pre-vote"), tr("Nodes check whether a quorum has lost its leader")};
         case SequencePhase::Prepare:
-            return tr("Phase 1: prepare");
+            return {tr("Phase 1: prepare"), tr("The proposer collects promises")};
         case SequencePhase::Accept:
-            return tr("Phase 2: accept");
+            return {tr("Phase 2: accept"), tr("Acceptors vote on a value")};
         case SequencePhase::Learn:
-            return tr("Learning");
-    }
-    return {};
-}
-
-QString SequenceText::phaseSummary(SequencePhase phase) {
-    switch (phase) {
-        case SequencePhase::None:
-            break;
-        case SequencePhase::Election:
-            return tr("Nodes vote for the most up-to-date log");
-        case SequencePhase::Discovery:
-            return tr("Followers accept the leader's epoch");
-        case SequencePhase::Synchronization:
-            return tr("Followers catch up with the leader");
-        case SequencePhase::Broadcast:
-            return tr("The leader orders all writes");
-        case SequencePhase::PreVote:
-            return tr("Nodes check whether a quorum has lost its leader");
-        case SequencePhase::Prepare:
-            return tr("The proposer collects promises");
-        case SequencePhase::Accept:
-            return tr("Acceptors vote on a value");
-        case SequencePhase::Learn:
-            return tr("Nodes learn the chosen value");
+            return {tr("Learning"), tr("Nodes learn the chosen value")};
     }
     return {};
 }

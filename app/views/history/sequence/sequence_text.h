@@ -21,6 +21,11 @@ struct SequenceRowContent {
     Delivery delivery = Delivery::Delivered;
 };
 
+struct PhaseText {
+    QString name;
+    QString summary;  ///< Explains the phase in a few words.
+};
+
 class SequenceText {
     Q_DECLARE_TR_FUNCTIONS(SequenceText)
 public:
@@ -33,10 +38,8 @@ public:
     /// Returns the heading of a lifeline, such as "Node 2". The null ID stands for the clients.
     QString lifelineName(NodeId node) const;
     QString toolTip(const SequenceRow& row) const;
-    /// Returns the name of a phase, or an empty string for None.
-    static QString phaseName(SequencePhase phase);
-    /// Explains a phase in a few words.
-    static QString phaseSummary(SequencePhase phase);
+    /// Returns empty texts for None.
+    static PhaseText phaseText(SequencePhase phase);
 
 private:
     SequenceRowContent messageContent(const SequenceRow& row) const;

@@ -78,7 +78,7 @@ QString SequenceExcerpt::toMermaid() const {
     for (std::size_t i = m_firstRow; i < m_endRow; ++i) {
         const SequenceRow& row = m_sequence.rows()[i];
         if (std::exchange(phase, row.phase) != row.phase && phase != SequencePhase::None)
-            lines << u"Note over %1: %2"_s.arg(everyone, toMermaidText(SequenceText::phaseName(phase)));
+            lines << u"Note over %1: %2"_s.arg(everyone, toMermaidText(SequenceText::phaseText(phase).name));
         const SequenceRowContent content = text.contentOf(row);
         const QString label = toMermaidText(content.name + u' ' + content.detail);
         const bool isLocal = row.kind == SequenceRow::Kind::Note && lifelines.contains(content.from);

@@ -280,11 +280,11 @@ private slots:
     void everyChartPaintsInBothThemes() {
         Fixture f;
         for (const ChartKind kind : ChartKinds) {
-            if (!f.panel->selectedCharts().contains(kind)) f.click(idOf(kind));
+            if (!f.panel->selectedCharts().contains(kind)) f.click(ChartText::descriptor(kind).id);
             for (const Theme& theme : {lightTheme(), darkTheme()}) {
                 f.panel->setTheme(theme);
-                QVERIFY(!f.chart(idOf(kind))->grab().isNull());
-                QVERIFY(f.chart(idOf(kind))->heading().contains(ChartText::title(kind)));
+                QVERIFY(!f.chart(ChartText::descriptor(kind).id)->grab().isNull());
+                QVERIFY(f.chart(ChartText::descriptor(kind).id)->heading().contains(ChartText::descriptor(kind).title));
             }
         }
     }

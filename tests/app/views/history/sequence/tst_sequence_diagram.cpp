@@ -69,7 +69,7 @@ private slots:
         QVERIFY(f.arrowsOf("kill leader", 3000).contains(u"2>1 VOTE for node 2, zxid 0:0"_s));
         QStringList phases;
         for (std::size_t row = first; row < f.rows().size(); ++row) {
-            const QString phase = SequenceText::phaseName(f.rows()[row].phase);
+            const QString phase = SequenceText::phaseText(f.rows()[row].phase).name;
             if (!phase.isEmpty() && !phases.endsWith(phase)) phases << phase;
         }
         QCOMPARE(phases.join(u' '), u"Election Discovery Synchronization"_s);
