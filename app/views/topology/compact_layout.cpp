@@ -14,7 +14,7 @@ constexpr qreal MaxNodeRadius = 30;
 constexpr qreal MinNodeRadius = 10;
 constexpr qreal PartitionGap = 32;
 constexpr qreal TitledWidth = 172;    ///< Width that a partition side needs for its icon and title.
-constexpr qreal MinRingHeight = 100;  ///< The nodes of a lower side form a row, which leaves space for labels.
+constexpr qreal MinRingHeight = 100;  ///< Below this height, a side's nodes form a row to leave space for labels.
 constexpr qreal EdgeGap = 8;
 constexpr std::size_t MaxSidesPerRow = 3;
 
