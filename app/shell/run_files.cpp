@@ -113,10 +113,7 @@ void RunFiles::setSavingDisabled(bool savingDisabled) {
 
 void RunFiles::fillRecent() {
     m_recent->clear();
-    QStringList paths;
-    for (const RecentFile& file : m_files.files())
-        paths << file.path;
-    const QStringList names = uniqueDisplayNames(paths);
+    const QStringList names = uniqueDisplayNames(toStringList(m_files.files(), &RecentFile::path));
     for (int i = 0; i < names.size(); ++i) {
         const RecentFile& file = m_files.files().at(i);
         const QString name = toButtonText(names.at(i));

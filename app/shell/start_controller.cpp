@@ -29,9 +29,7 @@ public:
                                          topics.value(each.file), pages, progressText(done, pages),
                                          done > 0 && done >= pages});
         }
-        QStringList paths;
-        for (const RecentFile& file : recent)
-            paths << file.path;
+        const QStringList paths = toStringList(recent, &RecentFile::path);
         const QStringList names = uniqueDisplayNames(paths);
         for (qsizetype i = 0; i < recent.size(); ++i) {
             QString name = names.at(i);

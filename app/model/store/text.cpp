@@ -62,10 +62,7 @@ QString substituteArgs(const QString& pattern, const std::vector<QString>& parts
 }
 
 QString nodeListText(NodeSet nodes) {
-    QStringList out;
-    for (const NodeId id : nodes.nodes())
-        out << toQString(id);
-    return out.join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes"));
+    return toStringList(nodes.nodes()).join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes"));
 }
 
 QString nodeListPhrase(NodeSet nodes) {

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <QString>
+#include <QStringList>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +35,19 @@ inline QString toQString(const std::string& text) {
 template <class T>
 QString toQString(const T& value) {
     return toQString(std::string_view(toString(value)));
+}
+
+/// Returns one string per item. `textOf` is a function or a pointer to a member.
+template <class Range, class TextOf>
+QStringList toStringList(const Range& items, TextOf textOf) {
+    QStringList out;
+    for (const auto& item : items)
+        out << std::invoke(textOf, item);
+    return out;
+}
+template <class Range>
+QStringList toStringList(const Range& items) {
+    return toStringList(items, [](const auto& item) { return toQString(item); });
 }
 
 /// Returns a number of milliseconds without a unit. It has one decimal unless it is whole.

@@ -52,9 +52,7 @@ private:
         if (m_outlook.allowsAnyValue) return {tr("Nothing is chosen yet: any value is possible")};
         const trace::TextRef first = m_outlook.values.front();
         if (m_outlook.values.size() == 1) return {tr("Only %1 can be chosen now").arg(text(first)), first};
-        QStringList values;
-        for (const trace::TextRef value : m_outlook.values)
-            values << text(value);
+        QStringList values = toStringList(m_outlook.values, [&](trace::TextRef value) { return text(value); });
         const QString last = values.takeLast();
         return {tr("Only %1 or %2 can be chosen now").arg(values.join(tr(", ", "between values")), last)};
     }
@@ -66,9 +64,7 @@ private:
 
 /// Joins the node names into a list. `lastTwo` is the format string that attaches the last name, such as "%1 and %2".
 QString joinNames(NodeSet nodes, const trace::Tables& tables, const QString& lastTwo) {
-    QStringList names;
-    for (const NodeId node : nodes.nodes())
-        names << nodeDisplayName(node, tables);
+    QStringList names = toStringList(nodes.nodes(), [&](NodeId node) { return nodeDisplayName(node, tables); });
     if (names.size() < 2) return names.join(QString());
     const QString last = names.takeLast();
     return lastTwo.arg(names.join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes")), last);

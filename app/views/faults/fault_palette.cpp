@@ -327,8 +327,7 @@ void FaultPalette::refreshShapes() {
     for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
         const NetworkShapePlan plan = planNetworkShape(NetworkShapes[i], m_index, m_sink);
         QStringList lines{networkShapeText(NetworkShapes[i]).description};
-        for (const command::Command& each : plan.commands)
-            lines.append(commandText(each));
+        lines << toStringList(plan.commands, commandText);
         QToolButton* button = m_shapes[static_cast<qsizetype>(i)];
         if (!plan.disabledReason.isEmpty()) lines.append(plan.disabledReason);
         button->setEnabled(plan.disabledReason.isEmpty());

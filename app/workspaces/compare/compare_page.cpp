@@ -224,8 +224,7 @@ void ComparePage::heal() {
     QStringList recoveryCommands;
     // Cancels faults that are scheduled but not yet active.
     if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;
-    for (const command::Command& each : recoveryCommandsFor(m_displayedState->faults))
-        recoveryCommands << commandText(each);
+    recoveryCommands << toStringList(recoveryCommandsFor(m_displayedState->faults), commandText);
     execute(recoveryCommands);
 }
 

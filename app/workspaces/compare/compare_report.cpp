@@ -162,9 +162,7 @@ private:
         QString rows;
         for (const std::size_t i : nonEmptyPartitions()) {
             const compare::PartitionPeriod& cut = m_state->partitions[i];
-            QStringList sides;
-            for (const NodeSet& side : cut.sides)
-                sides << nodeListText(side);
+            const QStringList sides = toStringList(cut.sides, nodeListText);
             const QString time = tr("%1 to %2 s")
                                      .arg(inSeconds(cut.startTime), 0, 'f', 1)
                                      .arg(inSeconds(std::min(cut.endTime, m_state->now)), 0, 'f', 1);
@@ -227,9 +225,7 @@ private:
         };
         QString out;
         for (const SystemState& system : m_state->systems) {
-            QStringList operations;
-            for (const compare::Operation& op : system.counterexample)
-                operations << operationText(op);
+            const QStringList operations = toStringList(system.counterexample, operationText);
             QStringList lost;
             for (const compare::LostWrite& each : system.lostWrites)
                 lost << lostWriteText(each);

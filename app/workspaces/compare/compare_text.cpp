@@ -194,9 +194,7 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
         out.details = text.arg(last->write.key).arg(toQString(last->write.value)).arg(last->write.node.value);
         if (!last->replacedBy.empty()) out.details = out.details.arg(toQString(last->replacedBy));
     } else if (metrics.siblingMergeCount > 0 && !metrics.lastMergedSiblings.empty()) {
-        QStringList values;
-        for (const std::string& value : metrics.lastMergedSiblings)
-            values << toQString(value);
+        const QStringList values = toStringList(metrics.lastMergedSiblings);
         out.details = CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr,
                                       static_cast<int>(metrics.siblingMergeCount))
                           .arg(values.join(u" | "_s));
@@ -406,10 +404,7 @@ QString partitionSizesText(const compare::PartitionPeriod& cut) {
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
     std::ranges::sort(sizes, std::greater());
-    QStringList out;
-    for (const int size : sizes)
-        out << QString::number(size);
-    return out.join(QStringLiteral(" | "));
+    return toStringList(sizes, [](int size) { return QString::number(size); }).join(QStringLiteral(" | "));
 }
 
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state) {

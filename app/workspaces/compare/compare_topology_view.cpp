@@ -50,9 +50,7 @@ void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
 }
 
 QString CompareTopologyView::accessibleText() const {
-    QStringList out;
-    for (const PartitionSideItem& side : m_scene.sides)
-        out << side.title;
+    const QStringList out = toStringList(m_scene.sides, &PartitionSideItem::title);
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/model/store/text.h"
 #include "app/ui/widgets/large_button.h"
 #include "app/views/faults/active_fault_list.h"
 
@@ -16,10 +17,7 @@ constexpr int EnsembleRefreshMs = 100;
 }  // namespace
 
 QString formatCommands(const std::vector<command::Command>& commands) {
-    QStringList lines;
-    for (const command::Command& each : commands)
-        lines << commandText(each);
-    return lines.join(u'\n');
+    return toStringList(commands, commandText).join(u'\n');
 }
 
 EnsembleButtonRow::EnsembleButtonRow(const ViewContext& context, QWidget* parent)

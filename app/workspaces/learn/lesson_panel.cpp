@@ -332,10 +332,7 @@ void LessonPanel::refreshButtons() {
     m_back->setEnabled(backPage() > 0);
     m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
     m_doIt->setVisible(stage == Stage::Task);
-    QStringList commands;
-    for (const std::string& each : m_lesson.position().taskCommands)
-        commands << toQString(each);
-    m_doIt->setToolTip(commands.join(u'\n'));
+    m_doIt->setToolTip(toStringList(m_lesson.position().taskCommands).join(u'\n'));
 }
 
 /// Hides the parts that the current stage needs least, until the rest fits without scrolling.

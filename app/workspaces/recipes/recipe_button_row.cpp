@@ -65,9 +65,7 @@ void RecipeButtonRow::refresh() {
         const ButtonState buttonState = action.getButtonState();
         const QString text = buttonState.text.isEmpty() ? action.text : buttonState.text;
         if (action.button->text() != text) action.button->setText(text);
-        QStringList commands;
-        for (const command::Command& each : buttonState.commands)
-            commands << commandText(each);
+        const QStringList commands = toStringList(buttonState.commands, commandText);
         setButtonState(*action.button, reason.isEmpty() ? buttonState.disabledReason : reason, commands.join(u'\n'));
     }
     setStatusText(index.isLive() ? QString() : reason);

@@ -250,9 +250,7 @@ std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
 /// Fills the list of znode paths, unless the user is typing a path.
 void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     if (m_pathBox->hasFocus() && m_pathBox->lineEdit()->isModified()) return;
-    QStringList names;
-    for (const std::string& path : paths)
-        names << toQString(path);
+    QStringList names = toStringList(paths);
     names.sort();
     const QSignalBlocker quiet(m_pathBox);
     QStringList listed;

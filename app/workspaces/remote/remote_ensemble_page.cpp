@@ -11,6 +11,7 @@
 #include <QToolButton>
 
 #include "app/common/plain_text.h"
+#include "app/model/store/text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
@@ -37,10 +38,7 @@ constexpr int FrameWidth = 5;         ///< Width of the colored frame, in pixels
 constexpr int MessageTimeoutMs = 20'000;
 
 QStringList namesOf(const client::ConnectString& ensemble) {
-    QStringList out;
-    for (const client::ServerAddress& server : ensemble.servers)
-        out << nameOf(server);
-    return out;
+    return toStringList(ensemble.servers, [](const client::ServerAddress& server) { return nameOf(server); });
 }
 
 /// Returns the window's visible dialogs, children before their parents.

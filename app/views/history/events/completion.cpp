@@ -175,10 +175,7 @@ private:
     }
     QStringList client() const {
         if (m_previousWords.size() == 1) {
-            QStringList out;
-            for (const QString& name : m_vocabulary.clients)
-                out << name + u':';
-            return out;
+            return toStringList(m_vocabulary.clients, [](const QString& name) { return name + u':'; });
         }
         if (!m_previousWords.at(1).endsWith(u':')) {
             if (m_previousWords.size() == 2) return {u"at"_s};
@@ -195,10 +192,7 @@ private:
                                          : paths({});
     }
     QStringList paths(const QString& pathPrefix) const {
-        QStringList out;
-        for (const QString& path : m_vocabulary.paths)
-            out << pathPrefix + path;
-        return out;
+        return toStringList(m_vocabulary.paths, [&](const QString& path) { return pathPrefix + path; });
     }
 
     const QStringList& m_previousWords;

@@ -38,9 +38,7 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
         traitsOf(m_index.settings().protocol).hasRoles ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
     if (event.fault == FaultKind::Cut && event.sideSizes.size() >= 2) {
-        QStringList sizes;
-        for (const int size : event.sideSizes)
-            sizes << QString::number(size);
+        const QStringList sizes = toStringList(event.sideSizes, [](int size) { return QString::number(size); });
         return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
     }
     if (begins && event.fault == FaultKind::Cut && event.nodes.size() > 2) return tr("links cut");

@@ -13,6 +13,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/clients/gui_client.h"
+#include "app/model/store/text.h"
 #include "app/model/znodes/client_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
@@ -54,9 +55,7 @@ bool grants(const tree::Acl& entry, tree::AclPermission perm) {
 }  // namespace
 
 QStringList userNamesOf(const QStringList& identities) {
-    QStringList out;
-    for (const QString& identity : identities)
-        out << identity.section(u':', 0, 0);
+    QStringList out = toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
     out.removeDuplicates();
     return out;
 }

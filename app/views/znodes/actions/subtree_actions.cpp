@@ -108,10 +108,7 @@ void SubtreeActions::refresh() {
 }
 
 QStringList SubtreeActions::selectedPaths() const {
-    QStringList out;
-    for (const std::string& path : m_paths)
-        out << QString::fromStdString(path);
-    return out;
+    return toStringList(m_paths);
 }
 
 std::optional<tree::Tree> SubtreeActions::readSubtree(const std::string& path) {
