@@ -25,17 +25,15 @@ using tree::ErrorCode;
 /// covered by S-16.
 class AccessControl : public TreeChecker {
 public:
-    explicit AccessControl(CommittedTreePtr tree)
+    AccessControl()
         : TreeChecker(
               "S-18", "Access control",
               "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if the ACL "
               "denies it. Password hashes are visible only with ADMIN permission.",
-              std::move(tree),
               ReadOnlyServers::eventTypes() | ConnectionIdentities::eventTypes() |
                   trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         m_readOnly.update(r);
         m_identities.update(r);
         forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) { checkWrite(r, *tables.txn(step.txn)); });
@@ -187,8 +185,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeAccessControlChecker(CommittedTreePtr tree) {
-    return makeChecker<AccessControl>(std::move(tree));
+std::unique_ptr<Checker> makeAccessControlChecker() {
+    return makeChecker<AccessControl>();
 }
 
 }  // namespace qs::invariants

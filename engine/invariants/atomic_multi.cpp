@@ -9,14 +9,13 @@ namespace {
 
 class AtomicMulti : public TreeChecker {
 public:
-    explicit AtomicMulti(CommittedTreePtr tree)
+    AtomicMulti()
         : TreeChecker(
               "S-04", "Multi is atomic",
               "Every replica applies all operations of a multi under one zxid, or none of them if the multi failed.",
-              std::move(tree), ReplicaDigestComparator::eventTypes()) {}
+              ReplicaDigestComparator::eventTypes()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
         if (found == ReplicaDigestComparator::Comparison::Skipped || !tables.txn(step->txn)) return;
@@ -34,8 +33,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeAtomicMultiChecker(CommittedTreePtr tree) {
-    return makeChecker<AtomicMulti>(std::move(tree));
+std::unique_ptr<Checker> makeAtomicMultiChecker() {
+    return makeChecker<AtomicMulti>();
 }
 
 }  // namespace qs::invariants

@@ -22,7 +22,7 @@ std::string txnName(trace::TxnRef txn, const trace::Tables& tables) {
 }
 
 SharedGhostState::SharedGhostState(const trace::EnsembleSettings& settings)
-    : tree(makeCommittedTree(settings.firstSequenceNumber)),
+    : tree(std::make_shared<CommittedTree>(settings.firstSequenceNumber)),
       logs(std::make_shared<DurableLogs>()),
       slotHistory(std::make_shared<SlotHistory>(settings.membership)) {}
 
@@ -109,23 +109,23 @@ void addPaxosCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
     out.push_back(makeSoleProposerProgressChecker(settings));
 }
 
-void addServiceCheckers(const CommittedTreePtr& tree, trace::Evidence state, Checkers& out) {
-    out.push_back(makeLinearizableWritesChecker(tree));
+void addServiceCheckers(trace::Evidence state, Checkers& out) {
+    out.push_back(makeLinearizableWritesChecker());
     out.push_back(makeSingleSystemImageChecker());
-    out.push_back(makeConsistentPrefixReadsChecker(tree, state == trace::Evidence::Recorded));
-    out.push_back(needing(state, makeAtomicMultiChecker(tree)));
-    out.push_back(makeReliabilityChecker(tree));
-    out.push_back(needing(state, makeZnodeVersionsChecker(tree)));
-    out.push_back(makeSequentialNamesChecker(tree));
+    out.push_back(makeConsistentPrefixReadsChecker(state == trace::Evidence::Recorded));
+    out.push_back(needing(state, makeAtomicMultiChecker()));
+    out.push_back(makeReliabilityChecker());
+    out.push_back(needing(state, makeZnodeVersionsChecker()));
+    out.push_back(makeSequentialNamesChecker());
     out.push_back(makeSessionLifetimeChecker());
-    out.push_back(needing(state, makeEphemeralCleanupChecker(tree)));
+    out.push_back(needing(state, makeEphemeralCleanupChecker()));
     out.push_back(needing(state, makeWatchesFireOnceChecker()));
     out.push_back(needing(state, makeEventsBeforeResponsesChecker()));
     out.push_back(needing(state, makeEventOrderChecker()));
     out.push_back(needing(state, makeSpuriousEventChecker()));
-    out.push_back(needing(state, makeLostEventChecker(tree)));
-    out.push_back(needing(state, makeEventPermissionChecker(tree)));
-    out.push_back(needing(state, makeAccessControlChecker(tree)));
+    out.push_back(needing(state, makeLostEventChecker()));
+    out.push_back(needing(state, makeEventPermissionChecker()));
+    out.push_back(needing(state, makeAccessControlChecker()));
 }
 
 }  // namespace
@@ -148,7 +148,7 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
             addStoreResponseCheckers(settings, out);
             return out;  // The AP store does not provide ZooKeeper's guarantees.
     }
-    addServiceCheckers(shared.tree, settings.coverage.state, out);
+    addServiceCheckers(settings.coverage.state, out);
     for (const auto& check : out)
         check->setSharedState(shared);
     return out;

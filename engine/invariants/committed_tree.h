@@ -120,9 +120,4 @@ private:
     std::uint64_t m_digest = 0;
 };
 
-using CommittedTreePtr = std::shared_ptr<CommittedTree>;
-inline CommittedTreePtr makeCommittedTree(std::int32_t firstSequence = 0) {
-    return std::make_shared<CommittedTree>(firstSequence);
-}
-
 }  // namespace qs::invariants

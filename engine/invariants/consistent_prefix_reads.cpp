@@ -17,18 +17,16 @@ namespace {
 /// S-18 checker covers NoAuth errors.
 class ConsistentPrefixReads : public TreeChecker {
 public:
-    ConsistentPrefixReads(CommittedTreePtr tree, bool checksLeaderSyncs)
+    explicit ConsistentPrefixReads(bool checksLeaderSyncs)
         : TreeChecker(
               "S-03", "Consistent prefix reads",
               "A read returns the state after all transactions up to the zxid in its response. A sync covers every "
               "transaction that the leader had committed when the sync was issued.",
-              std::move(tree),
               ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
                                                                       trace::ClientDisconnected, trace::Committed>()),
           m_checksLeaderSyncs(checksLeaderSyncs) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         m_readOnly.update(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (reads(call->opcode)) m_connections[call->connection].read.emplace(call->xid, tables.text(call->path));
@@ -117,8 +115,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree, bool checksLeaderSyncs) {
-    return makeChecker<ConsistentPrefixReads>(std::move(tree), checksLeaderSyncs);
+std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(bool checksLeaderSyncs) {
+    return makeChecker<ConsistentPrefixReads>(checksLeaderSyncs);
 }
 
 }  // namespace qs::invariants

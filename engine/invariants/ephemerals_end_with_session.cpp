@@ -13,14 +13,13 @@ namespace {
 /// Derives each session's ephemeral znodes from the committed transactions, independently of the engine's tree.
 class EphemeralsEndWithSession : public TreeChecker {
 public:
-    explicit EphemeralsEndWithSession(CommittedTreePtr tree)
+    EphemeralsEndWithSession()
         : TreeChecker("S-09", "Ephemeral cleanup",
                       "Closing a session deletes exactly that session's ephemeral znodes, in one transaction, on every "
                       "replica.",
-                      std::move(tree), ReplicaDigestComparator::eventTypes()) {}
+                      ReplicaDigestComparator::eventTypes()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) {
             const tree::Txn& txn = *tables.txn(step.txn);
             if (const trace::TreePtr& snapshot = tables.treeAfter(step.txn)) {
@@ -87,8 +86,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeEphemeralCleanupChecker(CommittedTreePtr tree) {
-    return makeChecker<EphemeralsEndWithSession>(std::move(tree));
+std::unique_ptr<Checker> makeEphemeralCleanupChecker() {
+    return makeChecker<EphemeralsEndWithSession>();
 }
 
 }  // namespace qs::invariants

@@ -16,16 +16,14 @@ namespace {
 /// existed neither before nor after the change are skipped, because setWatches sends such events for deleted znodes.
 class EventsNeedRead : public TreeChecker {
 public:
-    explicit EventsNeedRead(CommittedTreePtr tree)
+    EventsNeedRead()
         : TreeChecker("S-16", "Watch events require READ",
                       "A client never receives a watch event for a znode that it lacks permission to read, even after "
                       "reconnecting.",
-                      std::move(tree),
                       ReadOnlyServers::eventTypes() | ConnectionIdentities::eventTypes() |
                           trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         m_readOnly.update(r);
         m_identities.update(r);
         if (const auto* applied = trace::as<trace::Applied>(r)) {
@@ -64,8 +62,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeEventPermissionChecker(CommittedTreePtr tree) {
-    return makeChecker<EventsNeedRead>(std::move(tree));
+std::unique_ptr<Checker> makeEventPermissionChecker() {
+    return makeChecker<EventsNeedRead>();
 }
 
 }  // namespace qs::invariants

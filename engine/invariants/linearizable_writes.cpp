@@ -18,17 +18,15 @@ namespace {
 /// shorter than the one that the client observes, which makes the check stricter.
 class LinearizableWrites : public TreeChecker {
 public:
-    explicit LinearizableWrites(CommittedTreePtr tree)
+    LinearizableWrites()
         : TreeChecker(
               "S-01", "Linearizable writes",
               "Every write response matches a committed transaction. A write that starts after another has completed "
               "gets a higher zxid.",
-              std::move(tree),
               ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
                                                                       trace::ClientDisconnected, trace::Proposed>()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         m_readOnly.update(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (opcode::isWrite(call->opcode))
@@ -107,8 +105,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeLinearizableWritesChecker(CommittedTreePtr tree) {
-    return makeChecker<LinearizableWrites>(std::move(tree));
+std::unique_ptr<Checker> makeLinearizableWritesChecker() {
+    return makeChecker<LinearizableWrites>();
 }
 
 }  // namespace qs::invariants

@@ -252,12 +252,10 @@ public:
         : TreeChecker(
               "P-15", "Same results everywhere",
               "Every replica computes the same transaction for a slot, and skips no slot while it serves clients.",
-              makeCommittedTree(),
               trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
                                       trace::NodeKilled>()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables&) override {
         if (trace::as<trace::ServingStarted>(r)) m_serving.insert(r.node);
         if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) m_serving.erase(r.node);
         if (const auto* reset = trace::as<trace::TreeReset>(r); reset && m_serving.contains(r.node))

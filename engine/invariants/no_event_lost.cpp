@@ -21,17 +21,15 @@ namespace {
 /// ZooKeeper 3.8.6 does send an event in the last case (verification.md 2, notes on S-14 and S-16).
 class NoEventLost : public TreeChecker {
 public:
-    explicit NoEventLost(CommittedTreePtr tree)
+    NoEventLost()
         : TreeChecker("S-14", "No lost watch events",
                       "When a client reconnects and restores its watches, each watch fires if the client missed a "
                       "change; otherwise, the watch is set again.",
-                      std::move(tree),
                       ReadOnlyServers::eventTypes() | ConnectionIdentities::eventTypes() |
                           trace::EventTypeSet::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired,
                                                   trace::Applied, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         m_readOnly.update(r);
         m_identities.update(r);
         if (const auto* restored = trace::as<trace::WatchRestored>(r)) {
@@ -123,8 +121,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeLostEventChecker(CommittedTreePtr tree) {
-    return makeChecker<NoEventLost>(std::move(tree));
+std::unique_ptr<Checker> makeLostEventChecker() {
+    return makeChecker<NoEventLost>();
 }
 
 }  // namespace qs::invariants

@@ -34,27 +34,26 @@ std::unique_ptr<Checker> makeCommitDurabilityChecker(const Membership& membershi
 /// transaction.
 std::unique_ptr<Checker> makeZxidDisciplineChecker(std::uint32_t startCounter = 0);
 /// S-01: writes are linearizable in the order of the zxids in their replies.
-std::unique_ptr<Checker> makeLinearizableWritesChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeLinearizableWritesChecker();
 /// S-02: the zxids in a session's responses never decrease, even across connections.
 std::unique_ptr<Checker> makeSingleSystemImageChecker();
 /// S-03: a read returns the state at the zxid in its reply.
 /// `checksLeaderSyncs` is false for Apache ZooKeeper, whose leader responds to a sync from its own clients without
 /// waiting until it has applied the transactions that it has committed.
-std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree = makeCommittedTree(),
-                                                          bool checksLeaderSyncs = true);
+std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(bool checksLeaderSyncs = true);
 /// S-04: every replica applies all operations of a multi, or none.
-std::unique_ptr<Checker> makeAtomicMultiChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeAtomicMultiChecker();
 /// S-05: an acknowledged write stays committed, and a rejected write never takes effect.
-std::unique_ptr<Checker> makeReliabilityChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeReliabilityChecker();
 /// S-06: version, aversion and cversion increase by 1 with each change to the data, the ACL and the children,
 /// respectively. mzxid and pzxid are the zxids of the last data change and the last child change.
-std::unique_ptr<Checker> makeZnodeVersionsChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeZnodeVersionsChecker();
 /// S-07: the sequence numbers under a parent increase, modulo 2^32, for the lifetime of the parent.
-std::unique_ptr<Checker> makeSequentialNamesChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeSequentialNamesChecker();
 /// S-08: a session is created once. After its closeSession, only error transactions are committed for that session.
 std::unique_ptr<Checker> makeSessionLifetimeChecker();
 /// S-09: closeSession deletes exactly the session's ephemeral znodes, in the same transaction, on every replica.
-std::unique_ptr<Checker> makeEphemeralCleanupChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeEphemeralCleanupChecker();
 /// S-10: a one-shot watch fires at most once. The watch checkers S-10 to S-13 skip events that setWatches replays and
 /// events for znodes that ever had a restricted ACL.
 std::unique_ptr<Checker> makeWatchesFireOnceChecker();
@@ -66,11 +65,11 @@ std::unique_ptr<Checker> makeEventOrderChecker();
 std::unique_ptr<Checker> makeSpuriousEventChecker();
 /// S-14: a client that reconnects and restores its watches receives an event for each watched znode that changed in the
 /// meantime. See no_event_lost.cpp for exceptions.
-std::unique_ptr<Checker> makeLostEventChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeLostEventChecker();
 /// S-16: a client receives no watch event for a znode that it may not read.
-std::unique_ptr<Checker> makeEventPermissionChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeEventPermissionChecker();
 /// S-18: writes, reads and getACL obey the ACLs.
-std::unique_ptr<Checker> makeAccessControlChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeAccessControlChecker();
 
 /// Z-08: every committed transaction is in the initial history of every later epoch, even if a deposed leader commits
 /// it late.

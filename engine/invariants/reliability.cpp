@@ -16,16 +16,14 @@ namespace {
 /// completed, requests with that cxid are not checked.
 class Reliability : public TreeChecker {
 public:
-    explicit Reliability(CommittedTreePtr tree)
+    Reliability()
         : TreeChecker(
               "S-05", "Reliability",
               "An acknowledged write is committed and persists in every later epoch. A rejected write never "
               "takes effect.",
-              std::move(tree),
               ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         m_readOnly.update(r);
         forEachNewCommit(r,
                          [&](const CommittedTree::CommittedTxn& step) { onCommitted(r, step, *tables.txn(step.txn)); });
@@ -105,8 +103,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeReliabilityChecker(CommittedTreePtr tree) {
-    return makeChecker<Reliability>(std::move(tree));
+std::unique_ptr<Checker> makeReliabilityChecker() {
+    return makeChecker<Reliability>();
 }
 
 }  // namespace qs::invariants

@@ -14,14 +14,13 @@ namespace {
 /// A create counts as sequential if the created path is longer than the requested one.
 class SequentialNames : public TreeChecker {
 public:
-    explicit SequentialNames(CommittedTreePtr tree)
+    SequentialNames()
         : TreeChecker("S-07", "Sequence numbers increase",
                       "Sequence numbers under a parent strictly increase for the lifetime of that parent. After "
                       "2147483647 they wrap to negative values.",
-                      std::move(tree), trace::EventTypeSet::of<trace::ClientCall>()) {}
+                      trace::EventTypeSet::of<trace::ClientCall>()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) { verify(r, *tables.txn(step.txn)); });
         const auto* call = trace::as<trace::ClientCall>(r);
         if (!call || !opcode::isCreate(call->opcode)) return;
@@ -77,8 +76,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeSequentialNamesChecker(CommittedTreePtr tree) {
-    return makeChecker<SequentialNames>(std::move(tree));
+std::unique_ptr<Checker> makeSequentialNamesChecker() {
+    return makeChecker<SequentialNames>();
 }
 
 }  // namespace qs::invariants

@@ -10,12 +10,18 @@ namespace qs::invariants {
 class TreeChecker : public Checker {
 public:
     void setSharedState(const SharedGhostState& shared) override { m_tree = shared.tree; }
+    void observe(const trace::Record& record, const trace::Tables& tables) final {
+        m_tree->advance(record, tables);
+        check(record, tables);
+    }
 
 protected:
     /// `eventTypes` lists the event types that the checker observes in addition to those of CommittedTree.
-    TreeChecker(std::string_view id, std::string_view name, std::string_view description, CommittedTreePtr tree,
+    TreeChecker(std::string_view id, std::string_view name, std::string_view description,
                 const trace::EventTypeSet& eventTypes)
-        : Checker(id, name, description, eventTypes | CommittedTree::eventTypes()), m_tree(std::move(tree)) {}
+        : Checker(id, name, description, eventTypes | CommittedTree::eventTypes()) {}
+    /// Checks one record, which the tree already reflects.
+    virtual void check(const trace::Record& record, const trace::Tables& tables) = 0;
 
     /// Calls f(step) for each transaction committed at or before `record` that this checker has not visited yet.
     template <class F>
@@ -37,7 +43,7 @@ protected:
     /// usage).
     static bool isSystemPath(std::string_view path) { return path == "/zookeeper" || path.starts_with("/zookeeper/"); }
 
-    CommittedTreePtr m_tree;
+    std::shared_ptr<CommittedTree> m_tree = std::make_shared<CommittedTree>(0);
 
 private:
     std::size_t m_next = 0;

@@ -11,14 +11,13 @@ namespace {
 /// /zookeeper. That subtree is exempt because servers write configuration and quota usage there without a transaction.
 class ZnodeVersions : public TreeChecker {
 public:
-    explicit ZnodeVersions(CommittedTreePtr tree)
+    ZnodeVersions()
         : TreeChecker("S-06", "Znode versions",
                       "Each change increments the corresponding version, cversion or aversion by one. On every "
                       "replica, mzxid and pzxid are the zxids of the last data change and the last child change.",
-                      std::move(tree), ReplicaDigestComparator::eventTypes()) {}
+                      ReplicaDigestComparator::eventTypes()) {}
 
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_tree->advance(r, tables);
+    void check(const trace::Record& r, const trace::Tables& tables) override {
         forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) {
             const tree::Txn& txn = *tables.txn(step.txn);
             if (std::holds_alternative<tree::ErrorTxn>(txn.body)) return;
@@ -42,8 +41,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeZnodeVersionsChecker(CommittedTreePtr tree) {
-    return makeChecker<ZnodeVersions>(std::move(tree));
+std::unique_ptr<Checker> makeZnodeVersionsChecker() {
+    return makeChecker<ZnodeVersions>();
 }
 
 }  // namespace qs::invariants

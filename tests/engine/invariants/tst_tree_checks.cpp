@@ -561,11 +561,15 @@ private slots:
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a")).remove(4, "/a");
-        const CommittedTreePtr tree = makeCommittedTree();
-        QCOMPARE(s.violations(makeLinearizableWritesChecker(tree)),
+        const SharedGhostState shared(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        const auto sharing = [&](std::unique_ptr<Checker> checker) {
+            checker->setSharedState(shared);
+            return checker;
+        };
+        QCOMPARE(s.violations(sharing(makeLinearizableWritesChecker())),
                  std::size_t{0});  // applies the whole trace to the tree
-        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker(tree)), std::size_t{0});
-        QCOMPARE(s.violations(makeZnodeVersionsChecker(tree)), std::size_t{0});
+        QCOMPARE(s.violations(sharing(makeConsistentPrefixReadsChecker())), std::size_t{0});
+        QCOMPARE(s.violations(sharing(makeZnodeVersionsChecker())), std::size_t{0});
     }
 };
 
