@@ -13,8 +13,6 @@
 
 namespace qs::app {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 /// Returns the data as text, or nullopt if it is empty, too long for a caption, or not printable.

@@ -9,8 +9,6 @@
 
 namespace qs::app {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 class SlotText {

@@ -64,12 +64,8 @@ QWidget* PanelFrame::releaseContent() {
     return m_content;
 }
 
-bool PanelFrame::isContentReleased() const {
-    return !m_scroll->widget();
-}
-
 void PanelFrame::reclaimContent() {
-    if (!isContentReleased()) return;
+    if (m_scroll->widget()) return;
     m_scroll->setWidget(m_content);
     m_content->show();
 }

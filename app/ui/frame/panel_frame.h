@@ -18,7 +18,6 @@ public:
     QWidget* content() const { return m_content; }
     /// Releases the content so that another widget can embed it.
     QWidget* releaseContent();
-    bool isContentReleased() const;
     /// Moves the content back into this frame.
     void reclaimContent();
     /// Returns the height needed to show the whole panel.

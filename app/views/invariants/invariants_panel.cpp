@@ -66,8 +66,7 @@ void InvariantsPanel::positionRow(InvariantRow& row) {
     const int at = m_column->indexOf(&row);
     // Move an untested row below the button that expands the untested section. insertWidget() first removes the row,
     // which shifts the button up, so index `fold` is then just below the button.
-    if (untested && at < fold) m_column->insertWidget(fold, &row);
-    if (!untested && at > fold) m_column->insertWidget(fold, &row);
+    if (untested ? at < fold : at > fold) m_column->insertWidget(fold, &row);
     row.setVisible(!untested || m_untested->isChecked());
 }
 

@@ -1,6 +1,5 @@
 #include "app/workspaces/compare/compare_text.h"
 
-#include <QCoreApplication>
 #include <algorithm>
 #include <functional>
 
@@ -11,10 +10,6 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-class CompareText {
-    Q_DECLARE_TR_FUNCTIONS(CompareText)
-};
 
 QString wholeMillisecondsText(VirtualTime span) {
     return CompareText::tr("%1 ms").arg((span.us + 500) / 1000);

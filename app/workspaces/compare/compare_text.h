@@ -1,12 +1,18 @@
 // Text for the Compare tab. It states only what the metrics show and does not rank the systems.
 #pragma once
 
+#include <QCoreApplication>
+
 #include "app/ui/frame/caption_bar.h"
 #include "app/workspaces/compare/comparison_state.h"
 #include "app/workspaces/compare/metric_table.h"
 #include "app/workspaces/compare/system_text.h"
 
 namespace qs::app {
+
+class CompareText {
+    Q_DECLARE_TR_FUNCTIONS(CompareText)
+};
 
 /// Returns text such as "node 1" or "nodes 1 and 2".
 QString nodesText(const NodeSet& nodes);

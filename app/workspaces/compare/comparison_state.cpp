@@ -1,18 +1,14 @@
 #include "app/workspaces/compare/comparison_state.h"
 
-#include <QCoreApplication>
 #include <algorithm>
 
 #include "app/model/store/text.h"
 #include "app/model/text/write_availability_text.h"
+#include "app/workspaces/compare/compare_text.h"
 
 namespace qs::app {
 
 namespace {
-
-class ComparisonStateText {
-    Q_DECLARE_TR_FUNCTIONS(CompareText)
-};
 
 constexpr VirtualTime RecentWindow = VirtualTime::ofMs(2000);
 /// A server's availability is known only after one read and one write.
@@ -73,8 +69,8 @@ TopologyScene staticSceneOf(const TraceIndex& index) {
     makeCompact(out, {}, {});
     for (PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
-        side.title = ComparisonStateText::tr("No node is running");
-        side.twoLineTitle = ComparisonStateText::tr("No node\nis running");
+        side.title = CompareText::tr("No node is running");
+        side.twoLineTitle = CompareText::tr("No node\nis running");
     }
     return out;
 }

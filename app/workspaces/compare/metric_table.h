@@ -36,7 +36,6 @@ public:
     void setMetrics(std::vector<MetricRow> lines);
     /// Turns brief mode on or off. Brief mode shows two metrics per row, without gauges or details.
     void setBriefMode(bool on);
-    const std::vector<MetricRow>& rows() const { return m_rows; }
     /// Returns the strings that do not fit and are elided.
     QStringList elidedTexts() const;
 

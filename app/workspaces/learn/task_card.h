@@ -18,7 +18,6 @@ public:
 
     void setTask(const QString& text);
     void setState(State state);
-    bool isDone() const { return m_done; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;

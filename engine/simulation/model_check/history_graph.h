@@ -27,7 +27,6 @@ public:
     std::vector<TxnHash> historyUpTo(TxnHash end) const;
     /// Returns true if the history that ends with `a` is a prefix of, or equal to, the history that ends with `b`.
     bool isPrefix(TxnHash a, TxnHash b) const;
-    const tree::TxnPtr& txn(TxnHash name) const { return m_entries.at(name).txn; }
 
 private:
     struct Entry {

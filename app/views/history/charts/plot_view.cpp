@@ -165,8 +165,7 @@ void PlotView::paintDrag(QPainter& p, const QRectF& plot) const {
     p.fillRect(QRectF(left, plot.top(), right - left, plot.height()).intersected(plot), shade);
 }
 
-void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
-    Q_UNUSED(rect);
+void PlotView::drawForeground(QPainter* p, const QRectF&) {
     const QRectF plot = chart()->plotArea();
     p->save();
     p->setRenderHint(QPainter::Antialiasing, false);

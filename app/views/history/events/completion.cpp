@@ -41,10 +41,6 @@ QStringList timerKinds() {
     return out;
 }
 
-bool isAmong(const QString& verb, const QStringList& verbs) {
-    return verbs.contains(verb);
-}
-
 class Completer {
 public:
     Completer(const QStringList& previousWords, const QString& prefix, const CompletionVocabulary& vocabulary)
@@ -97,14 +93,14 @@ private:
     QStringList otherArguments() const {
         const QString& verb = m_previousWords.first();
         if (verb == u"recipe") return recipe();
-        if (isAmong(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}) &&
+        if (QStringList{u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}.contains(verb) &&
             m_previousWords.value(1) == u"client")
             return m_vocabulary.clients;
         if (verb == u"kill") return nodesOnly(nodes()) + nodesOnly({u"holder"_s, u"client"_s});
         if (verb == u"freeze") return nodesOnly({u"holder"_s, u"client"_s});
         if (verb == u"thaw") return nodesOnly({u"client"_s});
         if (verb == u"add-server") return nodesOnly({u"observer"_s});
-        if (isAmong(verb, {u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}))
+        if (QStringList{u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}.contains(verb))
             return nodesOnly(nodes());
         if (verb == u"disk" && m_previousWords.size() == 2) {
             return {u"sync"_s,        u"crash"_s, u"poweroff"_s, u"rot"_s,  u"garbage"_s,
@@ -116,7 +112,7 @@ private:
             return m_previousWords.size() == 1 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
         if (verb == u"expire")
             return m_previousWords.size() == 1 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
-        if (isAmong(verb, {u"deliver"_s, u"drop"_s, u"duplicate"_s})) return messages(verb);
+        if (QStringList{u"deliver"_s, u"drop"_s, u"duplicate"_s}.contains(verb)) return messages(verb);
         return verb == u"client" ? client() : QStringList();
     }
 

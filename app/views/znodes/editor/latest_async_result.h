@@ -36,8 +36,6 @@ public:
         m_isWanted = false;
         if (m_result) destroyAsync(std::exchange(m_result, std::nullopt));
     }
-    /// Returns true if a newer result is pending.
-    bool isBusy() const { return m_isWanted || m_pending; }
     const std::optional<Value>& result() const { return m_result; }
     /// Moves the result out of this object. A result must be available.
     Value takeResult() { return *std::exchange(m_result, std::nullopt); }

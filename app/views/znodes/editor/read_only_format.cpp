@@ -22,15 +22,11 @@ struct ReadOnlyFormatText {
     Q_DECLARE_TR_FUNCTIONS(DataReading)
 };
 
-unsigned char byteAt(const std::string& bytes, std::size_t at) {
-    return static_cast<unsigned char>(bytes[at]);
-}
-
 /// Interprets the bytes as a big-endian or little-endian integer.
 std::uint64_t numberOf(const std::string& bytes, bool bigEndian) {
     std::uint64_t out = 0;
     for (std::size_t i = 0; i < bytes.size(); ++i)
-        out = out << 8U | byteAt(bytes, bigEndian ? i : bytes.size() - 1 - i);
+        out = out << 8U | static_cast<unsigned char>(bytes[bigEndian ? i : bytes.size() - 1 - i]);
     return out;
 }
 
