@@ -22,8 +22,7 @@ struct BranchDialogText {
 
 void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
                      const std::function<void(std::size_t branch)>& play) {
-    auto* dialog = new QDialog(&window);
-    dialog->setObjectName(QStringLiteral("chooseFuture"));
+    auto* dialog = named(new QDialog(&window), QStringLiteral("chooseFuture"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(translated(scenario.name));
     auto* column = new QVBoxLayout(dialog);

@@ -82,8 +82,7 @@ QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>
 /// The limit applies only when editing ends, because a half-typed quota would drop history.
 QSpinBox* SettingsDialog::makeLimitBox(int HistoryLimits::*limit, const QString& name, const QString& toolTip) {
     constexpr int StepMiB = 50;
-    auto* box = new QSpinBox(this);
-    box->setObjectName(name);
+    auto* box = named(new QSpinBox(this), name);
     box->setToolTip(toolTip);
     box->setRange(Preferences::MinHistoryLimits.*limit, Preferences::MaxHistoryMiB);
     box->setSingleStep(StepMiB);

@@ -55,8 +55,7 @@ LessonPanel::LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* 
     : QWidget(parent), m_lesson(lesson), m_index(index) {
     setObjectName(u"lessonColumn"_s);
     setFixedWidth(scaled(PanelWidth));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(ColumnMargin, 8, 0, 10);
+    auto* column = vbox(this, {ColumnMargin, 8, 0, 10}, {});
     column->setSpacing(0);
     createHeader(*column);
     createBody(*column);

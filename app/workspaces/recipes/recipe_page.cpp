@@ -141,8 +141,7 @@ QWidget* RecipePage::createHeader() {
 }
 
 void RecipePage::addRecipeButton(QHBoxLayout& row, Recipe recipe, const QString& text, const QString& shortText) {
-    auto* button = new QToolButton(row.parentWidget());
-    button->setObjectName(u"recipe-"_s + toQString(recipe));
+    auto* button = named(new QToolButton(row.parentWidget()), u"recipe-"_s + toQString(recipe));
     button->setAccessibleName(text);
     m_recipeButtons.emplace(recipe, RecipeButton{button, text, shortText});
     button->setCheckable(true);

@@ -61,8 +61,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     form->addRow({}, m_encrypted);
     QWidget* files = createTlsForm();  // created before the buttons to get the correct tab order
     QDialogButtonBox* buttons = makeDialogButtons(this);
-    m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
-    m_connect->setObjectName(u"attachConnect"_s);
+    m_connect = named(buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole), u"attachConnect"_s);
     m_connect->setDefault(true);
     auto* right = vbox(nullptr, {intro, form, files, m_errorLabel, Spacer{1}});
     auto* both = hbox({createRecentList(), {right, 1}});

@@ -49,8 +49,7 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
     signIn->setDefault(true);
     signIn->setEnabled(false);
     if (!users.isEmpty()) {
-        QPushButton* out = buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole);
-        out->setObjectName(u"signOut"_s);
+        QPushButton* out = named(buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole), u"signOut"_s);
         out->setAutoDefault(false);
         out->setToolTip(tr("Start a new session. Ephemeral znodes that you have created are deleted."));
         connect(out, &QPushButton::clicked, this, [this] {

@@ -26,8 +26,7 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
 
     QDialogButtonBox* buttons = makeDialogButtons(this);
     const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
-    m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
-    m_start->setObjectName(u"newStart"_s);
+    m_start = named(buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole), u"newStart"_s);
     m_start->setDefault(true);
     auto* texts = new QFormLayout;
     m_scenario = addText(*texts, tr("Scenario line"), u"newScenarioLine"_s);

@@ -121,8 +121,7 @@ StartPageCard* StartPage::createLearnCard() {
 }
 
 QPushButton* StartPage::createCategoryButton(bool demos) {
-    auto* button = new QPushButton;
-    button->setObjectName(demos ? u"startDemos"_s : u"startLessons"_s);
+    auto* button = named(new QPushButton, demos ? u"startDemos"_s : u"startLessons"_s);
     button->setCheckable(true);
     button->setAutoExclusive(true);
     button->setChecked(demos == m_entries->showsDemos());
@@ -231,8 +230,7 @@ QWidget* StartPage::createRecentFilesRow(const QList<RecentFileEntry>& files) {
             continue;
         }
         const RecentFileEntry& file = files.at(i);
-        auto* button = new PageButton(file.name);
-        button->setObjectName(u"startFile%1"_s.arg(i + 1));
+        auto* button = named(new PageButton(file.name), u"startFile%1"_s.arg(i + 1));
         button->setNote(file.detailsText);
         button->setAccessibleDescription(file.detailsText);
         button->setToolTip(QDir::toNativeSeparators(file.path));

@@ -32,8 +32,7 @@ FindBar::FindBar(QWidget* parent)
     grid->addWidget(m_edit, 1, 0);
     grid->addWidget(m_start, 1, 1);
     grid->addWidget(m_stop, 1, 2);
-    auto* last = new QHBoxLayout;
-    last->addWidget(m_data);
+    auto* last = hbox({m_data});
     last->addSpacing(8);
     last->addWidget(m_state, 1);
     grid->addLayout(last, 2, 0, 1, 3);
