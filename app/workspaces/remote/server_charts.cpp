@@ -20,7 +20,8 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
     grid->setSpacing(12);
     for (int i = 0; i < MetricCount; ++i) {
         auto* chart = new TimeChart(chartDescriptors()[static_cast<std::size_t>(i)], this);
-        connectPlot(*chart);
+        chart->plot().control(m_window, [this] { return fromSeconds(m_now); });
+        connect(&chart->plot(), &PlotView::windowMoved, this, &ServerCharts::draw);
         grid->addWidget(chart, i / 2, i % 2);
         m_charts[static_cast<std::size_t>(i)] = chart;
     }
@@ -87,26 +88,6 @@ ChartContent ServerCharts::contentOf(Metric metric) const {
 }
 
 // --- Drawing -------------------------------------------------------------------------------------------------------
-
-void ServerCharts::connectPlot(TimeChart& chart) {
-    const PlotView& plot = chart.plot();
-    connect(&plot, &PlotView::rangeSelected, this, [this](double from, double to) {
-        m_window.zoomToRange(fromSeconds(from), fromSeconds(to), fromSeconds(m_now));
-        draw();
-    });
-    connect(&plot, &PlotView::zoomRequested, this, [this](double factor, double about) {
-        m_window.zoom(factor, fromSeconds(about), fromSeconds(m_now));
-        draw();
-    });
-    connect(&plot, &PlotView::panRequested, this, [this](double fraction) {
-        m_window.pan(fraction, fromSeconds(m_now));
-        draw();
-    });
-    connect(&plot, &PlotView::zoomResetRequested, this, [this] {
-        m_window.resetZoom();
-        draw();
-    });
-}
 
 void ServerCharts::draw() {
     TimeSpan span = m_window.span(fromSeconds(m_now));

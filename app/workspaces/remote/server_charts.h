@@ -46,7 +46,6 @@ private:
     static std::array<ChartDescriptor, MetricCount> chartDescriptors();
     static std::optional<double> valueOf(const Sample& sample, Metric metric);
     ChartContent contentOf(Metric metric) const;
-    void connectPlot(TimeChart& chart);
     void draw();
 
     const QStringList m_names;

@@ -116,22 +116,8 @@ TimeChart* ChartsPanel::chartOf(ChartKind kind) {
     chart->setTheme(m_theme);
     PlotView& plot = chart->plot();
     connect(&plot, &PlotView::timeClicked, this, &ChartsPanel::seekTo);
-    connect(&plot, &PlotView::rangeSelected, this, [this](double from, double to) {
-        m_window.zoomToRange(fromSeconds(from), fromSeconds(to), latestTime());
-        windowMoved();
-    });
-    connect(&plot, &PlotView::zoomRequested, this, [this](double factor, double about) {
-        m_window.zoom(factor, fromSeconds(about), latestTime());
-        windowMoved();
-    });
-    connect(&plot, &PlotView::panRequested, this, [this](double fraction) {
-        m_window.pan(fraction, latestTime());
-        windowMoved();
-    });
-    connect(&plot, &PlotView::zoomResetRequested, this, [this] {
-        m_window.resetZoom();
-        windowMoved();
-    });
+    plot.control(m_window, [this] { return latestTime(); });
+    connect(&plot, &PlotView::windowMoved, this, &ChartsPanel::windowMoved);
     return chart;
 }
 

@@ -12,6 +12,7 @@
 #include <set>
 
 #include "app/ui/style/fonts.h"
+#include "app/views/history/charts/axis_scale.h"
 #include "app/views/history/charts/chart_style.h"
 
 namespace qs::app {
@@ -63,6 +64,25 @@ PlotView::PlotView(QChart* chart, QWidget* parent) : QChartView(chart, parent) {
     setMinimumSize(120, 80);
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
     setAccessibleDescription(tr("Press + or - to zoom, the arrow keys to pan, and 0 to reset the zoom."));
+}
+
+void PlotView::control(TimeWindow& range, const std::function<VirtualTime()>& now) {
+    connect(this, &PlotView::rangeSelected, this, [this, &range, now](double from, double to) {
+        range.zoomToRange(fromSeconds(from), fromSeconds(to), now());
+        emit windowMoved();
+    });
+    connect(this, &PlotView::zoomRequested, this, [this, &range, now](double factor, double about) {
+        range.zoom(factor, fromSeconds(about), now());
+        emit windowMoved();
+    });
+    connect(this, &PlotView::panRequested, this, [this, &range, now](double fraction) {
+        range.pan(fraction, now());
+        emit windowMoved();
+    });
+    connect(this, &PlotView::zoomResetRequested, this, [this, &range] {
+        range.resetZoom();
+        emit windowMoved();
+    });
 }
 
 void PlotView::setTheme(const Theme& theme) {

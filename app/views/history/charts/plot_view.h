@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QChartView>
+#include <functional>
 #include <optional>
 
 #include "app/ui/style/theme.h"
@@ -25,6 +26,8 @@ class PlotView : public QChartView {
 public:
     explicit PlotView(QChart* chart, QWidget* parent = nullptr);
 
+    /// Applies the zooming and panning of this view to `range`, and emits windowMoved(). `now` returns the latest time.
+    void control(TimeWindow& range, const std::function<VirtualTime()>& now);
     void setTheme(const Theme& theme);
     /// Sets the virtual seconds at the left and the right edge of the plot.
     void setSpan(double from, double to);
@@ -43,6 +46,7 @@ signals:
     void zoomRequested(double factor, double anchor);
     void panRequested(double fraction);
     void zoomResetRequested();
+    void windowMoved();
 
 protected:
     void drawBackground(QPainter* p, const QRectF& rect) override;
