@@ -5,7 +5,6 @@
 #include <QToolTip>
 
 #include "app/common/plain_text.h"
-#include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/shell/run_files.h"
 

@@ -7,7 +7,6 @@
 #include "app/model/run/view_context.h"
 #include "app/shell/window_info.h"
 
-class QAction;
 class QMenu;
 
 namespace qs::app {

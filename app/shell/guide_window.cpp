@@ -8,7 +8,6 @@
 #include <QTextBlock>
 #include <QTextBrowser>
 #include <QTextTable>
-#include <QVBoxLayout>
 
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/window_placement.h"

@@ -7,7 +7,6 @@
 #include "engine/base/phrases.h"
 
 #include "app/backend/net/listen_address.h"
-#include "app/backend/simulator/scenario_file.h"
 #include "app/model/store/text.h"
 #include "app/shell/host_window.h"
 #include "app/shell/main_window.h"

@@ -7,7 +7,6 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/language_manager.h"
-#include "app/model/run/view_context.h"
 #include "app/shell/main_window.h"
 #include "app/shell/theme_manager.h"
 #include "engine/base/result.h"

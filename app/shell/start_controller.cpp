@@ -1,7 +1,6 @@
 #include "app/shell/start_controller.h"
 
 #include <QCoreApplication>
-#include <QFileInfo>
 #include <algorithm>
 
 #include "app/backend/simulator/scenario_file.h"

@@ -2,7 +2,6 @@
 
 #include <QSettings>
 #include <algorithm>
-#include <map>
 
 #include "app/backend/cluster/cluster.h"
 #include "app/backend/net/listen_address.h"

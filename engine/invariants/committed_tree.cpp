@@ -1,6 +1,5 @@
 #include "engine/invariants/committed_tree.h"
 
-#include <algorithm>
 #include <map>
 
 #include "engine/base/overload.h"

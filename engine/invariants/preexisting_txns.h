@@ -2,7 +2,6 @@
 // its trace, and the checkers treat them as already proposed and logged.
 #pragma once
 
-#include "engine/base/membership.h"
 #include "engine/trace/record/event_type_set.h"
 
 namespace qs::invariants {

@@ -7,7 +7,6 @@
 
 #include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
-#include "app/model/store/znode_text.h"
 
 namespace qs::app {
 

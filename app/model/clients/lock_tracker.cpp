@@ -4,7 +4,6 @@
 
 #include "app/model/clients/expiry_tracker.h"
 #include "app/model/clients/semaphore_paths.h"
-#include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {

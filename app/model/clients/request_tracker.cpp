@@ -1,7 +1,6 @@
 #include "app/model/clients/request_tracker.h"
 
 #include <algorithm>
-#include <string_view>
 
 #include "app/model/store/program_name.h"
 #include "engine/trace/record/multi_operations.h"

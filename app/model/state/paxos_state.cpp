@@ -1,6 +1,5 @@
 #include "app/model/state/paxos_state.h"
 
-#include <algorithm>
 #include <limits>
 
 #include "engine/protocols/paxos/candidates.h"

@@ -10,7 +10,6 @@
 #include "app/common/history_extent.h"
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
-#include "engine/base/virtual_time.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {

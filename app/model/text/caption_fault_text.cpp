@@ -3,7 +3,6 @@
 #include <QCoreApplication>
 #include <algorithm>
 #include <iterator>
-#include <utility>
 
 #include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"

@@ -8,7 +8,6 @@
 #include "app/model/store/znode_text.h"
 #include "app/model/text/caption_fault_text.h"
 #include "app/model/text/caption_recipe_text.h"
-#include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"
 

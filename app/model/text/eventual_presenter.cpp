@@ -1,7 +1,6 @@
 // Presents the AP store, whose servers have versions with timestamps instead of a log.
 #include <QCoreApplication>
 
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <set>
-#include <string_view>
 
 #include "app/model/clients/gui_client.h"
 #include "engine/zookeeper/tree/acl_text.h"

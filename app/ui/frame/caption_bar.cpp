@@ -1,7 +1,6 @@
 #include "app/ui/frame/caption_bar.h"
 
 #include <QAction>
-#include <QHBoxLayout>
 #include <QHelpEvent>
 #include <QPushButton>
 #include <QToolButton>

@@ -2,7 +2,6 @@
 
 #include <QPainter>
 #include <QSplitter>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "app/ui/frame/panel_frame.h"

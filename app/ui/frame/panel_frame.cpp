@@ -1,11 +1,9 @@
 #include "app/ui/frame/panel_frame.h"
 
 #include <QCloseEvent>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QScrollArea>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"

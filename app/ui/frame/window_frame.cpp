@@ -2,8 +2,6 @@
 
 #include <QApplication>
 #include <QEvent>
-#include <QVBoxLayout>
-#include <algorithm>
 #include <utility>
 
 #include "app/ui/frame/control_bar.h"

@@ -4,9 +4,6 @@
 
 #include <QObject>
 
-class QKeyEvent;
-class QWidget;
-
 namespace qs::app {
 
 class EnterKeyFilter : public QObject {

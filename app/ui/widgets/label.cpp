@@ -5,7 +5,6 @@
 #include <QScrollArea>
 #include <QStyle>
 #include <QToolTip>
-#include <algorithm>
 
 #include "app/common/plain_text.h"
 

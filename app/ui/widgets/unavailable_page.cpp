@@ -1,7 +1,5 @@
 #include "app/ui/widgets/unavailable_page.h"
 
-#include <QVBoxLayout>
-
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"

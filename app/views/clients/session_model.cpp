@@ -1,7 +1,6 @@
 #include "app/views/clients/session_model.h"
 
 #include <algorithm>
-#include <map>
 #include <tuple>
 
 #include "app/model/store/program_name.h"

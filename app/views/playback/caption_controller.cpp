@@ -10,7 +10,6 @@
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
-#include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/ui/style/icons.h"
 #include "engine/trace/command/command.h"

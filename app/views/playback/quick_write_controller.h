@@ -11,7 +11,6 @@
 #include "app/model/clients/placed_clients.h"
 #include "app/model/run/view_context.h"
 
-class QAction;
 class QMenu;
 class QWidget;
 

@@ -7,7 +7,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"

@@ -1,7 +1,6 @@
 #include "app/views/playback/time_controls.h"
 
 #include <QAction>
-#include <QGridLayout>
 #include <QLocale>
 #include <QMenu>
 #include <QPushButton>
@@ -11,7 +10,6 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/label.h"
 
 namespace qs::app {
 

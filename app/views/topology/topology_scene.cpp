@@ -1,9 +1,6 @@
 #include "app/views/topology/topology_scene.h"
 
-#include <algorithm>
-
 #include "app/model/clients/client_info.h"
-#include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"

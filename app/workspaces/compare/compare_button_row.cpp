@@ -1,7 +1,6 @@
 #include "app/workspaces/compare/compare_button_row.h"
 
 #include <QDesktopServices>
-#include <QLayout>
 #include <QMenu>
 #include <QPushButton>
 #include <QUrl>

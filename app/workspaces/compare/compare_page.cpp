@@ -16,7 +16,6 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/file_dialog.h"
-#include "app/ui/widgets/label.h"
 #include "app/workspaces/compare/cap_text.h"
 #include "app/workspaces/compare/compare_pane.h"
 #include "app/workspaces/compare/compare_report.h"

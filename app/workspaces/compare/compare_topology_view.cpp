@@ -13,7 +13,6 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
 #include "app/ui/widgets/tooltip_refresh.h"
-#include "app/workspaces/compare/compare_text.h"
 
 namespace qs::app {
 

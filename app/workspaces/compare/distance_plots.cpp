@@ -4,7 +4,6 @@
 #include <QToolTip>
 #include <algorithm>
 
-#include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "app/model/run/manual_delivery.h"
-#include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"

@@ -1,6 +1,5 @@
 #include "app/workspaces/explore/explore_view.h"
 
-#include <QBoxLayout>
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QMenu>

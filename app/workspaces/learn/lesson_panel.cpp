@@ -11,7 +11,6 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"

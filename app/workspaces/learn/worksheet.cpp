@@ -1,9 +1,7 @@
 #include "app/workspaces/learn/worksheet.h"
 
-#include <QCoreApplication>
 #include <QPageSize>
 #include <QPdfWriter>
-#include <QTextDocument>
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/save_file.h"

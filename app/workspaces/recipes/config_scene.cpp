@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/store/znode_text.h"
 #include "app/workspaces/recipes/framed_scene_builder.h"
 
 namespace qs::app {

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "app/model/store/text.h"
-#include "app/model/store/znode_text.h"
 #include "app/workspaces/recipes/recipe_scene.h"
 
 namespace qs::app {

@@ -7,7 +7,6 @@
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
-#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/large_button.h"
 
 namespace qs::app {

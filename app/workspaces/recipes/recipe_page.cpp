@@ -8,7 +8,6 @@
 #include <QToolButton>
 #include <algorithm>
 #include <array>
-#include <functional>
 #include <utility>
 
 #include "app/model/clients/semaphore_paths.h"

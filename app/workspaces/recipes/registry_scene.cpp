@@ -5,7 +5,6 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
-#include "app/model/store/znode_text.h"
 #include "app/workspaces/recipes/framed_scene_builder.h"
 
 namespace qs::app {

@@ -11,7 +11,6 @@
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/label.h"
 #include "app/ui/widgets/table_model.h"
 
 namespace qs::app {

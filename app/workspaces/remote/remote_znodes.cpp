@@ -19,7 +19,6 @@
 #include "app/remote/subtree_walk.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/label.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/views/znodes/actions/acl_dialog.h"
@@ -33,7 +32,6 @@
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/client_znode_source.h"
 #include "engine/client/session/command_adapter.h"
-#include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QString>
-#include <optional>
 
 #include "app/workspaces/start/ensemble_options.h"
 

@@ -7,7 +7,6 @@
 
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_snippet_box.h"
-#include "app/ui/widgets/label.h"
 #include "app/workspaces/start/ensemble_form.h"
 
 namespace qs::app {

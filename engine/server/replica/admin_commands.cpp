@@ -10,7 +10,6 @@
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/client_connections.h"
-#include "engine/server/replica/replication.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
 #include "engine/zookeeper/codec/jute.h"

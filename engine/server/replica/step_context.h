@@ -4,7 +4,6 @@
 #include <variant>
 #include <vector>
 
-#include "engine/base/overload.h"
 #include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/replica/replica_config.h"
 #include "engine/server/replica/statistics.h"

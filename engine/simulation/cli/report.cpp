@@ -1,6 +1,5 @@
 #include "engine/simulation/cli/report.h"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "engine/base/format.h"

@@ -1,7 +1,6 @@
 // Reads a trace file to print its records or check them against the invariants.
 #pragma once
 
-#include <optional>
 #include <ostream>
 #include <string_view>
 #include <vector>

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <map>
-#include <memory>
 
 #include "engine/invariants/checker.h"
 #include "engine/invariants/read_only_servers.h"

@@ -1,7 +1,6 @@
 #include "engine/simulation/fuzz/shrink.h"
 
 #include <algorithm>
-#include <optional>
 
 #include "engine/base/mutant.h"
 #include "engine/invariants/checker.h"

@@ -3,7 +3,6 @@
 // PING replies list no sessions and proposals have no originating request.
 #pragma once
 
-#include <array>
 #include <map>
 #include <variant>
 #include <vector>

@@ -4,7 +4,6 @@
 
 #include <span>
 #include <variant>
-#include <vector>
 
 #include "engine/base/overload.h"
 #include "engine/protocols/common/step.h"

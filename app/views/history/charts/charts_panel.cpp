@@ -2,7 +2,6 @@
 
 #include <QPixmap>
 #include <QSettings>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "app/common/save_file.h"

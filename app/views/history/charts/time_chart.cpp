@@ -4,7 +4,6 @@
 #include <QEvent>
 #include <QGraphicsLayout>
 #include <QLineSeries>
-#include <QVBoxLayout>
 #include <QValueAxis>
 #include <algorithm>
 #include <cmath>

@@ -4,20 +4,16 @@
 #include <QApplication>
 #include <QCompleter>
 #include <QFontDatabase>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QSettings>
 #include <QStringListModel>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
-#include <utility>
 
 #include "app/model/clients/placed_clients.h"
 #include "app/model/store/text.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/label.h"
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/history/events/completion.h"
 

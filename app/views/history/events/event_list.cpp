@@ -6,7 +6,6 @@
 #include <QScrollBar>
 #include <QTableView>
 #include <QTimer>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "app/ui/widgets/builders.h"

@@ -1,7 +1,5 @@
 #include "app/views/history/events/events_panel.h"
 
-#include <QVBoxLayout>
-
 #include "app/ui/widgets/builders.h"
 #include "app/views/history/events/command_console.h"
 #include "app/views/history/events/event_list.h"

@@ -5,14 +5,11 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QFontDatabase>
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QUrl>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "app/ui/widgets/builders.h"

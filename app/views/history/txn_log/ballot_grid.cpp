@@ -2,7 +2,6 @@
 
 #include <QHeaderView>
 #include <QTableView>
-#include <QVBoxLayout>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"

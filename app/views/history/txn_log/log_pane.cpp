@@ -1,6 +1,5 @@
 #include "app/views/history/txn_log/log_pane.h"
 
-#include <QBoxLayout>
 #include <QPainter>
 #include <QToolButton>
 #include <algorithm>

@@ -8,7 +8,6 @@
 
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
-#include "app/model/store/znode_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/znodes/actions/import_dialog.h"

@@ -8,7 +8,6 @@
 #include <QObject>
 #include <functional>
 #include <string>
-#include <vector>
 
 #include "app/model/clients/gui_client.h"
 #include "app/views/znodes/actions/pending_dialog_tracker.h"

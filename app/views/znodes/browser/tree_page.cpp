@@ -2,7 +2,6 @@
 
 #include <QAction>
 #include <QHeaderView>
-#include <QLayout>
 #include <QResizeEvent>
 #include <QScrollBar>
 #include <QStackedWidget>

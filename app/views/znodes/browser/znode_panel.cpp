@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "app/model/store/text.h"
-#include "app/model/store/znode_text.h"
 #include "app/model/znodes/client_text.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"

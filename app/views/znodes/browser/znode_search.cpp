@@ -6,7 +6,6 @@
 #include "app/common/plain_text.h"
 #include "app/views/znodes/editor/data_envelope.h"
 #include "app/views/znodes/editor/data_format.h"
-#include "app/views/znodes/editor/read_only_format.h"
 
 namespace qs::app {
 

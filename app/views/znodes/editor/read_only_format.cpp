@@ -4,7 +4,6 @@
 #include <QCoreApplication>
 #include <QStringList>
 #include <algorithm>
-#include <optional>
 
 #include "app/model/store/znode_text.h"
 #include "app/ui/widgets/long_line_edit.h"
