@@ -142,22 +142,15 @@ void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
     const auto set = [&](const tree::SetDataTxn& b) {
         change(node, txn.zxid, WatchEventType::NodeDataChanged, b.path);
     };
+    const overload operation{created, set, [&](const tree::DeleteTxn& b) { deleted(b.path); },
+                             [](const tree::CheckTxn&) {}, [](const tree::ErrorTxn&) {}};
     std::visit(overload{
-                   [&](const tree::CreateTxn& b) { created(b); },
-                   [&](const tree::DeleteTxn& b) { deleted(b.path); },
-                   [&](const tree::SetDataTxn& b) { set(b); },
+                   operation,
                    [&](const tree::SetAclTxn& b) { noteAcl(b.path, b.acl, txn.zxid); },
                    [&](const tree::MultiTxn& b) {
                        if (b.hasFailed()) return;
                        for (const tree::TxnPart& part : b.parts) {
-                           std::visit(overload{
-                                          [&](const tree::CreateTxn& p) { created(p); },
-                                          [&](const tree::DeleteTxn& p) { deleted(p.path); },
-                                          [&](const tree::SetDataTxn& p) { set(p); },
-                                          [](const tree::CheckTxn&) {},
-                                          [](const tree::ErrorTxn&) {},
-                                      },
-                                      part);
+                           std::visit(operation, part);
                        }
                    },
                    [](const tree::CreateSessionTxn&) {},
@@ -165,7 +158,6 @@ void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
                        for (const std::string& path : b.paths)
                            deleted(path);
                    },
-                   [](const tree::ErrorTxn&) {},
                    [&](const tree::ReconfigTxn& b) { set(b.asSetData()); },
                },
                txn.body);
