@@ -118,7 +118,9 @@ private:
         for (const auto& [id, other] : layout.nodeCenters)
             if (id != node.id && std::abs(other.y() - c.y()) < metrics.height())
                 maxWidth = std::min(maxWidth, std::abs(other.x() - c.x()) - 2);
-        const QString text = metrics.elidedText(node.clientsText, Qt::ElideMiddle, maxWidth);
+        // A name can end in a number that identifies it. A count of clients starts with its number.
+        const Qt::TextElideMode mode = node.clientsText.contains(u' ') ? Qt::ElideRight : Qt::ElideMiddle;
+        const QString text = metrics.elidedText(node.clientsText, mode, maxWidth);
         const qreal width = metrics.horizontalAdvance(text);
         m_box = QRectF(c.x() - width / 2, c.y() + layout.nodeRadius + 4, width, metrics.height());
         if (!text.isEmpty()) m_lines.push_back({text, font, false, m_box});
