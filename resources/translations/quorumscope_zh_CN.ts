@@ -6432,6 +6432,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Show heartbeats and &amp;timers</source>
         <translation>显示心跳和定时器(&amp;T)</translation>
     </message>
+    <message>
+        <source>No events in memory match the filter.</source>
+        <translation>内存中没有符合筛选条件的事件。</translation>
+    </message>
 </context>
 <context>
     <name>EventLogModel</name>
@@ -13623,6 +13627,22 @@ token (czxid) %4</source>
         <source>Reads that set no watch are not being recorded.</source>
         <translation>当前不记录未设置 Watch 的读请求。</translation>
     </message>
+    <message>
+        <source>Requests since %1</source>
+        <translation>%1 以来的请求</translation>
+    </message>
+    <message>
+        <source>Searching...</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>No matching requests from %1 to this point. Earlier history was not searched. To search it, go back on the timeline.</source>
+        <translation>从 %1 到此刻没有匹配的请求。更早的历史未被搜索，如需搜索，请在时间线上回退。</translation>
+    </message>
+    <message>
+        <source>No matching requests from %1 to this point. Earlier history is no longer stored.</source>
+        <translation>从 %1 到此刻没有匹配的请求。更早的历史已不再保留。</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -16012,6 +16032,10 @@ token (czxid) %4</source>
         <source>%1 removed</source>
         <translation>%1 移除</translation>
     </message>
+    <message>
+        <source>response dropped</source>
+        <translation>响应被丢弃</translation>
+    </message>
 </context>
 <context>
     <name>TimeBandPainter</name>
@@ -18078,6 +18102,38 @@ token (czxid) %4</source>
     <message>
         <source>Not saved: %1</source>
         <translation>未保存：%1</translation>
+    </message>
+</context>
+<context>
+    <name>VerdictBar</name>
+    <message>
+        <source>Go to last fault</source>
+        <translation>转到最后一个故障</translation>
+    </message>
+    <message>
+        <source>Go to failure</source>
+        <translation>转到失败时刻</translation>
+    </message>
+    <message>
+        <source>Failed at %1: %2</source>
+        <translation>测试于 %1 失败：%2</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>a fault and its time</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>No fault was injected.</source>
+        <translation>未注入任何故障。</translation>
+    </message>
+    <message>
+        <source>Latest faults: %1</source>
+        <translation>最近的故障：%1</translation>
+    </message>
+    <message>
+        <source>Faults: %1</source>
+        <translation>故障：%1</translation>
     </message>
 </context>
 <context>

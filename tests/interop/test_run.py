@@ -91,7 +91,7 @@ class Rules:
 
     def test_passing_run_prints_faults_and_verdict(self):
         lines = self.passes(AGAIN % 100, "--terminate", *python(SERVICE))
-        self.assertRegex("\n".join(lines), r"^fault at \S+: expire client program\nok: .*$")
+        self.assertRegex("\n".join(lines), r"^fault at \S+ s: expire client program\nok: .*$")
         self.assertEqual(self.leftovers() + list(self.folder.glob("*-failures")), [])
 
     def test_old_session_is_no_recovery(self):

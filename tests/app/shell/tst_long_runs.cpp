@@ -1,6 +1,8 @@
 // Tests runs whose history does not fit in memory, and saved recordings. Seeking through a checkpoint must give the
 // same state as playing from the start, and every view must survive the replacement of the records in memory.
 #include <QDir>
+#include <QLabel>
+#include <QLineEdit>
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
@@ -15,6 +17,7 @@
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/history/timeline/history_bar.h"
+#include "app/workspaces/debug/request_view.h"
 #include "engine/base/format.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "tests/support/full_disk.h"
@@ -186,6 +189,20 @@ QByteArray contentsOf(const QString& path) {
 class TestLongRuns : public QObject {
     Q_OBJECT
 private slots:
+    void searchReportsHistoryThatItSkipped() {
+        PagedRun paged;
+        LiveStatus live;
+        RequestView view({paged.run, paged, live});
+        paged.startClient();
+        paged.execute("client c: create /early");
+        paged.write(200);
+        QVERIFY(paged.run.index.hasEarlierHistory());
+        auto* search = view.findChild<QLineEdit*>(u"requestSearch"_s);
+        search->setText(u"/early"_s);
+        QTest::keyClick(search, Qt::Key_Return);
+        QTRY_VERIFY(view.findChild<QLabel*>(u"noRequests"_s)->text().contains(u"Earlier history was not searched"));
+    }
+
     void seekingMatchesPlayingInRandomRuns() {
         QStringList problems;
         int comparisons = 0;

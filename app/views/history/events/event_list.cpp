@@ -114,7 +114,9 @@ void EventList::applyFilter() {
 
 void EventList::updatePlaceholder() {
     m_empty->setVisible(m_model.rowCount() == 0);
-    m_empty->setText(m_filter->text().trimmed().isEmpty() ? tr("No events yet.") : tr("No events match the filter."));
+    m_empty->setText(m_filter->text().trimmed().isEmpty() ? tr("No events yet.")
+                     : m_records.firstSeq() > 1           ? tr("No events in memory match the filter.")
+                                                          : tr("No events match the filter."));
 }
 
 void EventList::focusSearchField() {

@@ -174,6 +174,23 @@ private slots:
         }
     }
 
+    void readsVerdictUnlessDamaged() {
+        std::string bytes = recordingOf(traceOf(5), 60);
+        QVERIFY(!openBytes(bytes)->verdict());
+        const std::size_t start = bytes.size() - RecordingEndMarker.size();
+        bytes.insert(start, encodeVerdict({VirtualTime{7}, "failed", {{VirtualTime{3}, "kill 1"}}}));
+        const auto opened = openBytes(bytes);
+        QVERIFY(!opened->problem());
+        QCOMPARE(opened->verdict()->faults.at(0).command, "kill 1");
+        QCOMPARE(opened->trailer(), bytes.substr(start));
+        for (std::size_t at = start; at < bytes.size() - RecordingEndMarker.size(); ++at) {
+            std::string damaged = bytes;
+            damaged[at] ^= 1;
+            const auto rest = openBytes(damaged);
+            QVERIFY(rest->problem() && !rest->verdict());
+        }
+    }
+
     void truncatedFileOpensUpToItsLastBlock() {
         const Trace trace = traceOf(5);
         const std::string bytes = flushedRecordingOf(trace, 60);
