@@ -28,10 +28,13 @@ bool ClientAdmission::tryToAdmit(WaitingClient& client) {
     return m_servers.admit(client.server, client.connection);
 }
 
-PeerProgram ClientAdmission::findProgram(ConnectionId connection) const {
+PeerProgram ClientAdmission::findProgram(ConnectionId connection) {
     if (!m_names.programs().needsLookup(m_names.connectionCount())) return {};
     const auto from = m_trace.collector().clientEndpoint(connection);
-    return from ? findPeerProgram(from->second, m_servers.clientPort(from->first)) : PeerProgram();
+    PeerProgram out =
+        from ? findPeerProgram(from->second, m_servers.clientPort(from->first), m_lastProcess) : PeerProgram();
+    m_lastProcess = out.processKey;
+    return out;
 }
 
 void ClientAdmission::assignName(ConnectionId connection, const std::string& name) {

@@ -31,13 +31,14 @@ private:
     };
 
     bool tryToAdmit(WaitingClient& client);
-    PeerProgram findProgram(ConnectionId connection) const;
+    PeerProgram findProgram(ConnectionId connection);
     void assignName(ConnectionId connection, const std::string& name);
 
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;
     ExternalClientNames& m_names;
     const ProgramNames::NameStatusLookup m_statusOf;
+    qint64 m_lastProcess = 0;
     std::vector<WaitingClient> m_waiting;  ///< Oldest first.
 };
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "engine/base/platform/platform.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
@@ -27,6 +28,8 @@ quint16 portOf(const QByteArray& address) {
 
 /// Returns the inode of the socket that connects the two ports, or an empty array if there is none.
 QByteArray inodeBetween(quint16 from, quint16 to) {
+    if (const quint64 inode = platform::loopbackSocketInode(from, to)) return QByteArray::number(inode);
+    // The tables are much slower, but they have all addresses.
     for (const auto& name : {u"/proc/net/tcp"_s, u"/proc/net/tcp6"_s}) {
         QFile table(name);
         if (!table.open(QIODevice::ReadOnly)) continue;
@@ -99,15 +102,18 @@ std::string nameOf(qint64 id) {
 
 }  // namespace
 
-PeerProgram findPeerProgram(quint16 from, quint16 to) {
+PeerProgram findPeerProgram(quint16 from, quint16 to, qint64 likelyProcess) {
     QByteArray inode = inodeBetween(from, to);
     if (inode.isEmpty()) inode = inodeBetween(from, to);  // A read can skip a row if the table changes meanwhile.
     if (inode.isEmpty()) return {};
     const std::string socket = "socket:[" + inode.toStdString() + "]";
-    for (const qint64 id : allPids()) {
-        if (!ownsSocket(id, socket)) continue;
-        if (ownsSocket(statFieldsOf(id).value(ParentField).toLongLong(), socket))
-            continue;  // It has only inherited it.
+    // A child that has the socket of its parent has only inherited it.
+    const auto isOwner = [&socket](qint64 id) {
+        return ownsSocket(id, socket) && !ownsSocket(statFieldsOf(id).value(ParentField).toLongLong(), socket);
+    };
+    const qint64 likely = pidOf(likelyProcess);
+    for (const qint64 id : isOwner(likely) ? std::vector{likely} : allPids()) {
+        if (!isOwner(id)) continue;
         const QByteArray line = readProcFile(id, "cmdline");
         const QByteArray directory = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(id)).toUtf8();
         return {nameOf(id), processKeyOf(id),

@@ -42,8 +42,8 @@ struct PeerProgram {
 
 /// Returns the program whose socket connects local port `from` to local port `to`. The result is empty if there is no
 /// such program or it belongs to another user. Scans the file descriptors of all processes, which takes a few
-/// milliseconds.
-PeerProgram findPeerProgram(quint16 from, quint16 to);
+/// milliseconds, unless the process key `likelyProcess` is the answer.
+PeerProgram findPeerProgram(quint16 from, quint16 to, qint64 likelyProcess = 0);
 /// Returns the value for PeerProgram::processKey, or 0 if the process has exited.
 qint64 processKeyOf(qint64 pid);
 int pidOf(qint64 processKey);

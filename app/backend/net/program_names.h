@@ -24,7 +24,7 @@ public:
     void setProgramUnderTest(const ProgramUnderTest& program) { m_tested = program; }
     /// Returns true if chooseName() should get the result of findPeerProgram(), given the number of connections.
     bool needsLookup(std::size_t connectionCount) const {
-        return connectionCount <= MaxConnectionsForLookup || (m_tested.root != 0 && !m_tested.hasPrivatePorts);
+        return connectionCount <= MaxConnectionsForLookup || m_tested.root != 0;
     }
     /// Makes the names of the programs that have exited available again, and returns them.
     std::vector<std::string> releaseExitedPrograms();

@@ -38,4 +38,7 @@ int closeOnExecSocketFlag();
 /// Returns true if the peer of a Unix domain socket is known to belong to the current user.
 bool isPeerSameUser(int socket);
 
+/// Returns the inode of the TCP socket that connects port `from` to port `to` of 127.0.0.1, or 0 if it is unknown.
+std::uint64_t loopbackSocketInode(std::uint16_t from, std::uint16_t to);
+
 }  // namespace qs::platform

@@ -31,4 +31,8 @@ bool isPeerSameUser(int) {
     return false;
 }
 
+std::uint64_t loopbackSocketInode(std::uint16_t, std::uint16_t) {
+    return 0;
+}
+
 }  // namespace qs::platform
