@@ -86,7 +86,7 @@ HeadlessRun::HeadlessRun(const CommandLineOptions& options, const AnyBackendOpti
     } else {
         const auto origin = m_backend.backend().clockOrigin();
         const trace::RecordingHeader header{settingsOf(kind), origin ? unixMsAt(*origin) : 0,
-                                            m_capabilities.tracesAllReads || m_scope.tracesReads};
+                                            m_capabilities.tracesAllReads || m_scope.isTest};
         startRecording(std::make_shared<trace::Recording>(header, nullptr, 0));
         m_recorder.emplace(*m_recording, trace::Recorder::LongSegmentRecords);
     }

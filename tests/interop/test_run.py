@@ -195,6 +195,12 @@ class NamedCluster(Case, Rules):
         self.fails("client program is not connected", "wait client program within 1s\n", "--", "sleep", "1000")
         self.passes(AGAIN % 100, "--terminate", *python(SERVICE))
 
+    def test_built_in_clients_end_with_run(self):
+        for node in 1, 2, 3:
+            self.passes("client ada at %d\nwait client ada\nclient ada: create -e /a\nexpect response ada ok\nkill client ada\n"
+                        "recipe lock /lock\nexpect committed path=/lock/*\n" % node)
+            self.assertEqual(self.cluster.znode("ls", "/lock").stdout, b"")
+
     def test_names_start_over(self):
         for number in range(2):
             process = self.start("wait client %s within 100s\n" % os.path.basename(sys.executable))

@@ -111,7 +111,8 @@ public:
 struct RunScope {
     /// ProgramUnderTest::run identifies the run, even if it has no program.
     ProgramUnderTest program;
-    bool tracesReads = false;
+    /// Tests run one at a time, and their trace has all reads. Any other run is a user's console.
+    bool isTest = false;
     bool needsAllServers = false;  ///< The run cannot begin before every server is serving.
     bool operator==(const RunScope&) const = default;
 };

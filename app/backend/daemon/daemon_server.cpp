@@ -34,6 +34,10 @@ DaemonServer::DaemonServer(const Cluster& cluster, trace::Recording& recording, 
 }
 
 void DaemonServer::forwardSignals(const Backend* from) {
+    // A new built-in client can have the name of one that an earlier run has removed.
+    connect(from, &Backend::commandFinished, this, [this](const QString&, bool, const Text& text) {
+        if (text.phrase == Phrase::ClientStarted) m_requestCounts.erase(text.parts.front().english);
+    });
     connect(from, &Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {
         m_endpoints = {endpoints};
         broadcast(m_endpoints);

@@ -129,7 +129,7 @@ void LocalBackend::startClients() {
     LocalClients* clients = &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
                                                localConnectAddress(m_options.servers.listenAddress), timeoutMs,
                                                m_servers.membership().allMembers().nodes());
-    m_runs.emplace(m_servers, m_target.emplace(m_servers, m_trace, *clients));
+    m_runs.emplace(m_servers, *clients, m_target.emplace(m_servers, m_trace, *clients));
     connect(clients, &LocalClients::aboutToConnect, this,
             [this](const std::string& client, NodeId server, quint16 port) {
                 m_trace.collector().registerClient(client, server, port);
@@ -209,7 +209,7 @@ void LocalBackend::setReadTracing(bool on) {
 }
 
 void LocalBackend::updateReadTracing() {
-    const bool on = m_userTracesReads || (m_runs && m_runs->tracesReads());
+    const bool on = m_userTracesReads || (m_runs && m_runs->isTestRunning());
     m_servers.setReadTracing(on);
     // The signal follows once the servers have executed the command. A server that is late will execute it eventually.
     const auto announce = [this, on](auto...) { emit serverSignals.readTracingChanged(on); };

@@ -64,6 +64,16 @@ void LocalClients::resetConnection(const command::ResetClient& command) {
     m_clients.at(command.client).socket->breakConnection();
 }
 
+SessionId LocalClients::remove(const std::string& name) {
+    recipes::RecipeClients::Effects effects;
+    m_recipeClients.remove(name, effects);
+    applyEffects(effects);
+    const auto entry = m_clients.extract(name);
+    ClientSocket& socket = *entry.mapped().socket;
+    socket.kill();
+    return socket.stateMachine().session();
+}
+
 void LocalClients::closeAll(const QDeadlineTimer& deadline) {
     std::vector<ClientSocket*> closing;
     for (const auto& [name, client] : m_clients) {
@@ -151,6 +161,7 @@ void LocalClients::applyEffects(const recipes::RecipeClients::Effects& effects) 
                 },
                 [&](const recipes::RecipeClients::ScheduleWork& e) {
                     QTimer::singleShot(std::chrono::milliseconds(recipes::Lock::WriteInterval.ms()), this, [this, e] {
+                        if (!m_clients.contains(e.client)) return;
                         recipes::RecipeClients::Effects next;
                         m_recipeClients.doWork(e.client, e.token,
                                                m_clients.at(e.client).socket->stateMachine().isEstablished(), next);

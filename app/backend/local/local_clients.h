@@ -41,6 +41,8 @@ public:
     /// Starts or updates the recipe's clients, and returns the command's response. See recipes::RecipeClients::run().
     Text runRecipe(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
     void applyAction(const std::string& name, command::ClientAction::Kind action);
+    /// Disconnects an existing client and frees its name. Returns its session, which stays open, or a null ID.
+    SessionId remove(const std::string& name);
     /// Closes the sessions of all running clients, so that their ephemeral znodes do not outlive this process. Blocks
     /// until `deadline` at the latest. Call this once, at shutdown.
     void closeAll(const QDeadlineTimer& deadline);

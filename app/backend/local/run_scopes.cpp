@@ -25,10 +25,12 @@ NodeSet RunScopes::servingServers() const {
 Result<Text> RunScopes::begin(const RunScope& scope) {
     for (const auto& [id, other] : m_runs) {
         if (other.cleanupDeadline) return Text("the cluster to recover from the previous run");
-        if (scope.program.root == 0 || other.scope.program.root == 0) continue;
-        if (other.scope.program.contains(scope.program.run))
+        if (!scope.isTest || !other.scope.isTest) continue;
+        // A run that the program under test has started would wait forever.
+        if (other.scope.program.root == 0 || !other.scope.program.contains(scope.program.run))
+            return Text(fmt::format("another run on this cluster to end (process {})", pidOf(id)));
+        if (scope.program.root != 0)
             return Error{{}, "this command belongs to a program that is already being tested on this cluster"};
-        return Text(fmt::format("another run on this cluster to end (process {})", pidOf(id)));
     }
     const NodeSet missing =
         scope.needsAllServers ? m_servers.membership().allMembers().without(servingServers()) : NodeSet();
@@ -54,7 +56,13 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
         return Error{
             {}, fmt::format("client {} connected before this run started; use \"quorumscope cluster exec\"", client)};
     const std::vector<std::string> before = m_target.recoveryCommands();
-    Result<Text> response = m_target.execute(scoped.command, trace::CommandSource::Scenario);
+    const std::set<std::string> clientsBefore = m_clients.names();
+    // A test recognizes its own faults by their source.
+    const bool isBystander = !run.scope.isTest && isTestRunning();
+    Result<Text> response =
+        m_target.execute(scoped.command, isBystander ? trace::CommandSource::User : trace::CommandSource::Scenario);
+    for (const std::string& name : m_clients.names())
+        if (!clientsBefore.contains(name)) run.builtInClients.insert(name);
     const std::set<std::string> own = std::exchange(run.recoveries, {});
     for (const std::string& each : m_target.recoveryCommands())
         if (own.contains(each) || std::ranges::count(before, each) == 0) run.recoveries.insert(each);
@@ -68,6 +76,8 @@ Text RunScopes::end(qint64 id) {
         for (const std::string& each : m_target.recoveryCommands())
             if (run->second.recoveries.contains(each))
                 (void)m_target.execute(*command::parse(each), trace::CommandSource::User);
+        for (const std::string& name : run->second.builtInClients)
+            run->second.sessionsToExpire.insert(m_clients.remove(name));
         advance();
     }
     return m_runs.contains(id) ? Text("the cluster to recover from this run") : Text();
@@ -78,11 +88,13 @@ void RunScopes::advance() {
         run = run->second.cleanupDeadline && cleanUp(run->second) ? m_runs.erase(run) : std::next(run);
 }
 
-/// The program's ephemeral znodes must disappear, or they would satisfy the expectations of the next run.
+/// The run's ephemeral znodes must disappear, or they would satisfy the expectations of the next run.
 bool RunScopes::cleanUp(Run& run) {
     ExternalClientNames& names = m_target.externalNames();
     const bool hasProgram = run.scope.program.root != 0;
-    const std::set<SessionId> sessions = hasProgram ? names.programSessions() : std::set<SessionId>();
+    std::set<SessionId>& sessions = run.sessionsToExpire;
+    if (hasProgram) sessions.merge(std::set(names.programSessions()));
+    std::erase_if(sessions, [&names](SessionId each) { return !names.isSessionOpen(each); });
     if (run.nextExpiry.hasExpired() && m_servers.leader()) {
         run.nextExpiry.setRemainingTime(ExpiryInterval);
         for (const SessionId session : sessions)
@@ -101,9 +113,9 @@ bool RunScopes::cleanUp(Run& run) {
     return true;
 }
 
-bool RunScopes::tracesReads() const {
+bool RunScopes::isTestRunning() const {
     return std::ranges::any_of(
-        m_runs, [](const auto& each) { return each.second.scope.tracesReads && !each.second.cleanupDeadline; });
+        m_runs, [](const auto& each) { return each.second.scope.isTest && !each.second.cleanupDeadline; });
 }
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
 // Keeps the runs on one cluster apart, and implements RunControl. A run cannot address the external clients of others,
-// and its faults end with it. Only one run with a program is active at a time, because faults affect all programs.
+// and its faults and built-in clients end with it.
 #pragma once
 
 #include "app/backend/api/controls.h"
@@ -14,8 +14,9 @@ struct ScopedCommand {
 
 class RunScopes {
 public:
-    /// `servers` and `target` must outlive this object.
-    RunScopes(ServerSupervisor& servers, LocalFaultTarget& target) : m_servers(servers), m_target(target) {}
+    /// The referenced objects must outlive this one.
+    RunScopes(ServerSupervisor& servers, LocalClients& clients, LocalFaultTarget& target)
+        : m_servers(servers), m_clients(clients), m_target(target) {}
 
     /// The following two functions return what they are waiting for, or an empty text once they are done.
     Result<Text> begin(const RunScope& scope);
@@ -23,14 +24,16 @@ public:
     Result<Text> execute(const ScopedCommand& scoped);
     /// Continues to clean up after the runs that have ended. Call this periodically.
     void advance();
-    bool tracesReads() const;
+    bool isTestRunning() const;
 
 private:
     struct Run {
         RunScope scope;
         std::set<std::string> earlierClients;
         NodeSet servingAtStart;
-        std::set<std::string> recoveries = {};               ///< The commands that would clear the run's active faults.
+        std::set<std::string> recoveries = {};  ///< The commands that would clear the run's active faults.
+        std::set<std::string> builtInClients = {};
+        std::set<SessionId> sessionsToExpire = {};
         std::optional<QDeadlineTimer> cleanupDeadline = {};  ///< Set once the run has ended.
         QDeadlineTimer nextExpiry = {};
     };
@@ -40,6 +43,7 @@ private:
     bool cleanUp(Run& run);
 
     ServerSupervisor& m_servers;
+    LocalClients& m_clients;
     LocalFaultTarget& m_target;
     std::map<qint64, Run> m_runs;
 };
