@@ -97,7 +97,7 @@ set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/trace/* engine/client/session engine/server/control
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
           backend/local backend/cluster backend/daemon backend/recording backend/data_directory backend model/store
-          model/state model/clients model/znodes engine/zookeeper/tree remote)
+          model/state model/clients model/znodes engine/zookeeper/tree engine/zookeeper/codec remote)
 
 qt_add_executable(quorumscope cli/main.cpp)
 target_link_libraries(quorumscope PRIVATE app_cli qs_allocator)

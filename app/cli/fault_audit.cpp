@@ -5,6 +5,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::app {
 
@@ -13,6 +14,8 @@ namespace {
 constexpr std::ptrdiff_t MaxListedFaults = 1000;
 /// An earlier response may have been on its way when the fault was injected.
 constexpr VirtualTime MinReactionDelay = VirtualTime::ofMs(200);
+/// A shorter fault counts only if the program was active. The trace has no pings, so a longer one always counts.
+constexpr VirtualTime MinFaultDuration = VirtualTime::ofMs(250);
 constexpr VirtualTime TimeToFail = VirtualTime::ofMs(1000);
 
 }  // namespace
@@ -41,17 +44,29 @@ void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         onSessionOpened(record, *opened);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-        onDisconnected(*gone, tables.text(gone->reason));
+        onDisconnected(record.at, *gone, tables.text(gone->reason));
+    } else if (const auto* call = trace::as<trace::ClientCall>(record); call && m_sessions.contains(call->session)) {
+        m_firstRequestTime = std::min(m_firstRequestTime, record.at);
+        if (call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession))
+            m_sessions.at(call->session).isClosing = true;
+        onActivity(record.at);
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         const auto session = m_sessions.find(response->session);
-        if (session != m_sessions.end() && !m_faults.empty() && record.at > m_faults.back().time + MinReactionDelay)
+        if (session == m_sessions.end()) return;
+        onActivity(record.at);
+        if (!m_faults.empty() && record.at > m_faults.back().time + MinReactionDelay)
             onReaction(session->second.client, record.at);
     } else if (const auto* applied = trace::as<trace::Applied>(record); applied && !m_sessions.empty()) {
         const trace::TxnDefinition* txn = tables.find(applied->txn);
-        if (txn && isOneOf<tree::CloseSessionTxn>(txn->entry.txn->body)) m_sessions.erase(txn->entry.txn->session);
+        if (!txn || !isOneOf<tree::CloseSessionTxn>(txn->entry.txn->body)) return;
+        const auto ended = m_sessions.extract(txn->entry.txn->session);
+        if (!ended || ended.mapped().isClosing) return;
+        std::erase_if(m_pending, [&](const PendingFault& each) { return each.session == ended.key(); });
+        onActivity(record.at);
     } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
         if (command::isProgramName(tables.text(link->text)))
             m_cuts[tables.text(link->text)] = link->clientFault().unreachableNodes;
+        onEffect(record, *link, tables.text(link->text));
         checkCuts();
     } else if (const auto* change = trace::as<trace::FaultChanged>(record)) {
         onEffect(record, *change);
@@ -60,7 +75,7 @@ void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables
     } else if (trace::as<trace::NodeKilled>(record)) {
         onEffect(record, {FaultKind::Dead, true, record.node});
         for (const auto& [id, session] : m_sessions)
-            if (session.server == record.node) onDisconnected({session.connection, id, {}}, {});
+            if (session.server == record.node) onDisconnected(record.at, {session.connection, id, {}}, {});
     }
 }
 
@@ -74,38 +89,52 @@ void FaultAudit::onCommand(const trace::Record& record, trace::CommandSource sou
     if (named && m_options.hasProgram && command::isProgramName(named->name)) {
         m_connecting[named->connection] = named->name;
         onContact(named->name);
+    } else if (named && m_options.hasProgram) {
+        m_otherPrograms.insert(named->name);
     }
     const bool isOwn = !m_options.sharedSince || source == trace::CommandSource::Scenario;
     if (isOwn && command::injectsFault(*parsed)) onFault(record, *parsed, text);
 }
 
 void FaultAudit::onFault(const trace::Record& record, const command::Command& command, const std::string& text) {
-    using enum PendingFault::Kind;
     const std::string target = command::faultedClientOf(command);
     const bool hitsProgram = command::isProgramName(target);
     m_faults.push_back({record.at, text});
     m_lastTarget = hitsProgram ? target : std::string();
     m_reactionTime = VirtualTime::never();
-    PendingFault pending{m_faults.back(), record.seq, Other, m_lastTarget};
-    if (isOneOf<command::DropResponse>(command)) pending.kind = DropResponse;
-    if (pending.kind != DropResponse && !m_options.hasProgram) return;
-    if (hitsProgram && command::injects(command, FaultKind::ClientCut)) pending.kind = Cut;
+    const auto add = [&](Need need) -> PendingFault& {
+        return m_pending.emplace_back(PendingFault{m_faults.back(), record.seq, need, m_lastTarget});
+    };
+    if (m_otherPrograms.contains(target)) add(Need::OwnTarget);
+    if (isOneOf<command::DropResponse>(command)) add(Need::DroppedResponse);
+    if (isOneOf<command::DropResponse>(command) || !m_options.hasProgram) return;
+    if (hitsProgram && command::injects(command, FaultKind::ClientCut)) add(Need::CutConnection);
     // Expiring the session of a crashed client is a fault for the other clients, whose watches fire.
-    if (isOneOf<command::ExpireSession>(command)) pending.client.clear();
-    pending.awaitsContact = isOneOf<command::DiskFault, command::RemoveServer>(command);  // Their effects never end.
+    const bool isExpiry = isOneOf<command::ExpireSession>(command);
+    const std::string audience = isExpiry ? std::string() : m_lastTarget;
+    bool hasSession = false;
+    bool isInUse = false;
     for (auto& [id, session] : m_sessions) {
-        if (pending.kind != Other || (!pending.client.empty() && session.client != pending.client)) continue;
-        if (hitsProgram && isOneOf<command::ResetClient>(command)) session.isBeingDropped = true;
-        if (!session.isAbandoned) return;
-        pending.awaitsContact = true;
+        const bool isTarget = hitsProgram && session.client == target;
+        if (isTarget && isExpiry) add(Need::EndedSession).session = id;
+        if (isTarget && isOneOf<command::ResetClient>(command)) session.isBeingDropped = true;
+        if (!isTarget && !audience.empty()) continue;
+        hasSession = true;
+        isInUse = isInUse || !session.isAbandoned;
     }
-    m_pending.push_back(std::move(pending));
+    if (!isInUse) {
+        PendingFault& pending = add(Need::Contact);
+        pending.client = audience;
+        // The effects of these two commands never end.
+        pending.awaitsContact = hasSession || isOneOf<command::DiskFault, command::RemoveServer>(command);
+    }
+    if (isOneOf<command::SetFault>(command)) add(Need::Activity);
 }
 
-void FaultAudit::onEffect(const trace::Record& record, const trace::FaultChanged& change) {
-    const std::tuple effect{typeOf(change.kind).group(), change.from, change.to};
+void FaultAudit::onEffect(const trace::Record& record, const trace::FaultChanged& change, const std::string& client) {
+    const std::tuple effect{typeOf(change.kind).group(), change.from, change.to, client};
     for (PendingFault& each : m_pending) {
-        if (!change.on) each.activeEffects.erase(effect);
+        if (!change.on && each.activeEffects.erase(effect) > 0 && each.activeEffects.empty()) each.endTime = record.at;
         if (change.on && record.cause == each.seq) each.activeEffects.insert(effect);
     }
 }
@@ -116,7 +145,7 @@ void FaultAudit::checkCuts() {
         const NodeSet cut = m_cuts[session.client];
         if (cut.empty() || session.isAbandoned || (session.server && !cut.contains(session.server))) continue;
         std::erase_if(m_pending, [&](const PendingFault& each) {
-            return each.kind == PendingFault::Kind::Cut && each.client == session.client;
+            return each.need == Need::CutConnection && each.client == session.client;
         });
     }
 }
@@ -138,16 +167,17 @@ void FaultAudit::onSessionOpened(const trace::Record& record, const trace::Sessi
     m_connectTime = std::min(m_connectTime, record.at);
     m_longestTimeout = std::max(m_longestTimeout, VirtualTime::ofMs(opened.timeoutMs));
     onContact(session.client);
+    onActivity(record.at);
     onReaction(session.client, record.at);
 }
 
-void FaultAudit::onDisconnected(const trace::ClientDisconnected& gone, const std::string& reason) {
+void FaultAudit::onDisconnected(VirtualTime time, const trace::ClientDisconnected& gone, const std::string& reason) {
     m_connecting.erase(gone.connection);
     const auto found = m_sessions.find(gone.session);
     if (reason == makeText<Phrase::ResponseDropped>().english) {
         const std::string client = found == m_sessions.end() ? std::string() : found->second.client;
         const auto armed = std::ranges::find_if(m_pending, [&](const PendingFault& each) {
-            return each.kind == PendingFault::Kind::DropResponse && each.client == client;
+            return each.need == Need::DroppedResponse && each.client == client;
         });
         if (armed != m_pending.end()) m_pending.erase(armed);
         m_reactionTime = VirtualTime::never();
@@ -158,12 +188,21 @@ void FaultAudit::onDisconnected(const trace::ClientDisconnected& gone, const std
     session = {
         .client = session.client,
         .isAbandoned = reason == makeText<Phrase::ClientClosed>().english && !session.isBeingDropped && !isCutOff};
+    if (reason != makeText<Phrase::ClientClosed>().english) onActivity(time);
     checkCuts();
 }
 
 void FaultAudit::onContact(const std::string& client) {
     std::erase_if(m_pending, [&](const PendingFault& each) {
-        return (each.client.empty() || each.client == client) && (each.awaitsContact || !each.activeEffects.empty());
+        return each.need == Need::Contact && (each.client.empty() || each.client == client) &&
+               (each.awaitsContact || !each.activeEffects.empty());
+    });
+}
+
+/// A request that a fault has held arrives just after the end of that fault.
+void FaultAudit::onActivity(VirtualTime time) {
+    std::erase_if(m_pending, [time](const PendingFault& each) {
+        return each.need == Need::Activity && time - MinReactionDelay <= each.endTime;
     });
 }
 
@@ -175,7 +214,7 @@ void FaultAudit::onReaction(const std::string& client, VirtualTime time) {
 
 VirtualTime FaultAudit::settleTime() const {
     if (m_connectTime.isNever()) return {};
-    const bool isArmed = std::ranges::count(m_pending, PendingFault::Kind::DropResponse, &PendingFault::kind) > 0;
+    const bool isArmed = std::ranges::count(m_pending, Need::DroppedResponse, &PendingFault::need) > 0;
     if (m_faults.empty()) return m_connectTime + TimeToFail;
     return (m_reactionTime.isNever() || isArmed ? m_faults.back().time + m_longestTimeout : m_reactionTime) +
            TimeToFail;
@@ -189,13 +228,26 @@ std::optional<trace::Verdict> FaultAudit::problem(VirtualTime now) const {
     };
     for (const InjectedFault& fault : m_faults)
         if (fault.time > m_exitTime) return missed(fault, "the program had already exited");
-    if (m_pending.empty()) return std::nullopt;
-    const PendingFault& first = m_pending.front();
-    if (first.kind == PendingFault::Kind::DropResponse)
-        return missed(first.fault, "it never fired, because no later write succeeded on that connection");
-    if (first.kind == PendingFault::Kind::Cut) return missed(first.fault, "the client was not using those servers");
-    return missed(first.fault, first.fault.time < m_connectTime ? "it was over before the program connected"
-                                                                : "the program had already disconnected");
+    for (const PendingFault& each : m_pending) {
+        const VirtualTime duration = std::min({each.endTime, m_exitTime, now}) - each.fault.time;
+        switch (each.need) {
+            case Need::OwnTarget:
+                return missed(each.fault, "that client is another program; this run's program is called \"program\"");
+            case Need::DroppedResponse:
+                return missed(each.fault, "it never fired, because no later write succeeded on that connection");
+            case Need::CutConnection:
+                return missed(each.fault, "the client was not using those servers");
+            case Need::EndedSession:
+                return missed(each.fault, "the program or the leader was gone before the session could expire");
+            case Need::Contact:
+                return missed(each.fault, each.fault.time < m_connectTime ? "it was over before the program connected"
+                                                                          : "the program had already disconnected");
+            case Need::Activity:
+                if (duration >= MinFaultDuration) break;
+                return missed(each.fault, fmt::format("it lasted only {} ms, and no request arrived", duration.ms()));
+        }
+    }
+    return std::nullopt;
 }
 
 }  // namespace qs::app

@@ -3,6 +3,7 @@
 // - `drop response` must have dropped a response. This also applies to a run without a program.
 // - A cut of a client must include the client's server, or be active while the client looks for a server.
 // - Any other fault needs a session that the program is still using, or must last until the program connects.
+// - An expiry must also have ended the session, and a very brief fault must coincide with some activity of the program.
 #pragma once
 
 #include <map>
@@ -29,6 +30,7 @@ public:
         ConnectionId connection = {};
         bool isBeingDropped = false;  ///< A command is about to close the connection.
         bool isAbandoned = false;     ///< The client itself has closed the connection, so it has probably exited.
+        bool isClosing = false;       ///< The client has asked to close the session.
     };
     using InjectedFault = trace::Verdict::InjectedFault;
 
@@ -44,6 +46,7 @@ public:
     std::optional<trace::Verdict> problem(VirtualTime now) const;
     /// Returns when the program's first session opened, or never().
     VirtualTime connectTime() const { return m_connectTime; }
+    VirtualTime firstRequestTime() const { return m_firstRequestTime; }
     /// Returns the time by which the program has had its chance to fail: a moment after it has reacted to the last
     /// fault, or else a session timeout after that fault.
     VirtualTime settleTime() const;
@@ -52,37 +55,42 @@ public:
     const std::vector<InjectedFault>& faults() const { return m_faults; }
 
 private:
-    /// A fault that has reached nobody so far.
+    enum class Need { OwnTarget, DroppedResponse, CutConnection, EndedSession, Contact, Activity };
+    /// One thing that must still happen before a fault counts as having reached the program.
     struct PendingFault {
-        enum class Kind { DropResponse, Cut, Other };
         InjectedFault fault;
         std::uint64_t seq = 0;
-        Kind kind = Kind::Other;
+        Need need = Need::Contact;
         std::string client;  ///< The only client that the fault can reach, or empty for any.
         /// Whether any later sign of life from the client shows that the fault has reached it.
         bool awaitsContact = false;
-        std::set<std::tuple<FaultKind, NodeId, NodeId>> activeEffects = {};
+        std::set<std::tuple<FaultKind, NodeId, NodeId, std::string>> activeEffects = {};
+        VirtualTime endTime = VirtualTime::never();  ///< When the last effect ended.
+        SessionId session = {};                      ///< Set only for Need::EndedSession.
     };
 
     void observe(const trace::Record& record, const trace::SegmentTables& tables);
     void onCommand(const trace::Record& record, trace::CommandSource source, const std::string& text);
     void onFault(const trace::Record& record, const command::Command& command, const std::string& text);
-    void onEffect(const trace::Record& record, const trace::FaultChanged& change);
+    void onEffect(const trace::Record& record, const trace::FaultChanged& change, const std::string& client = {});
     void onSessionOpened(const trace::Record& record, const trace::SessionOpened& opened);
-    void onDisconnected(const trace::ClientDisconnected& gone, const std::string& reason);
+    void onDisconnected(VirtualTime time, const trace::ClientDisconnected& gone, const std::string& reason);
     void onContact(const std::string& client);
     void onReaction(const std::string& client, VirtualTime time);
     void checkCuts();
+    void onActivity(VirtualTime time);
 
     const Options m_options;
     std::uint64_t m_lastSeq = 0;
     std::map<ConnectionId, std::string> m_connecting;  ///< The program's connections that have no session yet.
     std::map<SessionId, Session> m_sessions;
     std::map<std::string, NodeSet> m_cuts;  ///< The servers that each of the program's clients cannot reach.
+    std::set<std::string> m_otherPrograms;  ///< The names of the external clients that are not under test.
     std::vector<InjectedFault> m_faults;
     std::vector<PendingFault> m_pending;
     std::string m_lastTarget;  ///< The client of the last fault, or empty.
     VirtualTime m_connectTime = VirtualTime::never();
+    VirtualTime m_firstRequestTime = VirtualTime::never();
     VirtualTime m_reactionTime = VirtualTime::never();
     VirtualTime m_exitTime = VirtualTime::never();
     VirtualTime m_longestTimeout;

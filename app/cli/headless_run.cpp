@@ -154,8 +154,11 @@ void HeadlessRun::connectBackend() {
     connect(&backend->serverSignals, &ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
         if (m_localRunner && m_stage < Stage::Judging) m_localRunner->onServerPaused(server, time);
     });
-    connect(backend, &Backend::messageLogged, this,
-            [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
+    connect(backend, &Backend::messageLogged, this, [this](const Text& line) {
+        // The simulator logs a failed step, which the outcome reports as well.
+        if (!m_scenario || !line.english.starts_with(m_scenario->file + ':'))
+            printDiagnostic(QString::fromStdString(line.english));
+    });
     connect(backend, &Backend::startFailed, this, [this](const Text& text) { abort(failWith(text.english)); });
     connect(backend, &Backend::failed, this, [this](const Text& text) {
         // End from the event loop, so that the response to the command that caused the failure is printed first.
@@ -302,8 +305,7 @@ void HeadlessRun::respondToQuery(StatementReader::Query query, const std::string
 }
 
 void HeadlessRun::onProgramExited() {
-    advance();
-    if (m_program.hasProcesses()) return;
+    if (m_program.hasProcesses()) return advance();
     if (m_localRunner) m_audit->setExitTime(now());
     awaitTrace([this] {
         m_audit->setExitTime(std::min(m_audit->exitTime(), now()));
@@ -326,7 +328,8 @@ void HeadlessRun::advance() {
     m_stage = Stage::Judging;
     if (m_statements) m_statements->stop();
     if (m_localRunner) m_localRunner->cancel();
-    awaitTrace([this] { conclude(); });
+    // conclude() processes events, which must not happen inside the handler of a backend's signal.
+    awaitTrace([this] { QTimer::singleShot(0, this, &HeadlessRun::conclude); });
 }
 
 bool HeadlessRun::hasUnexpectedViolation() const {
@@ -336,16 +339,22 @@ bool HeadlessRun::hasUnexpectedViolation() const {
 std::optional<trace::Verdict> HeadlessRun::findProblem() const {
     if (hasUnexpectedViolation()) return m_violation.value_or(trace::Verdict{m_traceEnd, "an invariant was violated"});
     if (!m_program.failure().empty()) return trace::Verdict{m_traceEnd, m_program.failure()};
+    const bool hasConnected = !m_audit->connectTime().isNever();
+    if (hasConnected && !m_uncheckedFault.empty() && m_program.hasProcesses())
+        return trace::Verdict{
+            m_traceEnd,
+            fmt::format(
+                "nothing was tested: --terminate would stop the program right after \"{}\"; add a wait or expect step",
+                m_uncheckedFault)};
     std::optional<trace::Verdict> out = m_audit->problem(m_traceEnd);
-    if (out && m_audit->connectTime().isNever() && !m_options.program.isEmpty())
+    if (!hasConnected && !m_options.program.isEmpty())
         out->message += m_program.hasProcesses() ? " before the last step; begin with \"wait client program\""
                                                  : "; it must connect to the servers in ZOOKEEPER_HOSTS";
-    if (out || m_uncheckedFault.empty() || !m_options.terminatesProgram || !m_program.hasProcesses()) return out;
-    return trace::Verdict{
-        m_traceEnd,
-        fmt::format(
-            "nothing was tested: --terminate would stop the program right after \"{}\"; add a wait or expect step",
-            m_uncheckedFault)};
+    // The ephemeral znodes of a dead service still satisfy the expectations for a while.
+    const bool hasDied = m_options.terminatesProgram && !m_audit->exitTime().isNever() && !m_audit->sessions().empty();
+    if (out || !hasDied || m_audit->faults().empty()) return out;
+    return trace::Verdict{m_traceEnd,
+                          "the program exited after a fault, although --terminate expects it to keep running"};
 }
 
 void HeadlessRun::conclude() {
@@ -359,6 +368,8 @@ void HeadlessRun::conclude() {
             verdict->message +=
                 fmt::format(" (the program had already exited at {})", m_audit->exitTime() - m_startTime);
     }
+    if (m_program.hasProcesses() && !m_program.isRunning())
+        printDiagnostic(u"warning: stopping the program's background processes, whose exit codes are not checked"_s);
     m_program.terminate();
     if (!verdict) verdict = findProblem();  // The program can also report a failure while it shuts down.
     if (m_scenario) {
@@ -484,9 +495,11 @@ void HeadlessRun::onProgress(const trace::Batch& batch) {
         if (m_statements && check.violationCount > 0) m_statements->onViolation(std::string(check.id));
     if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
     if (m_audit) {
-        for (const auto& [time, command] : m_audit->follow(*m_recording))
-            m_output.printFault(time - m_startTime, command,
-                                m_scope.program.root != 0 && time < m_audit->connectTime());
+        for (const auto& [time, command] : m_audit->follow(*m_recording)) {
+            // The user may have meant to test a recovery, but such a fault tests only the program's start.
+            const bool isEarly = m_scope.program.root != 0 && time < m_audit->firstRequestTime();
+            m_output.printFault(time - m_startTime, command, isEarly);
+        }
     }
     if (m_localRunner) m_localRunner->follow(*m_recording, m_checks);
     if (m_trace && !m_trace->write(*m_recording)) return abort(failWith(std::exchange(m_trace, nullptr)->error()));

@@ -2,11 +2,13 @@
 
 #include <unistd.h>
 
+#include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QThread>
 #include <algorithm>
 #include <csignal>
 
+#include "app/cli/diagnostic.h"
 #include "engine/base/format.h"
 #include "engine/base/platform/platform.h"
 
@@ -81,12 +83,21 @@ void ProgramProcess::terminate() {
     if (!hasProcesses()) return;
     m_isTerminating = true;
     m_childTimer.stop();
-    const std::vector<qint64> processes = m_tree.processes();
-    if (!sendSignal(processes, SIGTERM)) m_process.terminate();
-    const QDeadlineTimer deadline(ProgramExitTimeoutMs);
-    m_process.waitForFinished(ProgramExitTimeoutMs);
-    while (std::ranges::any_of(processes, isProcessRunning) && !deadline.hasExpired())
-        QThread::msleep(ExitPollMs);
+    std::vector<qint64> processes = m_tree.processes();
+    std::erase(processes, m_tree.root);
+    // The servers need this thread to consume their trace, and the program may still use them.
+    const auto waitWhile = [](int timeoutMs, const auto& condition) {
+        for (const QDeadlineTimer deadline(timeoutMs); condition() && !deadline.hasExpired();
+             QThread::msleep(ExitPollMs))
+            QCoreApplication::processEvents();
+    };
+    const auto isAnyRunning = [&] { return isRunning() || std::ranges::any_of(processes, isProcessRunning); };
+    // A service stops its own workers, but a wrapper such as mvn or a shell does not.
+    m_process.terminate();
+    waitWhile(ProgramExitTimeoutMs, [this] { return isRunning(); });
+    if (sendSignal(processes, SIGTERM)) waitWhile(ProgramExitTimeoutMs, isAnyRunning);
+    if (isAnyRunning())
+        printDiagnostic(QStringLiteral("warning: killing the program, which has not exited after SIGTERM"));
     killProcesses(m_tree);
     sendSignal(processes, SIGKILL);  // One that has lost both its parent and its environment cannot be found again.
     m_process.kill();

@@ -30,8 +30,8 @@ public:
     bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
     /// Returns true while any of the program's processes is running.
     bool hasProcesses() const { return isRunning() || m_childTimer.isActive(); }
-    /// Sends SIGTERM to all processes and waits for them. Kills those that take more than five seconds. Emits no
-    /// signal.
+    /// Sends SIGTERM to the first process and then to the others, and kills them after five seconds each. Processes
+    /// events while it waits, but does not emit exited().
     void terminate();
     /// Returns how the program failed, or an empty string. The usual reactions to terminate() are not failures.
     const std::string& failure() const { return m_failure; }

@@ -59,9 +59,10 @@ void RunOutput::printResponse(bool ok, const QString& text, QJsonObject details)
     print("response", details);
 }
 
-void RunOutput::printFault(VirtualTime time, const std::string& command, bool precedesProgram) {
+void RunOutput::printFault(VirtualTime time, const std::string& command, bool precedesFirstRequest) {
     if (m_options.printsJson || m_options.readsStatements()) return;
-    print(fmt::format("fault at {}: {}{}", time, command, precedesProgram ? " (before the program connected)" : ""));
+    print(fmt::format("fault at {}: {}{}", time, command,
+                      precedesFirstRequest ? " (before the program's first request)" : ""));
 }
 
 void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result) {

@@ -24,7 +24,7 @@ public:
     /// Prints the response to a statement. `details` appears only in JSON.
     void printResponse(bool ok, const QString& text, QJsonObject details);
     /// `time` is measured from the start of the run.
-    void printFault(VirtualTime time, const std::string& command, bool precedesProgram);
+    void printFault(VirtualTime time, const std::string& command, bool precedesFirstRequest);
     /// `result` is unset if there was no scenario, or if it was interrupted.
     void printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result);
     /// Reports the first failure of a stream or a file.

@@ -119,9 +119,11 @@ QList<qsizetype> StatementReader::statementsWithTriggers() const {
         lengths << statementLength(next);
         if (lengths.last() == 0) break;
         const QByteArray& line = m_lines.at(next);
-        if (!needsCommand && !isTrigger(line)) continue;
+        const bool armsTrigger = isTrigger(line) || (line.startsWith("wait client ") &&
+                                                     m_lines.value(next + 1).startsWith("drop response "));
+        if (!needsCommand && !armsTrigger) continue;
         count = lengths.size();
-        needsCommand = isTrigger(line) ? lengths.last() == 1 : !command::parse(line.toStdString());
+        needsCommand = armsTrigger ? lengths.last() == 1 : !command::parse(line.toStdString());
     }
     return lengths.mid(0, count);
 }

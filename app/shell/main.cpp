@@ -94,6 +94,7 @@ bool displayMissing() {
 int window(int argc, char** argv, const CommandLineOptions& options) {
     if (displayMissing()) return failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
     const QApplication application(argc, argv);
+    QApplication::setDesktopFileName(QStringLiteral("quorumscope"));
     importIniSettings();
     return runGuiApplication(options);
 }

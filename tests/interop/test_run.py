@@ -119,7 +119,7 @@ class Rules:
         self.fails("--terminate would stop the program", REGISTERED + "expire client program\nverify\n", "--terminate",
                    *python(BROKEN_SERVICE))
         self.fails("exited with code 7 after SIGTERM", REGISTERED, "--terminate",
-                   *python("signal.signal(signal.SIGTERM, lambda *_: os._exit(7))" + SERVICE))
+                   *python("signal.signal(signal.SIGTERM, lambda *_: (time.sleep(0.3), connect(), os._exit(7)))" + SERVICE))
 
     def test_short_program_behind_launcher(self):
         self.passes("wait client program within 100s\n", "--", "sh", "-c", '"$@"; true', "sh",
@@ -140,6 +140,21 @@ class Rules:
 class Simulator(Case, Rules):
     backend = ["--backend", "sim"]
 
+    def test_fault_that_ends_at_once(self):
+        steps = REGISTERED + "wait 1s\ncut client program\nheal all\nwait 1s\nexpire client program\nexpect leader\n"
+        self.fails('"cut client program" reached nobody: it lasted only 0 ms', steps, "--terminate", *python(SERVICE))
+
+    def test_expiry_that_dies_with_leader(self):
+        steps = REGISTERED + "wait 1s\ncut leader<->followers\nexpire client program\nkill leader\nwait 1s\n"
+        self.fails("before the session could expire", steps, "--terminate", *python(SERVICE))
+
+    def test_repeated_expiry(self):
+        self.passes((AGAIN % 100).replace("expire", "repeat 2 expire"), "--terminate", *python(SERVICE))
+
+    def test_service_that_quits(self):
+        quits = BROKEN_SERVICE.replace("# ", "zk.add_listener(lambda _: os._exit(0))  # ")
+        self.fails("expects it to keep running", REGISTERED + "drop client program\nwait 1s\n", "--terminate", *python(quits))
+
 
 class TemporaryCluster(Case, Rules):
     def test_cut_from_unused_server(self):
@@ -159,6 +174,13 @@ class TemporaryCluster(Case, Rules):
         window.shows("verdictMessage", "test1.scenario:5: /service does not exist")
         self.assertRegex(window.shown["verdictFaults"], r"^Faults: expire client program at \d\d:\d\d:\d\d")
         window.shows("requestTable", "exists /read")
+
+    def test_fault_for_other_program(self):
+        name = os.path.basename(sys.executable)
+        process = self.start(REGISTERED + "wait client %s within 100s\ndrop client %s\nexpire client program\nexpect leader\n" % (name, name),
+                             "--verbose", "--terminate", "--", "env", *python(SERVICE)[1:])
+        self.addCleanup(stop, client(process.stdout.readline().split()[1]))
+        self.finish(process, 1, "that client is another program")
 
     def test_json_verdict(self):
         lines = self.fails("hello", "expect leader\n", "--json", "--failure-trace", "a/b.qsrec", "--", "echo", "hello")

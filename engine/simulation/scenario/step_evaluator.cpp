@@ -36,29 +36,35 @@ void StepEvaluator::observe(const std::vector<trace::Record>& records, const tra
     m_observer.observe(records, tables);
     m_latestRecords = records;
     for (const trace::Record& r : records) {
-        constexpr std::string_view Prefix = "expire client ";
         if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
-            const std::string_view text = tables.text(issued->text);
-            if (!text.starts_with(Prefix) || !command::isProgramName(text.substr(Prefix.size()))) continue;
-            m_expiryCommandSeq = r.seq;
-            m_expiringSession = {};
+            const std::string& text = tables.text(issued->text);
+            const bool isExpiry = text.starts_with("expire client ");
+            if (!isExpiry && !text.starts_with("name conn ")) continue;
+            const std::string client = text.substr(text.rfind(' ') + 1);
+            if (isExpiry && command::isProgramName(client)) m_expiries[client].commandSeq = r.seq;
+            if (!isExpiry) m_expiries.erase(client);
         } else if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
-            if (r.cause == m_expiryCommandSeq) m_expiringSession = expired->session;
+            for (auto& [client, expiry] : m_expiries)
+                if (r.cause == expiry.commandSeq) expiry.session = expired->session;
         }
     }
 }
 
 /// Otherwise, the old session and its ephemeral znodes would pass for the program's recovery.
 bool StepEvaluator::awaitsExpiry(const StepAction& action, const EnsembleProbe& probe) const {
-    if (m_expiryCommandSeq == 0) return false;
+    if (m_expiries.empty()) return false;
     const auto* znode = std::get_if<ExpectZnode>(&action);
     const auto* leader = std::get_if<ExpectLeader>(&action);
     if (!(znode && znode->mustExist) && !(leader && !leader->expectsNoLeader) && !isOneOf<WaitForClient>(action))
         return false;
-    return !m_expiringSession || std::ranges::any_of(nodesOf("all", probe), [&](NodeId node) {
-        const tree::Tree* tree = probe.treeOf(node);
-        return tree && probe.serving(node) && tree->sessions().find(m_expiringSession);
-    });
+    for (const auto& [client, expiry] : m_expiries) {
+        if (!expiry.session) return true;
+        for (const NodeId node : nodesOf("all", probe)) {
+            const tree::Tree* tree = probe.treeOf(node);
+            if (tree && probe.serving(node) && tree->sessions().find(expiry.session)) return true;
+        }
+    }
+    return false;
 }
 
 std::vector<NodeId> StepEvaluator::nodesOf(const std::string& selector, const EnsembleProbe& probe) const {

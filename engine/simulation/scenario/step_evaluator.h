@@ -2,6 +2,7 @@
 // client responses, and queries the ensemble through an EnsembleProbe.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -21,7 +22,7 @@ public:
     void onCommand(const command::Command& done);
     void forgetPastWrites() {
         m_observer.forgetPastWrites();
-        m_expiryCommandSeq = 0;
+        m_expiries.clear();
     }
     /// See RunObserver::restore().
     void restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables) {
@@ -58,9 +59,12 @@ private:
     bool awaitsExpiry(const StepAction& action, const EnsembleProbe& probe) const;
 
     RunObserver m_observer;
-    /// The latest `expire` command for the program under test, and its session once the leader has acted on it.
-    std::uint64_t m_expiryCommandSeq = 0;
-    SessionId m_expiringSession;
+    /// An `expire` command for the program under test.
+    struct Expiry {
+        std::uint64_t commandSeq = 0;
+        SessionId session;  ///< Null until the leader has acted on the command.
+    };
+    std::map<std::string, Expiry> m_expiries;  ///< By client name, until that client opens a new session.
     command::NodeBindings m_names;
     std::vector<trace::Record> m_latestRecords;  ///< The records of the last event or command, for `on` steps.
     /// The nodes that the next `on` step's selector matched just before the last event or command.
