@@ -70,6 +70,7 @@ SessionId LocalClients::remove(const std::string& name) {
     applyEffects(effects);
     const auto entry = m_clients.extract(name);
     ClientSocket& socket = *entry.mapped().socket;
+    if (socket.state() != trace::ClientProcessState::Running) reportState(name, trace::ClientProcessState::Running);
     socket.kill();
     return socket.stateMachine().session();
 }

@@ -236,7 +236,11 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
         const bool isPinned = !start->nodes.isGroup() && set.size() == 1 && set.front().node;
         const BuiltInClient newClient{start->chroot, isPinned ? set.front().node : NodeId{}, firstOf(start->nodes),
                                       record.at, record.seq};
-        m_clients.try_emplace(start->name, newClient);
+        // On a named cluster, a run can reuse the name of a client that an earlier run has removed.
+        BuiltInClient& known = m_clients.try_emplace(start->name, newClient).first->second;
+        if (!known.closedAt.isNever() || std::tie(known.chroot, known.pinnedNode, known.firstNode) !=
+                                             std::tie(newClient.chroot, newClient.pinnedNode, newClient.firstNode))
+            known = newClient;
     } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
         BuiltInClient& client = m_clients[request->client];
         client.isClosing = client.isClosing || request->verb == ClientVerb::Close;

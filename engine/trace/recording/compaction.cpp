@@ -276,7 +276,8 @@ void Compactor::onCommand(const CommandIssued& e) {
     if (const auto* named = std::get_if<command::NameClient>(&*parsed)) {
         if (ConnectionRecords* connection = openConnection(named->connection)) connection->name = m_record;
     } else if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
-        m_clientStarts.try_emplace(start->name, m_record);
+        const Record*& known = m_clientStarts[start->name];
+        if (!known || textOf(std::get<CommandIssued>(known->event).text) != text) known = m_record;
     } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
         ++m_clients[request->client].requestCount;
         m_requesters[m_record->seq] = request->client;
