@@ -5,6 +5,8 @@
 #include <ctime>
 #include <functional>
 
+#include "engine/base/format.h"
+#include "engine/base/printable.h"
 #include "engine/invariants/checker.h"
 #include "engine/simulation/cli/trace_json.h"
 #include "engine/trace/recording/trace_window.h"
@@ -66,7 +68,7 @@ Result<void> printTrace(std::string_view bytes, bool json, std::ostream& out) {
     if (!opened) return opened.error();
     trace::Recording recording = std::move(opened).value();
     const std::int64_t startUnixMs = recording.header().startUnixMs;
-    return readAll(recording, [&](const trace::Batch& batch, const trace::Tables& tables) {
+    Result<void> read = readAll(recording, [&](const trace::Batch& batch, const trace::Tables& tables) {
         if (json) {
             out << toJsonLines(batch, tables, startUnixMs);
             return;
@@ -75,6 +77,9 @@ Result<void> printTrace(std::string_view bytes, bool json, std::ostream& out) {
             out << r.seq << "  " << (startUnixMs == 0 ? "" : localTime(startUnixMs + r.at.ms()) + "  ")
                 << trace::transcriptLine(r, tables) << "\n";
     });
+    if (const auto& verdict = recording.verdict(); verdict && !json)
+        out << fmt::format("failed at {}: {}\n", verdict->time, toPrintable(verdict->message));
+    return read;
 }
 
 Result<TraceCheckResult> checkTrace(std::string_view bytes) {
