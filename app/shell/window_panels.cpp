@@ -5,7 +5,6 @@
 
 #include "app/backend/cluster/cluster.h"
 #include "app/backend/net/listen_address.h"
-#include "app/shell/bind_theme.h"
 #include "app/views/clients/clients_panel.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/faults_panel.h"
@@ -79,7 +78,7 @@ void WindowPanels::reveal(const QString& name) {
 }
 
 QWidget* WindowPanels::makeZnodes() {
-    auto* panel = bindTheme(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
+    auto* panel = new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink);
     connect(panel, &ZnodePanel::statusMessage, &m_live, &LiveStatus::noticePosted);
     connect(&m_live, &LiveStatus::refreshRequested, panel, &ZnodePanel::refreshNow);
     connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::handleCommandResult);
@@ -128,14 +127,14 @@ QWidget* WindowPanels::makeMessages() {
 }
 
 QWidget* WindowPanels::makeCharts() {
-    auto* panel = bindTheme(new ChartsPanel(m_index, m_state), m_live);
+    auto* panel = new ChartsPanel(m_index, m_state);
     connect(panel, &ChartsPanel::statusMessage, &m_live, &LiveStatus::noticePosted);
     connect(&m_live, &LiveStatus::refreshRequested, panel, &ChartsPanel::refreshNow);
     return panel;
 }
 
 QWidget* WindowPanels::makeInvariants() {
-    auto* panel = bindTheme(new InvariantsPanel, m_live);
+    auto* panel = new InvariantsPanel;
     panel->setTraceIndex(m_index);
     connect(panel, &InvariantsPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
         m_column.open(u"events"_s);
@@ -185,7 +184,7 @@ QList<Panel> WindowPanels::describePanels() {
         const auto events = findPanel(u"events"_s);
         panels.insert(events, {u"ballots"_s, tr("Ballots"), Icon::TransactionLog,
                                tr("What each acceptor has promised and accepted"),
-                               [this] { return bindTheme(new BallotGrid(m_index, m_state), m_live); }});
+                               [this] { return new BallotGrid(m_index, m_state); }});
     }
     if (m_index.liveState().isLeaderless()) {
         findPanel(u"znodes"_s)->disabledReason =
@@ -194,7 +193,7 @@ QList<Panel> WindowPanels::describePanels() {
     if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
                        tr("The log output of each server process"),
-                       [this] { return bindTheme(makeServerLogPanel(m_info, m_context.run), m_live); }});
+                       [this] { return makeServerLogPanel(m_info, m_context.run); }});
     }
     return panels;
 }

@@ -82,7 +82,7 @@ class BenchLogGrid : public QObject {
 private slots:
     void initTestCase() {
         m_grid.resize(1200, 300);
-        m_grid.setTheme(darkTheme());
+        m_grid.setPalette(QPalette(darkTheme().raisedSurface, darkTheme().background));
         m_grid.show();
         QVERIFY(QTest::qWaitForWindowExposed(&m_grid));
         const trace::Batch run = LongRun().take();

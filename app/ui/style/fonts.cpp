@@ -1,13 +1,14 @@
 #include "app/ui/style/fonts.h"
 
 #include <QApplication>
-#include <QEvent>
 #include <QFontDatabase>
 #include <QFontInfo>
 #include <QPainter>
 #include <QWidget>
 #include <algorithm>
 #include <cmath>
+
+#include "app/ui/style/event_watcher.h"
 
 namespace qs::app {
 
@@ -33,19 +34,6 @@ void preferSimplifiedChineseFonts() {
         // The family may be an alias such as "Sans Serif". Keep the font it resolves to as the first choice.
         QFont::insertSubstitutions(family, QStringList{QFontInfo(QFont(family)).family()} + simplified);
 }
-
-class FontWatcher : public QObject {
-public:
-    FontWatcher(QObject* parent, std::function<void()> handler) : QObject(parent), m_handler(std::move(handler)) {}
-
-    bool eventFilter(QObject*, QEvent* event) override {
-        if (event->type() == QEvent::FontChange) m_handler();
-        return false;
-    }
-
-private:
-    const std::function<void()> m_handler;
-};
 
 }  // namespace
 
@@ -90,7 +78,7 @@ QFont scaledFont(const QFont& font, qreal factor) {
 }
 
 void onFontChange(QWidget* widget, std::function<void()> handler) {
-    widget->installEventFilter(new FontWatcher(widget, std::move(handler)));
+    onEvent(widget, QEvent::FontChange, std::move(handler));
 }
 
 ScopedFontScale::ScopedFontScale(qreal factor) : m_originalFont(QApplication::font()) {

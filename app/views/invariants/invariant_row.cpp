@@ -4,7 +4,9 @@
 #include <QPushButton>
 
 #include "app/model/store/text.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/painting.h"
+#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
@@ -69,9 +71,8 @@ class InvariantIcon : public QWidget {
 public:
     explicit InvariantIcon(QWidget* parent) : QWidget(parent) { setFixedSize(18, 18); }
 
-    void setState(InvariantState state, const Theme& theme) {
+    void setState(InvariantState state) {
         m_state = state;
-        m_theme = theme;
         update();
     }
 
@@ -79,18 +80,18 @@ private:
     void paintEvent(QPaintEvent* event) override;
 
     InvariantState m_state = InvariantState::NotExercised;
-    Theme m_theme = lightTheme();
 };
 
 void InvariantIcon::paintEvent(QPaintEvent*) {
+    const Theme theme = themeOf(palette());
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF disc = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
-    const QColor color = stateColor(m_state, m_theme);
+    const QColor color = stateColor(m_state, theme);
     drawEllipse(painter, QPen(color, 1.5), isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush), disc);
     const QPointF c = disc.center();
     if (m_state == InvariantState::NotObservable) painter.drawLine(c - QPointF(3.5, 0), c + QPointF(3.5, 0));
-    painter.setPen(QPen(m_theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setPen(QPen(theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     if (m_state == InvariantState::Holds) {
         painter.drawPolyline(QPolygonF{c + QPointF(-3.5, 0.2), c + QPointF(-1, 2.8), c + QPointF(3.6, -2.8)});
     } else if (m_state == InvariantState::Violated) {
@@ -118,6 +119,7 @@ InvariantRow::InvariantRow(QWidget* parent)
         if (m_violation) emit jumpToRecordRequested(m_violation->recordSeq);
     });
     refresh();
+    onEvent(this, QEvent::PaletteChange, [this] { refresh(); });
 }
 
 void InvariantRow::setStatus(const trace::CheckerStatus& status) {
@@ -131,20 +133,16 @@ void InvariantRow::setViolation(const trace::Violation& violation) {
     refresh();
 }
 
-void InvariantRow::setTheme(const Theme& theme) {
-    m_theme = theme;
-    refresh();
-}
-
 void InvariantRow::refresh() {
-    m_icon->setState(state(), m_theme);
+    const Theme theme = themeOf(palette());
+    m_icon->setState(state());
     QFont font = m_name->font();
     font.setBold(state() == InvariantState::Violated);
     m_name->setFont(font);
     m_name->setWrappedText(translateInvariant(m_status.name));
     m_stateLabel->setText(stateText(state()));
     QPalette colored = palette();
-    colored.setColor(QPalette::WindowText, isChecked(state()) ? stateColor(state(), m_theme) : m_theme.mutedText);
+    colored.setColor(QPalette::WindowText, isChecked(state()) ? stateColor(state(), theme) : theme.mutedText);
     m_stateLabel->setPalette(colored);
     const QString description = tr("%1 %2").arg(translateInvariant(m_status.description), checkCountText(m_status));
     const QString sentence = m_violation ? translated(m_violation->text) : description;

@@ -5,7 +5,6 @@
 #include <QWidget>
 #include <optional>
 
-#include "app/ui/style/theme.h"
 #include "engine/trace/record/batch.h"
 
 class QLabel;
@@ -31,7 +30,6 @@ public:
     /// Marks the invariant as violated. Only the first violation is kept, because later violations may be consequences
     /// of the first.
     void setViolation(const trace::Violation& violation);
-    void setTheme(const Theme& theme);
     InvariantState state() const { return m_violation ? InvariantState::Violated : invariantState(m_status); }
 
 signals:
@@ -42,7 +40,6 @@ private:
 
     trace::CheckerStatus m_status;
     std::optional<trace::Violation> m_violation;
-    Theme m_theme = lightTheme();
     InvariantIcon* m_icon;
     WrappedLabel* m_name;
     QLabel* m_stateLabel;

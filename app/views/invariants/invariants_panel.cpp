@@ -3,7 +3,9 @@
 #include <QToolButton>
 #include <algorithm>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/views/invariants/invariant_row.h"
@@ -36,6 +38,9 @@ InvariantsPanel::InvariantsPanel(QWidget* parent)
     });
     m_scroll->setWidget(m_column->parentWidget());
     vbox(this, NoMargins, {m_summary, m_scroll})->setSpacing(0);
+    onEvent(this, QEvent::PaletteChange, [this] {
+        if (!m_rows.empty()) updateSummary();
+    });
 }
 
 void InvariantsPanel::setTraceIndex(const TraceIndex& index) {
@@ -74,21 +79,12 @@ InvariantRow* InvariantsPanel::rowOf(const std::string& id) {
     InvariantRow*& row = m_rows[id];
     if (!row) {
         row = new InvariantRow;
-        row->setTheme(m_theme);
         m_column->insertWidget(m_column->count() - 1, row);
         row->setVisible(m_untested->isChecked());
         connect(row, &InvariantRow::jumpToRecordRequested, this, &InvariantsPanel::jumpToRecordRequested);
         m_empty->hide();
     }
     return row;
-}
-
-void InvariantsPanel::setTheme(const Theme& theme) {
-    m_theme = theme;
-    for (const auto& [id, row] : m_rows) {
-        row->setTheme(theme);
-    }
-    if (!m_rows.empty()) updateSummary();
 }
 
 void InvariantsPanel::setViewingHistory(bool viewingHistory) {
@@ -125,6 +121,7 @@ void InvariantsPanel::addViolations(const std::vector<trace::Violation>& violati
 }
 
 void InvariantsPanel::updateSummary() {
+    const Theme theme = themeOf(palette());
     const auto countOf = [this](InvariantState state) {
         return static_cast<int>(
             std::ranges::count_if(m_rows, [state](const auto& row) { return row.second->state() == state; }));
@@ -134,7 +131,7 @@ void InvariantsPanel::updateSummary() {
     const int unobservable = countOf(InvariantState::NotObservable);
     QStringList parts;
     if (violated > 0)
-        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.statusError.name(),
+        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(theme.statusError.name(),
                                                               tr("%1 violated").arg(violated));
     parts << tr("%1 satisfied").arg(countOf(InvariantState::Holds));
     if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
@@ -144,7 +141,7 @@ void InvariantsPanel::updateSummary() {
         counts += u"<br>"_s + tr("The checks use inferred state.");
     m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);
     QPalette colored = palette();
-    colored.setColor(QPalette::WindowText, m_theme.mutedText);
+    colored.setColor(QPalette::WindowText, theme.mutedText);
     m_summary->setPalette(colored);
     m_summary->show();
     m_untested->setText(unobservable > 0 ? tr("%1 not tested or not observable").arg(waiting + unobservable)

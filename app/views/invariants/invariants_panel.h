@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "app/model/history/trace_index.h"
-#include "app/ui/style/theme.h"
 #include "engine/trace/record/batch.h"
 
 class QLabel;
@@ -30,7 +29,6 @@ public:
     /// Marks each affected invariant as violated and moves its row to the top. The row's button jumps to the first
     /// violation.
     void addViolations(const std::vector<trace::Violation>& violations);
-    void setTheme(const Theme& theme);
     /// Sets whether the user is viewing history. In that case the summary notes that its counts cover the whole run.
     void setViewingHistory(bool viewingHistory);
 
@@ -56,7 +54,6 @@ private:
     /// The source of the invariants and violations. Null until setTraceIndex() is called.
     const TraceIndex* m_index = nullptr;
     std::map<std::string, InvariantRow*> m_rows;
-    Theme m_theme = lightTheme();
     bool m_viewingHistory = false;
     std::size_t m_violationsRead = 0;  ///< Number of violations already read from the index.
 };

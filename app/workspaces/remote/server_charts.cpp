@@ -1,6 +1,5 @@
 #include "app/workspaces/remote/server_charts.h"
 
-#include <QEvent>
 #include <QGridLayout>
 #include <algorithm>
 
@@ -103,16 +102,7 @@ void ServerCharts::draw() {
 
 void ServerCharts::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    for (TimeChart* chart : m_charts)
-        chart->setTheme(themeOf(palette()));
     draw();
-}
-
-void ServerCharts::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::PaletteChange) return;
-    for (TimeChart* chart : m_charts)
-        if (chart) chart->setTheme(themeOf(palette()));
 }
 
 }  // namespace qs::app

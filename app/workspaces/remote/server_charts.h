@@ -33,7 +33,6 @@ public:
 
 protected:
     void showEvent(QShowEvent* event) override;
-    void changeEvent(QEvent* event) override;
 
 private:
     enum Metric { Latency, Connections, Outstanding, Znodes, MetricCount };

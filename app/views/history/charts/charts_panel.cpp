@@ -6,6 +6,7 @@
 
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/history/charts/axis_scale.h"
@@ -58,6 +59,8 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
     if (QSettings().value(WholeRunKey).toBool()) m_window.showWholeRun();
     m_bar->setMode(m_window.mode());
     showSelectedCharts();
+    // Defer the refresh, because the charts receive the new palette after the panel does.
+    onEvent(this, QEvent::PaletteChange, [this] { m_timer.start(0); });
 }
 
 void ChartsPanel::connectBar() {
@@ -112,7 +115,6 @@ TimeChart* ChartsPanel::chartOf(ChartKind kind) {
     TimeChart*& chart = m_charts[kind];
     if (chart) return chart;
     chart = new TimeChart(kind, m_area);
-    chart->setTheme(m_theme);
     PlotView& plot = chart->plot();
     connect(&plot, &PlotView::timeClicked, this, &ChartsPanel::seekTo);
     plot.control(m_window, [this] { return latestTime(); });
@@ -170,13 +172,6 @@ void ChartsPanel::seekTo(double second) {
 }
 
 // --- Drawing -------------------------------------------------------------------------------------------------------
-
-void ChartsPanel::setTheme(const Theme& theme) {
-    m_theme = theme;
-    for (const auto& [kind, chart] : m_charts)
-        chart->setTheme(theme);
-    refreshNow();
-}
 
 void ChartsPanel::scheduleRefresh() {
     if (isVisible()) m_timer.startIfIdle(RefreshMs);

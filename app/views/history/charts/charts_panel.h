@@ -8,7 +8,6 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
-#include "app/ui/style/theme.h"
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/history/charts/chart_content.h"
 
@@ -26,7 +25,6 @@ public:
 
     ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
-    void setTheme(const Theme& theme);
     void refreshNow();
 
     /// Returns the visible charts in display order.
@@ -62,7 +60,6 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    Theme m_theme = lightTheme();
     ChartsBar* m_bar;
     QWidget* m_area;
     QBoxLayout* m_row;

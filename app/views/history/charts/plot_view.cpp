@@ -12,6 +12,7 @@
 #include <set>
 
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
 #include "app/views/history/charts/axis_scale.h"
 #include "app/views/history/charts/chart_style.h"
 
@@ -85,11 +86,6 @@ void PlotView::control(TimeWindow& range, const std::function<VirtualTime()>& no
     });
 }
 
-void PlotView::setTheme(const Theme& theme) {
-    m_theme = theme;
-    viewport()->update();
-}
-
 void PlotView::setSpan(double from, double to) {
     m_from = from;
     m_to = to;
@@ -135,27 +131,29 @@ double PlotView::faultLabelHeight() const {
 }
 
 void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
-    QColor shade = m_theme.statusError;
-    shade.setAlphaF(m_theme.isDark() ? 0.16F : 0.10F);
+    const Theme theme = themeOf(palette());
+    QColor shade = theme.statusError;
+    shade.setAlphaF(theme.isDark() ? 0.16F : 0.10F);
     p.setFont(smallFont(font()));
     for (const FaultInterval& interval : m_faults) {
         const double left = xOf(interval.begin);
         const QRectF where(left, plot.top(), std::max(xOf(interval.end) - left, 1.0), plot.height());
         p.fillRect(where, shade);
         for (const FaultBand& fault : interval.faults) {
-            p.setPen(penOf(fault.kind, m_theme));
+            p.setPen(penOf(fault.kind, theme));
             p.drawLine(QPointF(xOf(fault.begin), plot.top()),
                        QPointF(std::max(xOf(fault.end), xOf(fault.begin) + 1), plot.top()));
         }
         const QRectF textRect = where.intersected(plot).adjusted(3, 2, -3, 0);
         const QString text = faultSummary(interval.faults);
         if (textRect.width() < p.fontMetrics().horizontalAdvance(text)) continue;
-        p.setPen(m_theme.mutedText);
+        p.setPen(theme.mutedText);
         p.drawText(textRect, Qt::AlignTop | Qt::AlignLeft, text);
     }
 }
 
 void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
+    const Theme theme = themeOf(palette());
     p.setFont(smallFont(font()));
     const double top = plot.top() + faultLabelHeight();  // Leave space for the fault labels.
     const double height = (plot.bottom() - top) / static_cast<double>(m_content.lanes.size());
@@ -168,10 +166,10 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
         for (const AvailabilityLane::Interval& interval : lane.intervals) {
             const double left = xOf(interval.from);
             const QRectF where(left, row.center().y() - bar / 2, std::max(xOf(interval.to) - left, 1.0), bar);
-            paintServiceState(p, where, interval.service, m_theme);
+            paintServiceState(p, where, interval.service, theme);
         }
         if (i % every != 0) continue;
-        p.setPen(m_theme.text);
+        p.setPen(theme.text);
         p.drawText(QRectF(0, row.top(), plot.left() - 6, height), Qt::AlignRight | Qt::AlignVCenter,
                    QString::number(lane.node.value));
     }
@@ -179,27 +177,28 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
 
 void PlotView::paintDrag(QPainter& p, const QRectF& plot) const {
     if (!m_pressedAt || std::abs(m_draggedTo - *m_pressedAt) < QApplication::startDragDistance()) return;
-    QColor shade = m_theme.accent;
+    QColor shade = themeOf(palette()).accent;
     shade.setAlphaF(0.2F);
     const auto [left, right] = std::minmax(*m_pressedAt, m_draggedTo);
     p.fillRect(QRectF(left, plot.top(), right - left, plot.height()).intersected(plot), shade);
 }
 
 void PlotView::drawForeground(QPainter* p, const QRectF&) {
+    const Theme theme = themeOf(palette());
     const QRectF plot = chart()->plotArea();
     p->save();
     p->setRenderHint(QPainter::Antialiasing, false);
     if (!m_content.lanes.isEmpty()) paintLanes(*p, plot);
-    QColor fine = m_theme.leaderNode;
+    QColor fine = theme.leaderNode;
     fine.setAlphaF(0.45F);
     p->setPen(QPen(fine, 1, Qt::DashLine));
     for (const double mark : m_content.electionTimes)
         p->drawLine(QPointF(xOf(mark), plot.top()), QPointF(xOf(mark), plot.bottom()));
     if (m_cursorTime && *m_cursorTime >= m_from && *m_cursorTime <= m_to) {
         const double x = xOf(*m_cursorTime);
-        p->setPen(QPen(m_theme.accent, 2));
+        p->setPen(QPen(theme.accent, 2));
         p->drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
-        p->setBrush(m_theme.accent);
+        p->setBrush(theme.accent);
         p->drawPolygon(QPolygonF({{x - 5, plot.top() - 4}, {x + 5, plot.top() - 4}, {x, plot.top() + 4}}));
         p->setBrush(Qt::NoBrush);
     }
@@ -212,12 +211,12 @@ void PlotView::drawForeground(QPainter* p, const QRectF&) {
             fits ? m_placeholder
                  : p->fontMetrics().elidedText(m_placeholder, Qt::ElideRight, static_cast<int>(textRect.width()));
         p->fillRect(p->boundingRect(textRect, flags, text).adjusted(-4, 0, 4, 0), palette().window());
-        p->setPen(m_theme.mutedText);
+        p->setPen(theme.mutedText);
         p->drawText(textRect, flags, text);
     }
     paintDrag(*p, plot);
     if (hasFocus()) {
-        p->setPen(QPen(m_theme.accent, 1));
+        p->setPen(QPen(theme.accent, 1));
         p->drawRect(plot);
     }
     p->restore();

@@ -6,7 +6,6 @@
 #include <functional>
 #include <optional>
 
-#include "app/ui/style/theme.h"
 #include "app/views/history/charts/chart_content.h"
 
 namespace qs::app {
@@ -28,7 +27,6 @@ public:
 
     /// Applies the zooming and panning of this view to `range`, and emits windowMoved(). `now` returns the latest time.
     void control(TimeWindow& range, const std::function<VirtualTime()>& now);
-    void setTheme(const Theme& theme);
     /// Sets the virtual seconds at the left and the right edge of the plot.
     void setSpan(double from, double to);
     void setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& placeholder);
@@ -65,7 +63,6 @@ private:
     void paintDrag(QPainter& p, const QRectF& plot) const;
     QString toolTipAtTime(double second) const;
 
-    Theme m_theme = lightTheme();
     double m_from = 0;
     double m_to = 1;
     ChartContent m_content;

@@ -1,7 +1,6 @@
 #include "app/views/history/charts/time_chart.h"
 
 #include <QChart>
-#include <QEvent>
 #include <QGraphicsLayout>
 #include <QLineSeries>
 #include <QValueAxis>
@@ -9,7 +8,9 @@
 #include <cmath>
 #include <utility>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/views/history/charts/axis_scale.h"
@@ -58,7 +59,9 @@ TimeChart::TimeChart(const ChartDescriptor& descriptor, QWidget* parent)
     column->setSpacing(2);
     column->addSpacerItem(m_gap);
     column->addWidget(m_view, 1);
-    setTheme(m_theme);
+    applyPalette();
+    onFontChange(this, [this] { applyPalette(); });
+    onEvent(this, QEvent::PaletteChange, [this] { applyPalette(); });
 }
 
 QString TimeChart::heading() const {
@@ -74,12 +77,6 @@ void TimeChart::reserveHeadingHeight(int height) {
     if (gap == m_gap->sizeHint().height()) return;
     m_gap->changeSize(0, gap, QSizePolicy::Minimum, QSizePolicy::Fixed);
     layout()->invalidate();
-}
-
-void TimeChart::setTheme(const Theme& theme) {
-    m_theme = theme;
-    m_view->setTheme(theme);
-    applyPalette();
 }
 
 void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span) {
@@ -148,14 +145,15 @@ void TimeChart::syncSeries() {
         m_series.append(series);
     }
     for (qsizetype i = 0; i < m_content.curves.size(); ++i)
-        m_series[i]->setPen(penOf(m_content.curves[i].style, m_theme));
+        m_series[i]->setPen(penOf(m_content.curves[i].style, themeOf(palette())));
 }
 
 QString TimeChart::legend(bool brief, bool widest) const {
+    const Theme theme = themeOf(palette());
     QStringList parts;
     for (const Curve& curve : m_content.curves) {
         if (curve.continuesInNextCurve) continue;
-        const QPen pen = penOf(curve.style, m_theme);
+        const QPen pen = penOf(curve.style, theme);
         const QString value = curve.points.isEmpty() ? u"–"_s : m_descriptor.formatValue(curve.points.last().y());
         const QString latest = widest ? u"00000"_s : value;
         const bool isOnlyCurve = curve.name.isEmpty();
@@ -170,18 +168,19 @@ QString TimeChart::legend(bool brief, bool widest) const {
             return std::ranges::count(lane.intervals, service, &AvailabilityLane::Interval::service) > 0;
         });
         if (!occurs) continue;
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, m_theme), legendSymbolOf(service)),
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, theme), legendSymbolOf(service)),
                                              ChartText::serviceLabel(service));
     }
     return parts.join(u"&nbsp; "_s);
 }
 
 void TimeChart::applyPalette() {
+    const Theme theme = themeOf(palette());
     const QFont small = scaledFont(font(), 0.85);
     for (QValueAxis* axis : {m_time, m_value}) {
-        axis->setLabelsBrush(m_theme.mutedText);
-        axis->setGridLineColor(m_theme.gridLine);
-        axis->setLinePenColor(m_theme.border);
+        axis->setLabelsBrush(theme.mutedText);
+        axis->setGridLineColor(theme.gridLine);
+        axis->setLinePenColor(theme.border);
         axis->setLabelsFont(small);
     }
     if (m_descriptor.hasLanes) {
@@ -191,11 +190,6 @@ void TimeChart::applyPalette() {
         m_value->setGridLineVisible(false);
     }
     syncSeries();
-}
-
-void TimeChart::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) applyPalette();
 }
 
 void TimeChart::resizeEvent(QResizeEvent* event) {

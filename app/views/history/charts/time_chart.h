@@ -3,7 +3,6 @@
 
 #include <QWidget>
 
-#include "app/ui/style/theme.h"
 #include "app/views/history/charts/chart_content.h"
 
 class QLineSeries;
@@ -22,7 +21,6 @@ public:
     explicit TimeChart(const ChartDescriptor& descriptor, QWidget* parent = nullptr);
     explicit TimeChart(ChartKind kind, QWidget* parent = nullptr) : TimeChart(ChartText::descriptor(kind), parent) {}
 
-    void setTheme(const Theme& theme);
     void setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span);
     PlotView& plot() { return *m_view; }
     QString heading() const;
@@ -32,7 +30,6 @@ public:
     void reserveHeadingHeight(int height);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -46,7 +43,6 @@ private:
     QString legend(bool brief, bool widest) const;
 
     const ChartDescriptor m_descriptor;
-    Theme m_theme = lightTheme();
     ChartContent m_content;
     TimeSpan m_span{};
     WrappedLabel* m_heading;

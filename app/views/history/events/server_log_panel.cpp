@@ -12,6 +12,8 @@
 #include <QUrl>
 #include <utility>
 
+#include "app/ui/style/event_watcher.h"
+#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -29,7 +31,6 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     : QWidget(parent),
       m_logs(std::move(logs)),
       m_state(state),
-      m_theme(lightTheme()),
       m_server(named(new QComboBox(this), u"serverLogServer"_s)),
       m_filter(named(new QLineEdit(this), u"serverLogFilter"_s)),
       m_view(named(new QPlainTextEdit(this), u"serverLogView"_s)) {
@@ -56,6 +57,7 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     });
     m_timer.start();
     showServer(currentServer());
+    onEvent(this, QEvent::PaletteChange, [this] { rebuildView(); });
 }
 
 void ServerLogPanel::addServer(NodeId server, const QString& log) {
@@ -81,11 +83,6 @@ void ServerLogPanel::showServer(NodeId server) {
     m_lines.clear();
     m_view->clear();
     readNewLogOutput();
-}
-
-void ServerLogPanel::setTheme(const Theme& theme) {
-    m_theme = theme;
-    rebuildView();
 }
 
 void ServerLogPanel::focusSearchField() {
@@ -138,8 +135,8 @@ void ServerLogPanel::appendLine(const QString& line) {
     QScrollBar* bar = m_view->verticalScrollBar();
     const bool atEnd = bar->value() == bar->maximum();
     QTextCharFormat format;
-    if (line.contains(u" ERROR "_s)) format.setForeground(m_theme.statusError);
-    if (line.contains(u" WARN "_s)) format.setForeground(m_theme.leaderNode);
+    if (line.contains(u" ERROR "_s)) format.setForeground(themeOf(palette()).statusError);
+    if (line.contains(u" WARN "_s)) format.setForeground(themeOf(palette()).leaderNode);
     QTextCursor end(m_view->document());
     end.movePosition(QTextCursor::End);
     if (!m_view->document()->isEmpty()) end.insertBlock();

@@ -7,7 +7,6 @@
 #include <map>
 
 #include "app/model/store/view_state.h"
-#include "app/ui/style/theme.h"
 #include "app/ui/widgets/searchable.h"
 
 class QComboBox;
@@ -29,7 +28,6 @@ public:
     /// Does nothing if the panel already has the server.
     void addServer(NodeId server, const QString& log);
 
-    void setTheme(const Theme& theme);
     void focusSearchField() override;
     /// Reads any new log output. A visible panel does this automatically twice per second.
     void readNewLogOutput();
@@ -45,7 +43,6 @@ private:
     std::map<NodeId, QString> m_logs;
     ViewState& m_state;
     NodeId m_selected;
-    Theme m_theme;
     QComboBox* m_server;
     QLineEdit* m_filter;
     QPlainTextEdit* m_view;

@@ -25,11 +25,6 @@ SequenceDiagram::SequenceDiagram(const TraceIndex& index, const ClientInfo& clie
     rebuild();
 }
 
-void SequenceDiagram::setTheme(const Theme& theme) {
-    m_theme = theme;
-    viewport()->update();
-}
-
 SequenceGeometry SequenceDiagram::sequenceGeometry() const {
     return {m_index.settings().protocol, m_index.liveState().membershipTracker().allServers(), viewport()->size(),
             static_cast<std::size_t>(verticalScrollBar()->value())};
@@ -95,10 +90,11 @@ std::optional<std::size_t> SequenceDiagram::rowAt(QPointF point) const {
 }
 
 void SequenceDiagram::paintEvent(QPaintEvent* event) {
+    const Theme theme = themeOf(palette());
     QPainter p(viewport());
     if (m_sequence->lastReadSeq() + MaxRecordsBehind < m_index.shownState().seq())
-        return paintCatchingUp(p, viewport()->rect(), m_theme);
-    SequencePainter(p, m_index, m_clients, *m_sequence, sequenceGeometry(), m_theme).paint(event->rect());
+        return paintCatchingUp(p, viewport()->rect(), theme);
+    SequencePainter(p, m_index, m_clients, *m_sequence, sequenceGeometry(), theme).paint(event->rect());
 }
 
 void SequenceDiagram::resizeEvent(QResizeEvent* event) {

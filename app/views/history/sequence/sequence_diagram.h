@@ -16,7 +16,6 @@ class SequenceDiagram : public QAbstractScrollArea {
 public:
     SequenceDiagram(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent = nullptr);
 
-    void setTheme(const Theme& theme);
     const SequenceIndex& sequenceIndex() const { return *m_sequence; }
     bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
     SequenceGeometry sequenceGeometry() const;
@@ -43,7 +42,6 @@ private:
     std::optional<SequenceIndex> m_sequence;  ///< Always set. It is replaced when pings are shown or hidden.
     /// Calls readNewRecords() again while there are records left to index.
     SingleShotTimer m_catchUpTimer{this, &SequenceDiagram::readNewRecords};
-    Theme m_theme = lightTheme();
 };
 
 }  // namespace qs::app

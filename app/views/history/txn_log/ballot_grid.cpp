@@ -3,6 +3,7 @@
 #include <QHeaderView>
 #include <QTableView>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
@@ -39,6 +40,8 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
         state.setCursor(Cursor{index.records().at(record).at, record});
     });
     refresh();
+    m_table.setTheme(themeOf(palette()));
+    onEvent(this, QEvent::PaletteChange, [this] { m_table.setTheme(themeOf(palette())); });
 }
 
 void BallotGrid::showEvent(QShowEvent* event) {

@@ -18,8 +18,6 @@ class BallotGrid : public QWidget {
 public:
     BallotGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
-    void setTheme(const Theme& theme) { m_table.setTheme(theme); }
-
 protected:
     void showEvent(QShowEvent* event) override;
 

@@ -42,7 +42,7 @@ private:
     const LogContent& m_content;
     const GridGeometry m_grid;
     const LogFrame m_frame;  ///< The visible columns.
-    const Theme& m_theme;
+    const Theme m_theme;
     const QFont m_font;
     const QFont m_boldFont;
 };

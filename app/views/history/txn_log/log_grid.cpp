@@ -71,21 +71,17 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     updateMetrics();
 }
 
-void LogGrid::setTheme(const Theme& theme) {
-    m_theme = theme;
-    updateMetrics();
-}
-
 void LogGrid::paintEvent(QPaintEvent*) {
+    const Theme theme = themeOf(palette());
     QPainter p(viewport());
     m_showsPlaceholder = m_catchUpTimer.isActive() && m_content->lastActivitySeq() + MaxRecordsBehind < shownSeq();
-    if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), m_theme);
+    if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), theme);
     const GridPainter painter = gridPainter();
     painter.paintColumns(p);
     if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
     painter.paintRowLabels(p, m_state.selectedNode());
     if (m_content->shownColumnCount() > 0) return;
-    p.setPen(m_theme.mutedText);
+    p.setPen(theme.mutedText);
     constexpr int TextInset = 8;
     p.drawText(gridGeometry().bodyRect().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
                tr("No transactions yet. Each one will appear as a column."));

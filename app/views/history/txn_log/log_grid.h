@@ -20,7 +20,6 @@ class LogGrid : public QAbstractScrollArea {
 public:
     LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
-    void setTheme(const Theme& theme);
     const LogContent& content() const { return *m_content; }
     bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
     GridGeometry gridGeometry() const;
@@ -67,14 +66,13 @@ private:
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
     std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
-    GridPainter gridPainter() const { return {m_index, *m_content, gridGeometry(), m_theme}; }
+    GridPainter gridPainter() const { return {m_index, *m_content, gridGeometry(), themeOf(palette())}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;
     std::unique_ptr<LogContent> m_content;
     /// Calls onUpdated() again while there are records left to index.
     SingleShotTimer m_catchUpTimer{this, &LogGrid::onUpdated};
-    Theme m_theme = lightTheme();
     GridMetrics m_metrics;
     int m_zoom = 2;
     bool m_follow = true;

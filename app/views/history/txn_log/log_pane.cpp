@@ -37,16 +37,11 @@ LogPane::LogPane(const TraceIndex& index, ViewState& state, QWidget* parent)
     refresh();
 }
 
-void LogPane::setTheme(const Theme& theme) {
-    m_theme = theme;
-    if (auto* log = qobject_cast<LogGrid*>(m_grid)) log->setTheme(theme);
-    update();
-}
-
 void LogPane::paintEvent(QPaintEvent*) {
+    const Theme theme = themeOf(palette());
     QPainter p(this);
-    p.fillRect(rect(), m_theme.background);
-    p.fillRect(0, 0, width(), 1, m_theme.border);
+    p.fillRect(rect(), theme.background);
+    p.fillRect(0, 0, width(), 1, theme.border);
     QRect legend = m_title->geometry();
     legend.setLeft(legend.right() + scaled(16));
     legend.setRight(width() - scaled(16));
@@ -55,6 +50,7 @@ void LogPane::paintEvent(QPaintEvent*) {
 
 /// Paints the legend at the right end of `area`. Omits the less important entries if the area is too narrow.
 void LogPane::paintLegend(QPainter& p, QRect area) const {
+    const Theme theme = themeOf(palette());
     using enum CellState;
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
@@ -74,11 +70,11 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     for (const auto& [state, name] : entries) {
         const QRectF symbol(x + 0.5, area.center().y() - scaled(5) + 0.5, scaled(20), scaled(11));
         if (state == Absent) {
-            paintCommitMark(p, symbol.adjusted(0, -3, -4, 3), m_theme);
+            paintCommitMark(p, symbol.adjusted(0, -3, -4, 3), theme);
         } else {
-            paintCellFrame(p, state, symbol, m_theme);
+            paintCellFrame(p, state, symbol, theme);
         }
-        p.setPen(m_theme.mutedText);
+        p.setPen(theme.mutedText);
         p.drawText(QRect(x + symbolWidth, area.top(), widthOf(name), area.height()), Qt::AlignVCenter, name);
         x += widthOf(name);
     }

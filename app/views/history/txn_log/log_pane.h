@@ -13,7 +13,6 @@ class LogPane : public QWidget {
     Q_OBJECT
 public:
     LogPane(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
-    void setTheme(const Theme& theme);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -21,7 +20,6 @@ protected:
 private:
     void paintLegend(QPainter& p, QRect area) const;
 
-    Theme m_theme = lightTheme();
     QToolButton* m_title;
     QWidget* m_grid;  ///< A VersionGrid for an AP store, and a LogGrid otherwise.
 };

@@ -76,13 +76,7 @@ RunPane::RunPane(const ViewContext& context, QWidget* parent)
         m_log = new LogPane(context.run.index, context.run.viewState, this);
         column->addWidget(m_log);
     }
-    const auto applyTheme = [this, &live = context.live] {
-        m_sequence->setTheme(live.appearance().theme);
-        if (m_log) m_log->setTheme(live.appearance().theme);
-    };
-    connect(&context.live, &LiveStatus::appearanceChanged, this, applyTheme);
     connect(&m_state, &ViewState::mainViewChanged, this, &RunPane::showMode);
-    applyTheme();
     showMode();
 }
 

@@ -12,7 +12,9 @@
 
 #include "app/model/store/text.h"
 #include "app/model/znodes/client_text.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/views/znodes/actions/batch_progress_bar.h"
@@ -125,6 +127,8 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.disabledReason(command::ClientRequest{})); };
     connect(&index, &TraceIndex::cursorChanged, this, refreshReadOnly);
     refreshReadOnly();
+    m_tree->source().setTheme(themeOf(palette()));
+    onEvent(this, QEvent::PaletteChange, [this] { m_tree->source().setTheme(themeOf(palette())); });
 }
 
 QWidget* ZnodePanel::makeTree() {
@@ -282,10 +286,6 @@ void ZnodePanel::connectNavigationActions() {
 
 QList<QAction*> ZnodePanel::znodeActions() const {
     return m_actions->allActions();
-}
-
-void ZnodePanel::setTheme(const Theme& theme) {
-    m_tree->source().setTheme(theme);
 }
 
 void ZnodePanel::takeUnsavedEditsFrom(ZnodePanel& other) {

@@ -8,7 +8,6 @@
 #include "app/model/clients/gui_client.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
-#include "app/ui/style/theme.h"
 #include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/znodes/actions/input_monitor.h"
 #include "app/views/znodes/actions/write_batch.h"
@@ -42,7 +41,6 @@ public:
     /// Refreshes immediately. Otherwise, the panel refreshes a few times per second.
     void refreshNow();
     void revealZnode(const std::string& path);
-    void setTheme(const Theme& theme);
     /// Takes over the unsaved edits of a panel that is about to be deleted.
     void takeUnsavedEditsFrom(ZnodePanel& other);
     /// Describes the edits that are not known to be saved and any write batch in progress. Empty if there are none.

@@ -9,6 +9,7 @@
 #include <QToolButton>
 #include <QWheelEvent>
 
+#include "app/ui/style/theme.h"
 #include "app/views/history/charts/chart_csv.h"
 #include "app/views/history/charts/charts_panel.h"
 #include "app/views/history/charts/plot_view.h"
@@ -282,7 +283,8 @@ private slots:
         for (const ChartKind kind : ChartKinds) {
             if (!f.panel->selectedCharts().contains(kind)) f.click(ChartText::descriptor(kind).id);
             for (const Theme& theme : {lightTheme(), darkTheme()}) {
-                f.panel->setTheme(theme);
+                f.panel->setPalette(QPalette(theme.raisedSurface, theme.background));
+                QCOMPARE(themeOf(f.chart(ChartText::descriptor(kind).id)->palette()).isDark(), theme.isDark());
                 QVERIFY(!f.chart(ChartText::descriptor(kind).id)->grab().isNull());
                 QVERIFY(f.chart(ChartText::descriptor(kind).id)->heading().contains(ChartText::descriptor(kind).title));
             }
