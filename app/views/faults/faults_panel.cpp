@@ -1,5 +1,6 @@
 #include "app/views/faults/faults_panel.h"
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/fault_palette.h"
@@ -28,17 +29,13 @@ FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
     connect(m_active, &ActiveFaultList::disarmRequested, &context.live, &LiveStatus::disarmTriggerRequested);
     refreshTrigger();
     refreshNow();
+    onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 void FaultsPanel::refreshNow() {
     // The faults of a cluster end with it.
     m_active->setFaults(m_live.hasClusterStopped() && m_index.isLive() ? QList<ActiveFault>() : activeFaults(m_index));
     m_palette->refreshNow();
-}
-
-void FaultsPanel::showEvent(QShowEvent* event) {
-    StableScrollArea::showEvent(event);
-    refreshNow();
 }
 
 }  // namespace qs::app

@@ -14,9 +14,6 @@ class FaultsPanel : public StableScrollArea {
 public:
     explicit FaultsPanel(const ViewContext& context, QWidget* parent = nullptr);
 
-protected:
-    void showEvent(QShowEvent* event) override;
-
 private:
     void refreshNow();
 

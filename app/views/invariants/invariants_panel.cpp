@@ -41,6 +41,9 @@ InvariantsPanel::InvariantsPanel(QWidget* parent)
     onEvent(this, QEvent::PaletteChange, [this] {
         if (!m_rows.empty()) updateSummary();
     });
+    onEvent(this, QEvent::Show, [this] {
+        if (m_index) updateFromIndex();
+    });
 }
 
 void InvariantsPanel::setTraceIndex(const TraceIndex& index) {
@@ -58,11 +61,6 @@ void InvariantsPanel::updateFromIndex() {
     addViolations({violations.begin() + static_cast<std::ptrdiff_t>(m_violationsRead), violations.end()});
     m_violationsRead = violations.size();
     if (!m_index->checkerStatuses().empty()) setCheckerStatuses(m_index->checkerStatuses());
-}
-
-void InvariantsPanel::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    if (m_index) updateFromIndex();
 }
 
 void InvariantsPanel::positionRow(InvariantRow& row) {

@@ -35,9 +35,6 @@ public:
 signals:
     void jumpToRecordRequested(std::uint64_t record);
 
-protected:
-    void showEvent(QShowEvent* event) override;
-
 private:
     void updateFromIndex();
     /// Positions the row according to its state. Untested invariants come last and are hidden unless their section is

@@ -2,6 +2,7 @@
 
 #include <QCheckBox>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -22,16 +23,12 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
     connect(&live, &LiveStatus::refreshRequested, this, &InboxPanel::refreshNow);
     connect(&live, &LiveStatus::playbackChanged, this, &InboxPanel::refreshControls);
     connect(m_manualDelivery, &QCheckBox::clicked, &live, &LiveStatus::manualDeliveryRequested);
+    onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 void InboxPanel::refreshNow() {
     m_model.refresh();
     refreshControls();
-}
-
-void InboxPanel::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    refreshNow();
 }
 
 }  // namespace qs::app

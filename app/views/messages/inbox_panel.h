@@ -25,7 +25,6 @@ protected:
 
     /// Called after the model or the playback state has changed.
     virtual void refreshControls() = 0;
-    void showEvent(QShowEvent* event) override;
 
     InboxModel m_model;
     QCheckBox* const m_manualDelivery;

@@ -1,7 +1,6 @@
 #include "app/workspaces/debug/debug_page.h"
 
 #include <QElapsedTimer>
-#include <QEvent>
 #include <QResizeEvent>
 #include <QSplitter>
 #include <algorithm>
@@ -97,6 +96,12 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
          {&LiveStatus::connectionsChanged, &LiveStatus::refreshRequested, &LiveStatus::armedTriggerChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.viewState, &ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
+    onFontChange(this, [this] {
+        applyStyle();
+        m_address->refresh();
+        layoutFaultColumn();
+        layoutColumns();
+    });
 }
 
 QWidget* DebugPage::createSessionPane() {
@@ -126,15 +131,6 @@ void DebugPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     layoutFaultColumn();
     if (event->oldSize().width() != width()) layoutColumns();
-}
-
-void DebugPage::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::FontChange) return;
-    applyStyle();
-    m_address->refresh();
-    layoutFaultColumn();
-    layoutColumns();
 }
 
 void DebugPage::applyStyle() {

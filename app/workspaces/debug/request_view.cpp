@@ -1,7 +1,6 @@
 #include "app/workspaces/debug/request_view.h"
 
 #include <QCheckBox>
-#include <QEvent>
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QPainter>
@@ -132,6 +131,7 @@ RequestView::RequestView(const ViewContext& context, QWidget* parent)
     connectTable();
     applyStyle();
     updatePlaceholder();
+    onFontChange(this, [this] { applyStyle(); });
 }
 
 void RequestView::applyStyle() {
@@ -146,11 +146,6 @@ void RequestView::applyStyle() {
     for (const auto& [column, letters] :
          {std::pair(RequestModel::Time, timeLetters), {RequestModel::Client, 13}, {RequestModel::Latency, 11}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
-}
-
-void RequestView::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) applyStyle();
 }
 
 QWidget* RequestView::createHeader() {

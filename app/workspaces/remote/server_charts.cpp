@@ -3,6 +3,7 @@
 #include <QGridLayout>
 #include <algorithm>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/views/history/charts/axis_scale.h"
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
@@ -24,6 +25,7 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
         grid->addWidget(chart, i / 2, i % 2);
         m_charts[static_cast<std::size_t>(i)] = chart;
     }
+    onEvent(this, QEvent::Show, [this] { draw(); });
 }
 
 std::array<ChartDescriptor, ServerCharts::MetricCount> ServerCharts::chartDescriptors() {
@@ -98,11 +100,6 @@ void ServerCharts::draw() {
         m_charts[i]->reserveHeadingHeight(maxHeight);
         m_charts[i + 1]->reserveHeadingHeight(maxHeight);
     }
-}
-
-void ServerCharts::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    draw();
 }
 
 }  // namespace qs::app

@@ -31,9 +31,6 @@ public:
     /// Adds a sample at the given number of seconds since the window was opened. Times must be ascending.
     void addSample(int server, const std::optional<ServerReport>& report, double second);
 
-protected:
-    void showEvent(QShowEvent* event) override;
-
 private:
     enum Metric { Latency, Connections, Outstanding, Znodes, MetricCount };
     struct Sample {

@@ -61,6 +61,7 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
     showSelectedCharts();
     // Defer the refresh, because the charts receive the new palette after the panel does.
     onEvent(this, QEvent::PaletteChange, [this] { m_timer.start(0); });
+    onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 void ChartsPanel::connectBar() {
@@ -208,11 +209,6 @@ void ChartsPanel::resizeEvent(QResizeEvent* event) {
     const bool below = height() > width() || width() < wanted;
     m_row->setDirection(below ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     scheduleRefresh();
-}
-
-void ChartsPanel::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    refreshNow();
 }
 
 // --- Saving --------------------------------------------------------------------------------------------------------

@@ -8,6 +8,7 @@
 #include <QTimer>
 #include <algorithm>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
@@ -104,6 +105,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &EventList::updatePlaceholder);
     connect(&m_model, &QAbstractItemModel::modelReset, this, &EventList::updatePlaceholder);
     updatePlaceholder();
+    onEvent(this, QEvent::Show, [this] { fitTable(); });
 }
 
 void EventList::applyFilter() {
@@ -149,11 +151,6 @@ void EventList::fitTable() {
 
 void EventList::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    fitTable();
-}
-
-void EventList::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
     fitTable();
 }
 

@@ -1,4 +1,5 @@
 #include "app/views/history/sequence/sequence_diagram.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/views/common/catching_up.h"
 
 #include <QHelpEvent>
@@ -23,6 +24,10 @@ SequenceDiagram::SequenceDiagram(const TraceIndex& index, const ClientInfo& clie
     connect(&index, &TraceIndex::cursorChanged, this, &SequenceDiagram::revealCursor);
     connect(&state, &ViewState::messageFilterChanged, this, &SequenceDiagram::rebuild);
     rebuild();
+    onEvent(this, QEvent::Show, [this] {
+        readNewRecords();
+        revealCursor();
+    });
 }
 
 SequenceGeometry SequenceDiagram::sequenceGeometry() const {
@@ -100,12 +105,6 @@ void SequenceDiagram::paintEvent(QPaintEvent* event) {
 void SequenceDiagram::resizeEvent(QResizeEvent* event) {
     QAbstractScrollArea::resizeEvent(event);
     updateScrollBar();
-}
-
-void SequenceDiagram::showEvent(QShowEvent* event) {
-    QAbstractScrollArea::showEvent(event);
-    readNewRecords();
-    revealCursor();
 }
 
 void SequenceDiagram::mousePressEvent(QMouseEvent* event) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/model/store/text.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/views/history/timeline/time_band_painter.h"
@@ -36,6 +37,7 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
     // Repaint when the selection changes, because a different lock may now be selected.
     connect(&state, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
+    onEvent(this, QEvent::Show, [this] { ensureCursorVisible(); });
 }
 
 void TimeBand::setBranches(const BranchState& branches) {
@@ -93,11 +95,6 @@ void TimeBand::readRecords() {
     if (!m_band.readNewRecords()) return;
     if (!m_index.isLive()) m_scrollOffset += m_band.totalWidth() - before;
     update();
-}
-
-void TimeBand::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    ensureCursorVisible();
 }
 
 void TimeBand::focusInEvent(QFocusEvent* event) {

@@ -42,11 +42,7 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     refresh();
     m_table.setTheme(themeOf(palette()));
     onEvent(this, QEvent::PaletteChange, [this] { m_table.setTheme(themeOf(palette())); });
-}
-
-void BallotGrid::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    refresh();
+    onEvent(this, QEvent::Show, [this] { refresh(); });
 }
 
 /// Reloads the table and scrolls to any ballot that has just started.

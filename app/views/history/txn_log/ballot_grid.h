@@ -18,9 +18,6 @@ class BallotGrid : public QWidget {
 public:
     BallotGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
-protected:
-    void showEvent(QShowEvent* event) override;
-
 private:
     void refresh();
 

@@ -14,6 +14,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/text/role_text.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/views/common/catching_up.h"
 #include "app/views/history/txn_log/slot_log_content.h"
@@ -69,6 +70,8 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
         if (!m_state.cursor()) m_columnKey = 0;
     });
     updateMetrics();
+    onEvent(this, QEvent::Show, [this] { onUpdated(); });
+    onFontChange(this, [this] { updateMetrics(); });
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
@@ -158,16 +161,6 @@ void LogGrid::scrollContentsBy(int, int) {
 void LogGrid::resizeEvent(QResizeEvent* event) {
     QAbstractScrollArea::resizeEvent(event);
     updateMetrics();
-}
-
-void LogGrid::showEvent(QShowEvent* event) {
-    QAbstractScrollArea::showEvent(event);
-    onUpdated();
-}
-
-void LogGrid::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::FontChange) updateMetrics();
-    QAbstractScrollArea::changeEvent(event);
 }
 
 // --- Cursor ---

@@ -129,6 +129,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     refreshReadOnly();
     m_tree->source().setTheme(themeOf(palette()));
     onEvent(this, QEvent::PaletteChange, [this] { m_tree->source().setTheme(themeOf(palette())); });
+    onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 QWidget* ZnodePanel::makeTree() {
@@ -358,11 +359,6 @@ void ZnodePanel::resizeEvent(QResizeEvent* event) {
 
 void ZnodePanel::scheduleRefresh() {
     m_timer.startIfIdle(isVisible() ? RefreshMs : HiddenRefreshMs);
-}
-
-void ZnodePanel::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    refreshNow();
 }
 
 void ZnodePanel::refreshNow() {
