@@ -88,8 +88,6 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
     m_columns->setStretchFactor(1, 1);
     vbox(this, NoMargins, {m_address, m_verdict, {m_columns, 1}})->setSpacing(0);
     connect(m_sessions, &SessionView::znodeSelected, this, m_hooks.goToZnode);
-    m_refreshTimer.setSingleShot(true);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &DebugPage::refresh);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &DebugPage::refresh);
     for (const auto signal :
@@ -157,7 +155,7 @@ void DebugPage::layoutColumns() {
 }
 
 void DebugPage::refreshLater() {
-    if (isVisible() && !m_refreshTimer.isActive()) m_refreshTimer.start(DebugRefreshMs);
+    if (isVisible()) m_refreshTimer.startIfIdle(DebugRefreshMs);
 }
 
 void DebugPage::refresh() {

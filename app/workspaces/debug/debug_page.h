@@ -2,12 +2,12 @@
 // faults for the selected client on the right.
 #pragma once
 
-#include <QTimer>
 #include <QWidget>
 
 #include "app/model/clients/gui_client.h"
 #include "app/model/run/view_context.h"
 #include "app/ui/widgets/searchable.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 class QLabel;
 class QSplitter;
@@ -63,7 +63,7 @@ private:
     ClientFaultPanel* m_faults;
     QWidget* m_znodeContainer;
     QSplitter* m_columns;
-    QTimer m_refreshTimer;
+    SingleShotTimer m_refreshTimer{this, &DebugPage::refresh};
     std::string m_followedClient;  ///< The selected client, as of the last refresh.
     VirtualTime m_absentSince;     ///< Since when that client could have reconnected.
     NodeId m_replica;  ///< The replica whose sessions are shown, which is the current or most recent leader.

@@ -9,8 +9,6 @@ namespace qs::app {
 
 RequestModel::RequestModel(const Run& run, QObject* parent)
     : QAbstractTableModel(parent), m_run(run), m_formatter(run) {
-    m_filterTimer.setSingleShot(true);
-    connect(&m_filterTimer, &QTimer::timeout, this, &RequestModel::refresh);
     connect(&run.index, &TraceIndex::restarted, this, [this] {
         m_formatter = CallFormatter(m_run);
         rebuild();

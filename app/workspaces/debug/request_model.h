@@ -4,9 +4,9 @@
 #pragma once
 
 #include <QAbstractTableModel>
-#include <QTimer>
 #include <vector>
 
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/workspaces/debug/call_text.h"
 
 namespace qs::app {
@@ -61,7 +61,7 @@ private:
     std::vector<std::uint32_t> m_pendingCalls;
     std::size_t m_scannedCount = 0;  ///< The number of calls that the filter has examined.
     int m_rows = 0;                  ///< The row count last reported to the views.
-    QTimer m_filterTimer;
+    SingleShotTimer m_filterTimer{this, &RequestModel::refresh};
     mutable CallFormatter m_formatter;
     mutable CallText m_cachedText;           ///< Text of the most recently requested row.
     mutable std::int64_t m_cachedCall = -1;  ///< Index of the call in m_cachedText, or -1.

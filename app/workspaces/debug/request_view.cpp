@@ -7,7 +7,6 @@
 #include <QScrollBar>
 #include <QStyledItemDelegate>
 #include <QTableView>
-#include <QTimer>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
@@ -154,12 +153,8 @@ QWidget* RequestView::createHeader() {
     m_search->setToolTip(tr("Search requests (Ctrl+F)"));
     m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
     hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_search});
-    auto* delay = new QTimer(this);
-    delay->setSingleShot(true);
-    delay->setInterval(SearchDelayMs);
-    connect(m_search, &QLineEdit::textChanged, delay, qOverload<>(&QTimer::start));
+    connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchTimer.start(SearchDelayMs); });
     connect(m_search, &QLineEdit::returnPressed, this, &RequestView::search);
-    connect(delay, &QTimer::timeout, this, &RequestView::search);
     return head;
 }
 

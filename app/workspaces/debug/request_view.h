@@ -6,6 +6,7 @@
 #include <QWidget>
 
 #include "app/model/run/view_context.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 class QCheckBox;
 class QLabel;
@@ -48,6 +49,7 @@ private:
     bool m_wasTracingReads = false;
     bool m_autoScroll = true;   ///< Keeps the newest request visible.
     bool m_refreshing = false;  ///< True during a refresh, when the current row can change without user input.
+    SingleShotTimer m_searchTimer{this, &RequestView::search};
 };
 
 }  // namespace qs::app

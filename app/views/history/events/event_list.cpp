@@ -5,7 +5,6 @@
 #include <QLineEdit>
 #include <QScrollBar>
 #include <QTableView>
-#include <QTimer>
 #include <algorithm>
 
 #include "app/ui/style/event_watcher.h"
@@ -73,12 +72,8 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     // The spacer absorbs the space that fitTable() does not use.
     vbox(this, {16, 0, 16, 8}, {m_filter, m_all, {m_view, 1}, Spacer{}});
 
-    auto* delay = new QTimer(this);
-    delay->setSingleShot(true);
-    delay->setInterval(FilterDelayMs);
-    connect(m_filter, &QLineEdit::textChanged, delay, qOverload<>(&QTimer::start));
+    connect(m_filter, &QLineEdit::textChanged, this, [this] { m_filterTimer.start(FilterDelayMs); });
     connect(m_filter, &QLineEdit::returnPressed, this, &EventList::applyFilter);
-    connect(delay, &QTimer::timeout, this, &EventList::applyFilter);
     connect(m_all, &QCheckBox::toggled, this, [this](bool all) {
         m_model.setShowAllRecords(all);
         applyFilter();

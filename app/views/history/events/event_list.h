@@ -8,6 +8,7 @@
 #include "app/model/run/event_log_model.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/searchable.h"
+#include "app/ui/widgets/single_shot_timer.h"
 
 class QCheckBox;
 class QLabel;
@@ -44,6 +45,7 @@ private:
     QTableView* m_view;
     QLabel* m_empty;
     bool m_follow = true;
+    SingleShotTimer m_filterTimer{this, &EventList::applyFilter};
 };
 
 }  // namespace qs::app
