@@ -59,7 +59,7 @@ QString stateName(const ServerStatus& server) {
 }
 
 QString roleName(const ServerStatus& server) {
-    return fromLatin1(trace::toString(server.role)).toLower();
+    return toQString(server.role).toLower();
 }
 
 QString zxidText(const ServerStatus& server, Protocol protocol) {
@@ -76,7 +76,7 @@ QJsonObject summaryJson(const ClusterStatus& status) {
     QJsonObject out{{u"name"_s, status.name}, {u"state"_s, stateName(status.state)}};
     if (status.error) out.insert(u"error"_s, QString::fromStdString(status.error->message()));
     if (status.report.servers.isEmpty()) return out;
-    out.insert(u"protocol"_s, fromLatin1(toString(status.report.protocol)));
+    out.insert(u"protocol"_s, toQString(status.report.protocol));
     out.insert(u"implementation"_s, status.isApache ? u"apache"_s : u"quorumscope"_s);
     out.insert(u"serverCount"_s, status.report.servers.size());
     out.insert(u"address"_s, status.report.address());
@@ -103,7 +103,7 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     const ServersReport& report = status.report;
     QList<QStringList> summary{{u"Cluster:"_s, status.name},
                                {u"State:"_s, stateText(status)},
-                               {u"Protocol:"_s, fromLatin1(toString(report.protocol))},
+                               {u"Protocol:"_s, toQString(report.protocol)},
                                {u"Address:"_s, report.address()},
                                {u"Directory:"_s, cluster.directory()}};
     const auto add = [&summary](const QString& label, const QStringList& values) {
@@ -112,8 +112,9 @@ void printStatusText(const Cluster& cluster, const ClusterStatus& status) {
     if (const auto set = cluster.servers()) {
         if (set->isApache()) {
             const auto found = control::findApacheInstallation(set->apacheHome.toStdString());
-            add(u"Servers:"_s, {found ? u"Apache ZooKeeper %1 in %2"_s.arg(fromLatin1(found->version), set->apacheHome)
-                                      : QString::fromStdString(found.error().message())});
+            add(u"Servers:"_s,
+                {found ? u"Apache ZooKeeper %1 in %2"_s.arg(QString::fromLatin1(found->version), set->apacheHome)
+                       : QString::fromStdString(found.error().message())});
         }
         add(u"Config:"_s, set->ownsData ? QStringList{cluster.directory() + u"/*/zoo.cfg"_s} : set->configPaths());
         add(u"Admin:"_s, set->urls(&ServerEntry::adminUrl));
@@ -169,7 +170,7 @@ int printClusterList(bool asJson) {
         if (status.error) {
             rows.last() << u"-"_s << u"-"_s << QString::fromStdString(status.error->message());
         } else {
-            rows.last() << fromLatin1(toString(status.report.protocol)) << QString::number(status.report.servers.size())
+            rows.last() << toQString(status.report.protocol) << QString::number(status.report.servers.size())
                         << status.report.address();
         }
     }

@@ -16,7 +16,7 @@ namespace {
 
 /// Returns the name of the record's event in the trace format, such as "Committed".
 QString typeText(const trace::Record& record) {
-    return fromLatin1(trace::eventName(record.event));
+    return toQString(trace::eventName(record.event));
 }
 
 /// Returns the zxid that the record is about, or an empty string if there is none.

@@ -19,11 +19,6 @@ struct Description;
 
 namespace qs::app {
 
-/// Converts ASCII text, such as packet and role names.
-inline QString fromLatin1(std::string_view text) {
-    return QString::fromLatin1(text.data(), static_cast<qsizetype>(text.size()));
-}
-
 /// Converts text that needs no translation, such as IDs, zxids, protocol names, error codes and user data.
 inline QString toQString(std::string_view text) {
     return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));

@@ -82,7 +82,7 @@ private:
     QString orderingNote() const {
         return needsOrder() ? tr("A connection guarantees message order, but not delivery time.")
                             : tr("%1 is safe however late a message arrives.")
-                                  .arg(fromLatin1(traitsOf(m_index.settings().protocol).name));
+                                  .arg(toQString(traitsOf(m_index.settings().protocol).name));
     }
     QString deliveryNote() const {
         return needsOrder() ? tr("Queued messages arrive in order unless their connection was closed.")
@@ -255,7 +255,7 @@ private:
     }
 
     CaptionText messageFault() const {
-        const QString kind = fromLatin1(toString(m_c.messageKind));
+        const QString kind = toQString(m_c.messageKind);
         const bool lost = m_c.kind == CaptionKind::MessageLost;
         const QString title = lost ? tr("%n message(s) dropped", nullptr, m_c.recordCount)
                                    : tr("%n message(s) duplicated", nullptr, m_c.recordCount);

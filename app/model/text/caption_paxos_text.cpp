@@ -44,13 +44,12 @@ public:
                                    tr("Messages flow again on %1.").arg(linkText()), status()};
             case CaptionKind::MessageLost:
                 return CaptionText{tr("%n message(s) dropped", nullptr, m_c.recordCount),
-                                   tr("%1 was dropped on %2.").arg(fromLatin1(toString(m_c.messageKind)), linkText()),
+                                   tr("%1 was dropped on %2.").arg(toQString(m_c.messageKind), linkText()),
                                    tr("Paxos tolerates message loss. Unanswered requests are sent again.")};
             case CaptionKind::MessageDuplicated:
-                return CaptionText{
-                    tr("%n message(s) duplicated", nullptr, m_c.recordCount),
-                    tr("%1 was duplicated on %2.").arg(fromLatin1(toString(m_c.messageKind)), linkText()),
-                    tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
+                return CaptionText{tr("%n message(s) duplicated", nullptr, m_c.recordCount),
+                                   tr("%1 was duplicated on %2.").arg(toQString(m_c.messageKind), linkText()),
+                                   tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
             default:
                 return {};
         }

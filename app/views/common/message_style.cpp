@@ -96,7 +96,7 @@ QColor colorOf(trace::Role role, const Theme& t) {
 }
 
 QString messageName(MessageKind kind) {
-    return kind == MessageKind::Notification ? QStringLiteral("VOTE") : fromLatin1(toString(kind));
+    return kind == MessageKind::Notification ? QStringLiteral("VOTE") : toQString(kind);
 }
 
 QString messageLabel(const trace::MessageSent& message) {

@@ -237,14 +237,14 @@ InboxAction disableIfNotPermitted(const InboxAction& action, const CommandSink& 
 namespace {
 
 QString ballotText(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables) {
-    QString out = fromLatin1(toString(kind));
+    QString out = toQString(kind);
     if (content.ballot) out += u' ' + toQString(content.ballot);
     const QString value = toQString(tables.text(content.value));
     if (content.isFaulty) return Inbox::tr("%1, vote unreadable").arg(out);
     if (content.requestsBallot) return Inbox::tr("%1 for a new ballot").arg(out);
     if (kind == MessageKind::Promise && content.other)
         return Inbox::tr("%1 %4: accepted %2 in %3", "an acceptor has accepted a value in a ballot")
-            .arg(fromLatin1(toString(kind)), value, toQString(content.other), toQString(content.ballot));
+            .arg(toQString(kind), value, toQString(content.other), toQString(content.ballot));
     if (kind == MessageKind::Promise) return Inbox::tr("%1: nothing", "an acceptor has accepted nothing").arg(out);
     if (kind == MessageKind::Reject) return Inbox::tr("%1, promised %2").arg(out, toQString(content.other));
     return value.isEmpty() ? out : out + u' ' + value;
@@ -254,16 +254,15 @@ QString ballotText(MessageKind kind, const trace::SentBallot& content, const tra
 
 QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
     if (item.isTimer())
-        return item.timerKind == TimerKind::Retransmit
-                   ? Inbox::tr("timer: resend")
-                   : Inbox::tr("timer %1").arg(fromLatin1(toString(item.timerKind)));
+        return item.timerKind == TimerKind::Retransmit ? Inbox::tr("timer: resend")
+                                                       : Inbox::tr("timer %1").arg(toQString(item.timerKind));
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }
     if (const auto* ballot = m.ballot()) return ballotText(m.kind, *ballot, index.tables());
-    QString out = fromLatin1(toString(m.kind));
+    QString out = toQString(m.kind);
     if (m.slot()) return (out + u' ' + slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
     if (m.zxid() != Zxid{}) out += u' ' + toQString(m.zxid());
     if (m.txn()) out += u' ' + TxnText::describe(index.tables().txn(m.txn())->body);

@@ -136,12 +136,12 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (index.column() == StateColumn) return inboxStateText(*item, m_index.now());
     if (item->isTimer())
         return index.column() == TypeColumn     ? tr("timer")
-               : index.column() == DetailColumn ? fromLatin1(toString(item->timerKind))
+               : index.column() == DetailColumn ? toQString(item->timerKind)
                                                 : QString();
     const trace::MessageSent& message = item->message;
     switch (index.column()) {
         case TypeColumn:
-            return role == Qt::ToolTipRole ? fromLatin1(toString(message.kind)) : messageName(message.kind);
+            return role == Qt::ToolTipRole ? toQString(message.kind) : messageName(message.kind);
         case FromColumn:
             return nodeDisplayName(item->sender, m_index.tables());
         case ZxidColumn:

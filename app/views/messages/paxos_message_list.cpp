@@ -72,9 +72,8 @@ private:
         const TraceIndex& index = m_context.run.index;
         const trace::Tables& tables = index.tables();
         const trace::SentBallot* ballot = item.isTimer() ? nullptr : item.message.ballot();
-        const QString name = ballot && ballot->ballot
-                                 ? fromLatin1(toString(item.message.kind)) + u' ' + toQString(ballot->ballot)
-                                 : inboxItemText(item, index);
+        const QString name = ballot && ballot->ballot ? toQString(item.message.kind) + u' ' + toQString(ballot->ballot)
+                                                      : inboxItemText(item, index);
         PaxosValueLabel title(theme);
         title.add(name, uiFont(FontSize::Table, true), theme.text);
         if (ballot && ballot->value.index != 0) {

@@ -58,8 +58,7 @@ void FaultTrigger::killLeaderAtNextAck() {
     disarm();
     const QString message =
         tr("Node %1, the leader, will crash when it receives the next %2.")
-            .arg(toQString(leader),
-                 fromLatin1(toString(leaderPresenterOf(m_index.settings().protocol).vocabulary().ack)));
+            .arg(toQString(leader), toQString(leaderPresenterOf(m_index.settings().protocol).vocabulary().ack));
     emit m_live.noticePosted(message);
     arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message);
 }

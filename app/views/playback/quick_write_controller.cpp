@@ -187,7 +187,7 @@ void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
         action->setToolTip(reason);
         return action;
     };
-    const QString path = fromLatin1(DefaultPath);
+    const QString path = QString::fromLatin1(DefaultPath);
     QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextValueToNode(node); });
     QAction* read = add(Icon::Search, tr("Read here"), [this, node] { readFromNode(node); });
     QAction* watch = add(Icon::Watch, tr("Watch here"), [this, node] { watchAtNode(node); });
@@ -229,7 +229,7 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& cli
         command::ClientRequest read;
         read.client = client.name;
         read.path = DefaultPath;
-        add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(fromLatin1(DefaultPath)), read,
+        add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(QString::fromLatin1(DefaultPath)), read,
             [this, name = client.name] {
                 submitNextValue(WriteRequest{DefaultPath, {}, {}, name});
             });
@@ -253,7 +253,7 @@ void QuickWriteController::showWriteDialog(NodeId at) {
     auto* dialog = named(new QDialog(&m_window), u"write"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Write"));
-    auto* path = new QLineEdit(fromLatin1(DefaultPath), dialog);
+    auto* path = new QLineEdit(QString::fromLatin1(DefaultPath), dialog);
     auto* data = new QLineEdit(QString::fromStdString(nextValue()), dialog);
     auto* node = new QComboBox(dialog);
     node->addItem(tr("any node"), 0);

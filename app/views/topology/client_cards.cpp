@@ -173,7 +173,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
 /// Shows the client's watch, or its last notification, in place of a response that needs no attention.
 void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) {
     const ClientWatches& watches = client.watches;
-    const QString type = watches.lastEvent ? fromLatin1(toString(watches.lastEvent->type)) : QString();
+    const QString type = watches.lastEvent ? toQString(watches.lastEvent->type) : QString();
     if (watches.lastEvent && now - watches.lastEvent->at < NotificationDuration)
         card.message = {ClientMessage::Kind::Notification, type, watches.lastEvent->at};
     if (client.sessionLostAt || client.isFrozen) return;

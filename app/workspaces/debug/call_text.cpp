@@ -21,8 +21,8 @@ struct CallStrings {
 QString verbOfCall(std::int32_t opcode) {
     const auto verb = verbForOpcode(opcode);
     for (const auto& [word, known] : command::ClientVerbKeywords)
-        if (verb == known) return fromLatin1(word);
-    return fromLatin1(trace::opcodeName(opcode));
+        if (verb == known) return toQString(word);
+    return toQString(trace::opcodeName(opcode));
 }
 
 QString watchEventText(tree::WatchEventType type) {
@@ -36,7 +36,7 @@ QString watchEventText(tree::WatchEventType type) {
         case tree::WatchEventType::NodeChildrenChanged:
             return CallStrings::tr("children changed");
         default:
-            return fromLatin1(tree::toString(type));
+            return toQString(type);
     }
 }
 

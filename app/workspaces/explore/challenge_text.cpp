@@ -57,7 +57,7 @@ QString ChallengeText::previousFailureExplanation(const Challenge::DefeatReason&
 
 QString ChallengeText::describeDelivery(const model_check::PaxosMove& move, NodeSet acceptors,
                                         const trace::Tables& tables) {
-    const QString message = fromLatin1(toString(move.messageKind)) + u' ' + toQString(move.ballot);
+    const QString message = toQString(move.messageKind) + u' ' + toQString(move.ballot);
     const bool isReply = move.messageKind == MessageKind::Promise || move.messageKind == MessageKind::Reject;
     return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, nodesPhrase(acceptors, tables));
 }

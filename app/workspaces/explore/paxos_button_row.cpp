@@ -84,7 +84,7 @@ QString PaxosButtonRow::nextStepText() const {
     const trace::SentBallot* content = next->message.ballot();
     const QString ballot = content && content->ballot ? u' ' + toQString(content->ballot) : QString();
     return QStringLiteral("%1%2, %3 → %4")
-        .arg(fromLatin1(toString(next->message.kind)), ballot, nodeDisplayName(next->from, tables),
+        .arg(toQString(next->message.kind), ballot, nodeDisplayName(next->from, tables),
              nodeDisplayName(next->message.to, tables));
 }
 

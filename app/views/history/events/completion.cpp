@@ -29,15 +29,14 @@ QStringList verbs() {
 QStringList messageKinds() {
     QStringList out;
     for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i)
-        if (static_cast<MessageKind>(i) != MessageKind::End)
-            out.append(fromLatin1(toString(static_cast<MessageKind>(i))));
+        if (static_cast<MessageKind>(i) != MessageKind::End) out.append(toQString(static_cast<MessageKind>(i)));
     return out;
 }
 
 QStringList timerKinds() {
     QStringList out;
     for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i)
-        out.append(fromLatin1(toString(static_cast<TimerKind>(i))));
+        out.append(toQString(static_cast<TimerKind>(i)));
     return out;
 }
 

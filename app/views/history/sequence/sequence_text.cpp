@@ -95,10 +95,8 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
                     .arg(trace::hasOperations(call->opcode) ? QString() : pathOf(call->path), nameOf(call->session))
                     .trimmed()};
     if (const auto* fired = trace::as<trace::WatchFired>(record))
-        return {record.node,
-                {},
-                fromLatin1(toString(fired->type)),
-                tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
+        return {
+            record.node, {}, toQString(fired->type), tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
     const auto& response = std::get<trace::ClientReturn>(record.event);
     const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);
     // An AP store sends no zxid. That of Multi-Paxos is a slot, which the adjacent rows show.

@@ -24,7 +24,7 @@ QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
     const std::string_view value = created ? *created->data : changed ? *changed->data : std::string_view();
     const bool isShort = !value.empty() && value.size() <= MaxDataLength &&
                          std::ranges::all_of(value, [](char c) { return c > ' ' && c <= '~'; });
-    return isShort ? QStringLiteral("%1 = %2").arg(path, fromLatin1(value)) : path;
+    return isShort ? QStringLiteral("%1 = %2").arg(path, toQString(value)) : path;
 }
 
 QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) const {
