@@ -11,12 +11,11 @@
 namespace qs::app {
 
 ButtonRow::ButtonRow(QWidget* parent)
-    : QWidget(parent), m_row(new QHBoxLayout(this)), m_statusLabel(new ElidedLabel(this)) {
+    : QWidget(parent), m_row(new QHBoxLayout(this)), m_statusLabel(muted(new ElidedLabel(this))) {
     m_row->setContentsMargins(0, 0, 12, 0);
     m_row->setSpacing(6);
     m_statusLabel->setObjectName(QStringLiteral("rowWords"));
     m_statusLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_statusLabel->setForegroundRole(QPalette::PlaceholderText);
     m_statusLabel->setFont(uiFont(FontSize::Body));
     m_row->addWidget(m_statusLabel, 1);
     onFontChange(this, [this] { m_statusLabel->setFont(uiFont(FontSize::Body)); });

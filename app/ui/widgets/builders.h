@@ -23,6 +23,13 @@ T* named(T* object, const QString& name) {
     return object;
 }
 
+/// Gives `label` the color of secondary text. Returns `label`.
+template <class T>
+T* muted(T* label) {
+    label->setForegroundRole(QPalette::PlaceholderText);
+    return label;
+}
+
 /// Creates a label with word wrap enabled.
 Label* wrappingLabel(const QString& text, QWidget* parent);
 Label* wrappingLabel(QWidget* parent);

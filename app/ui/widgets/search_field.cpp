@@ -26,7 +26,7 @@ constexpr int FieldGap = 12;
 SearchField::SearchField(const QString& placeholder, QWidget* parent)
     : QWidget(parent),
       m_lineEdit(new QLineEdit(this)),
-      m_shortcutLabel(new Label(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this)) {
+      m_shortcutLabel(muted(new Label(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this))) {
     setFixedHeight(scaled(FieldHeight));
     setFocusProxy(m_lineEdit);
     m_lineEdit->setFrame(false);
@@ -34,7 +34,6 @@ SearchField::SearchField(const QString& placeholder, QWidget* parent)
     setUpFilterField(*m_lineEdit, placeholder);
     m_lineEdit->installEventFilter(this);
     m_shortcutLabel->setFont(uiFont(FontSize::Small));
-    m_shortcutLabel->setForegroundRole(QPalette::PlaceholderText);
     hbox(this, {scaled(FieldPadding + FieldIconSide + FieldGap - 2), 2, scaled(FieldPadding), 2},
          {{m_lineEdit, 1}, m_shortcutLabel});
     connect(m_lineEdit, &QLineEdit::textChanged, m_shortcutLabel,

@@ -53,8 +53,7 @@ ExternalClientPanel::ExternalClientPanel(const QString& host, QWidget* parent)
       m_list(named(new QTreeWidget(this), u"clientList"_s)) {
     auto* column = vbox(this, {16, 8, 6, 16}, {});  // leave space for the scroll bar on the right
     column->setSpacing(8);
-    auto* name = new Label(tr("Connect string"), this);
-    name->setForegroundRole(QPalette::PlaceholderText);
+    auto* name = muted(new Label(tr("Connect string"), this));
     m_connectString->setAccessibleName(name->text());
     addCopyableText(*column, name, m_connectString, tr("Copy the connect string"));
     m_library->setAccessibleName(tr("Client library"));

@@ -105,9 +105,8 @@ InvariantRow::InvariantRow(QWidget* parent)
       m_icon(new InvariantIcon(this)),
       m_name(new WrappedLabel(this)),
       m_stateLabel(named(new Label(this), u"invariantState"_s)),
-      m_messageLabel(named(new WrappedLabel(this), u"invariantMessage"_s)),
+      m_messageLabel(muted(named(new WrappedLabel(this), u"invariantMessage"_s))),
       m_jump(named(new QPushButton(tr("Show"), this), u"invariantJump"_s)) {
-    m_messageLabel->setForegroundRole(QPalette::PlaceholderText);
     m_jump->setToolTip(tr("Select the violating record in the Events panel"));
 
     auto* heading = hbox({{m_name, 1}, {m_stateLabel, 0, Qt::AlignTop}});

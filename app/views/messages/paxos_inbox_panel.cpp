@@ -20,9 +20,8 @@ constexpr int CompactBelowHeight = 560;
 PaxosInboxPanel::PaxosInboxPanel(const ViewContext& context, QWidget* parent)
     : InboxPanel(context.run.index, context.run.viewState, context.live, InboxModel::Grouping::None, parent),
       m_live(context.live),
-      m_count(named(new Label(this), u"inboxCount"_s)),
+      m_count(muted(named(new Label(this), u"inboxCount"_s))),
       m_list(new PaxosMessageList(context, m_model, this)) {
-    m_count->setForegroundRole(QPalette::PlaceholderText);
     m_column->addWidget(m_count);
     m_column->addWidget(m_list, 1);
     setFocusProxy(m_list);

@@ -30,7 +30,7 @@ using namespace Qt::StringLiterals;
 ClusterPage::ClusterPage(QWidget* parent)
     : QWidget(parent),
       m_title(named(new Label, u"clusterTitle"_s)),
-      m_summary(named(new ElidedLabel, u"clusterSummary"_s)),
+      m_summary(muted(named(new ElidedLabel, u"clusterSummary"_s))),
       m_startStop(named(new PageButton({}), u"startStopCluster"_s)),
       m_rolling(named(new PageButton(tr("Rolling restart")), u"rollingRestart"_s)),
       m_add(named(new PageButton(tr("Add server...")), u"addServer"_s)),
@@ -45,7 +45,7 @@ ClusterPage::ClusterPage(QWidget* parent)
       m_logs(new ClusterLogView),
       m_config(new ClusterConfigView),
       m_metrics(new QWidget),
-      m_prometheus(named(new ElidedLabel, u"clusterPrometheus"_s)),
+      m_prometheus(muted(named(new ElidedLabel, u"clusterPrometheus"_s))),
       m_recordings(named(new QListWidget, u"clusterRecordings"_s)),
       m_record(named(new PageButton(tr("Save recording")), u"recordCluster"_s)) {
     m_address->setAccessibleName(tr("Connect string"));
@@ -72,7 +72,6 @@ ClusterPage::ClusterPage(QWidget* parent)
 QLayout* ClusterPage::createHeader() {
     m_title->setFont(uiFont(FontSize::Heading, true));
     m_title->setMaximumWidth(scaled(220));
-    m_summary->setForegroundRole(QPalette::PlaceholderText);
     m_rolling->setToolTip(tr("Restart one server at a time, the leader last, without losing the quorum"));
     m_open->setPrimary(true);
     connect(m_startStop, &QPushButton::clicked, this, [this] {
@@ -111,7 +110,6 @@ QTabWidget* ClusterPage::createTabs() {
     tabs->addTab(m_config, tr("Configuration"));
     tabs->addTab(m_metrics, tr("Metrics"));
     tabs->addTab(createRecordings(), tr("Recordings"));
-    m_prometheus->setForegroundRole(QPalette::PlaceholderText);
     vbox(m_metrics, {0, 8, 0, 0}, {m_prometheus});
     connect(tabs, &QTabWidget::currentChanged, this, &ClusterPage::updateMetrics);
     connect(m_logs, &ClusterLogView::folderRequested, this,
@@ -123,10 +121,9 @@ QTabWidget* ClusterPage::createTabs() {
 
 QWidget* ClusterPage::createRecordings() {
     auto* out = new QWidget;
-    auto* hint = new ElidedLabel;
+    auto* hint = muted(new ElidedLabel);
     hint->setText(
         tr("Double-click a file to open it. The oldest history files are deleted; saved recordings are kept."));
-    hint->setForegroundRole(QPalette::PlaceholderText);
     m_recordings->setAccessibleName(tr("Recordings"));
     vbox(out, {0, 8, 0, 0}, {hbox({m_record, {hint, 1}}), {m_recordings, 1}});
     connect(m_record, &QPushButton::clicked, this, [this] {

@@ -27,7 +27,7 @@ constexpr int BriefMetricRows = 3;
 ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
       m_name(named(new QToolButton(this), u"comparedSystem"_s)),
-      m_description(new ElidedLabel(this)),
+      m_description(muted(new ElidedLabel(this))),
       m_plotsButton(
           makeButton(u"comparePlots"_s, tr("Distance"),
                      tr("Replace the topology view with plots that show the effect of distance between nodes"))),
@@ -36,7 +36,6 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
       m_topologyView(new CompareTopologyView(system.config.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_metrics(new MetricTable(this)) {
-    m_description->setForegroundRole(QPalette::PlaceholderText);
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);
     m_name->setPopupMode(QToolButton::InstantPopup);

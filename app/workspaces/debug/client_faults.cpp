@@ -26,10 +26,9 @@ ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_title(named(new ElidedLabel(this), u"testedClient"_s)),
-      m_location(new Label(this)),
+      m_location(muted(new Label(this))),
       m_column(new QVBoxLayout(this)),
       m_commands(ButtonCount) {
-    m_location->setForegroundRole(QPalette::PlaceholderText);
     auto* head = hbox({{m_title, 1}, m_location});
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);

@@ -22,8 +22,7 @@ constexpr int AddressBarHeight = 44;
 
 ConnectStringBar::ConnectStringBar(const ViewContext& context, const QString& host, QWidget* parent)
     : QWidget(parent), m_context(context), m_host(host), m_address(new CodeSnippetBox(this)), m_count(new Label(this)) {
-    auto* text = new Label(tr("Connect your program to"), this);
-    text->setForegroundRole(QPalette::PlaceholderText);
+    auto* text = muted(new Label(tr("Connect your program to"), this));
     m_address->setObjectName(u"debugAddress"_s);
     m_address->setAccessibleName(text->text());
     m_address->setPlaceholderText(tr("not listening"));

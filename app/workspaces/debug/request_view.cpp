@@ -112,14 +112,13 @@ RequestView::RequestView(const ViewContext& context, QWidget* parent)
       m_model(new RequestModel(context.run, this)),
       m_search(named(new QLineEdit(this), u"requestSearch"_s)),
       m_table(named(new QTableView(this), u"requestTable"_s)),
-      m_placeholder(named(wrappingLabel(m_table), u"noRequests"_s)),
+      m_placeholder(muted(named(wrappingLabel(m_table), u"noRequests"_s))),
       m_title(new ElidedLabel),
-      m_omitted(named(new WrappedLabel(this), u"omittedRequests"_s)),
+      m_omitted(muted(named(new WrappedLabel(this), u"omittedRequests"_s))),
       m_traceReads(named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     setUpTable();
-    m_omitted->setForegroundRole(QPalette::PlaceholderText);
     m_omitted->setContentsMargins(16, 2, 8, 4);
     m_omitted->hide();
     m_traceReads->setToolTip(tr("Also record reads that set no watch. This slows down a busy cluster."));
@@ -174,7 +173,6 @@ void RequestView::setUpTable() {
     for (const int column : {RequestModel::Request, RequestModel::Result})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     m_placeholder->setAlignment(Qt::AlignCenter);
-    m_placeholder->setForegroundRole(QPalette::PlaceholderText);
     vbox(m_table->viewport(), {m_placeholder});
 }
 

@@ -36,7 +36,7 @@ ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& chal
       m_best(best),
       m_evaluator(context.run.index, challenge.kind),
       m_title(new Label(ChallengeText::title(challenge.kind), this)),
-      m_attempt(new Label(tr("Attempt %1").arg(challenge.attemptNumber), this)),
+      m_attempt(muted(new Label(tr("Attempt %1").arg(challenge.attemptNumber), this))),
       m_goal(new WrappedLabel(this)),
       m_state(named(new WrappedLabel(this), u"challengeState"_s)),
       m_hint(named(new WrappedLabel(this), u"challengeHint"_s)),
@@ -49,7 +49,6 @@ ChallengePanel::ChallengePanel(const ViewContext& context, const Challenge& chal
     setObjectName(u"challenge"_s);
     m_goal->setWrappedText(ChallengeText::goal(challenge.kind));
     m_title->setToolTip(ChallengeText::goal(challenge.kind));
-    m_attempt->setForegroundRole(QPalette::PlaceholderText);
     m_undo->setToolTip(tr("Undo your last move (%1). At the start of an attempt, this restores the previous attempt.")
                            .arg(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText)));
     m_play->setToolTip(tr("Start over and play the shortest known solution"));

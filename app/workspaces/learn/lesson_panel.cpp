@@ -74,9 +74,8 @@ void LessonPanel::createHeader(QVBoxLayout& column) {
     m_name->setFont(uiFont(FontSize::Table));
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     connect(m_name, &QToolButton::clicked, this, &LessonPanel::lessonListRequested);
-    m_step = new Label(this);
+    m_step = muted(new Label(this));
     m_step->setFont(uiFont(FontSize::Table));
-    m_step->setForegroundRole(QPalette::PlaceholderText);
     m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
     auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, Spacer{1}, m_step});
     auto* bar = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});

@@ -19,10 +19,10 @@ constexpr int CheckBoxGap = 14;
 
 }  // namespace
 
-TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(this)), m_note(new WrappedLabel(this)) {
+TaskCard::TaskCard(QWidget* parent)
+    : QWidget(parent), m_title(new WrappedLabel(this)), m_note(muted(new WrappedLabel(this))) {
     m_title->setFont(uiFont(FontSize::Body, true));
     m_note->setFont(uiFont(FontSize::Table));
-    m_note->setForegroundRole(QPalette::PlaceholderText);
     auto* column = vbox(
         this, {scaled(BoxMargin + CheckBoxSide + CheckBoxGap), scaled(BoxMargin), scaled(BoxMargin), scaled(BoxMargin)},
         {m_title, m_note});

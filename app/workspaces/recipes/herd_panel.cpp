@@ -124,10 +124,9 @@ HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
       m_all(new WatchModeButton(u"wakeAll"_s, tr("All waiters"), this)),
       m_chartTitle(new WrappedLabel(this)),
       m_bars(new NotificationChart(tr("next in line"), tr("all waiters"), tr("not tried yet"), this)),
-      m_explanation(new WrappedLabel(this)),
+      m_explanation(muted(new WrappedLabel(this))),
       m_many(named(new QToolButton(this), u"wakeMany"_s)) {
     setObjectName(u"wakePanel"_s);
-    m_explanation->setForegroundRole(QPalette::PlaceholderText);
     m_many->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_many->setIcon(lineIcon(Icon::Resume));
     auto* column = vbox(this, {24, 16, 24, 16}, {m_question, m_next, m_all});

@@ -137,8 +137,7 @@ QWidget* RemoteEnsemblePage::createServerTable() {
 
 QWidget* RemoteEnsemblePage::createTopology() {
     auto* out = new QWidget(this);
-    auto* note = new ElidedLabel(out);
-    note->setForegroundRole(QPalette::PlaceholderText);
+    auto* note = muted(new ElidedLabel(out));
     note->setText(
         tr("Each server is polled every five seconds. The lag is the approximate number of transactions behind the "
            "leader."));

@@ -27,8 +27,7 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
     intro->setWrappedText(users.isEmpty()
                               ? tr("Sign in to access znodes protected by an ACL.")
                               : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
-    auto* note = new WrappedLabel(this);
-    note->setForegroundRole(QPalette::PlaceholderText);
+    auto* note = muted(new WrappedLabel(this));
     m_method->addItems({tr("Digest (addauth)"), tr("SASL (DIGEST-MD5)")});
     m_method->setCurrentIndex(suggestsSasl ? 1 : 0);
     const auto explain = [this, note] {

@@ -219,9 +219,8 @@ QWidget* StartPage::createRecentFilesRow(const QList<RecentFileEntry>& files) {
         row->addStretch();
         return whole;
     }
-    auto* recent = new Label(tr("Recent"));
+    auto* recent = muted(new Label(tr("Recent")));
     recent->setFont(uiFont(FontSize::Body));
-    recent->setForegroundRole(QPalette::PlaceholderText);
     row->addSpacing(scaled(ButtonSpacing));
     row->addWidget(recent);
     for (int i = 0; i < MaxRecentFilesShown; ++i) {

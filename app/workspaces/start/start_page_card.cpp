@@ -18,10 +18,9 @@ constexpr int CardGap = 12;
 }  // namespace
 
 QLabel* mutedLabel(const QString& text, FontSize size, QWidget* parent) {
-    auto* label = new ElidedLabel(parent);
+    auto* label = muted(new ElidedLabel(parent));
     label->setText(text);
     label->setFont(uiFont(size));
-    label->setForegroundRole(QPalette::PlaceholderText);
     label->setContentsMargins(StartPageCard::BodyInset, 0, StartPageCard::BodyInset, 0);
     return label;
 }
@@ -32,11 +31,10 @@ StartPageCard::StartPageCard(Icon icon, const QString& title, const QString& des
       m_column(new QVBoxLayout(this)),
       m_header(new QHBoxLayout),
       m_title(new Label(title, this)),
-      m_trailingLabel(new Label(this)),
+      m_trailingLabel(muted(new Label(this))),
       m_description(mutedLabel(description, FontSize::Body, this)) {
     m_title->setFont(uiFont(FontSize::Heading, true));
     m_trailingLabel->setFont(uiFont(FontSize::Body));
-    m_trailingLabel->setForegroundRole(QPalette::PlaceholderText);
     auto* heading = new QHBoxLayout;
     heading->setContentsMargins(BodyInset, 0, BodyInset, 0);
     heading->addSpacing(scaled(CardIconSide + CardGap));

@@ -59,14 +59,13 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
       m_filter(named(new QLineEdit(this), u"eventFilter"_s)),
       m_all(named(new QCheckBox(tr("Show heartbeats and &timers"), this), u"eventShowAll"_s)),
       m_view(named(new QTableView(this), u"eventTable"_s)),
-      m_empty(new Label(m_view)) {
+      m_empty(muted(new Label(m_view))) {
     setUpFilterField(*m_filter, tr("Filter events (Ctrl+F)"), tr("Filter events"));
     m_all->setToolTip(tr("Show all records, including routine protocol messages"));
     m_view->setAccessibleName(tr("Events"));
     m_view->setModel(&m_model);
     styleTable(*m_view);
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setForegroundRole(QPalette::PlaceholderText);
     vbox(m_view->viewport(), {m_empty});
 
     // The spacer absorbs the space that fitTable() does not use.

@@ -13,8 +13,7 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : QWidget(parent), m_table(index), m_description(new WrappedLabel(this)), m_view(new QTableView(this)) {
-    m_description->setForegroundRole(QPalette::PlaceholderText);
+    : QWidget(parent), m_table(index), m_description(muted(new WrappedLabel(this))), m_view(new QTableView(this)) {
     m_view->setObjectName(u"ballotGrid"_s);
     m_view->setAccessibleName(tr("Acceptor votes by ballot"));
     m_view->setModel(&m_table);

@@ -58,7 +58,7 @@ private:
 
 TreePage::TreePage(QWidget* parent)
     : ZnodeBrowser(new TraceZnodeSource, new LimitedSelectionView([this] { reportSelectionLimit(); }), parent),
-      m_empty(wrappingLabel(m_stack)) {
+      m_empty(muted(wrappingLabel(m_stack))) {
     m_view->setObjectName(u"znodeTree"_s);
     m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setMinimumHeight(fontMetrics().height() * MinRows);
@@ -72,7 +72,6 @@ TreePage::TreePage(QWidget* parent)
         connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::currentPathChanged);
     }
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setForegroundRole(QPalette::PlaceholderText);
     m_stack->addWidget(m_empty);
     layout()->setSpacing(4);
     setMinimumWidth(MinWidth);

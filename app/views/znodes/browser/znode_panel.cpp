@@ -95,7 +95,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_client(sink, m_clients.requests),
       m_batch(m_client),
       m_replicas(new ReplicaBar(index, this)),
-      m_position(named(wrappingLabel(this), u"znodePosition"_s)),
+      m_position(muted(named(wrappingLabel(this), u"znodePosition"_s))),
       m_tree(new TreePage(this)),
       m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
       m_unsaved(new UnsavedPathsLabel(this)),
@@ -133,7 +133,6 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
 }
 
 QWidget* ZnodePanel::makeTree() {
-    m_position->setForegroundRole(QPalette::PlaceholderText);
     m_splitter = named(new QSplitter(Qt::Vertical, this), u"znodeSplitter"_s);
     m_splitter->addWidget(m_tree);
     m_splitter->addWidget(makeDetails());

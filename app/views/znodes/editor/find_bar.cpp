@@ -19,12 +19,11 @@ FindBar::FindBar(QWidget* parent)
       m_scopeLabel(wrappingLabel(this)),
       m_edit(named(new QLineEdit(this), u"znodeFind"_s)),
       m_data(named(new QCheckBox(tr("&Include data"), this), u"znodeFindData"_s)),
-      m_state(named(new Label(this), u"znodeFindState"_s)),
+      m_state(muted(named(new Label(this), u"znodeFindState"_s))),
       m_start(makeToolButton(u"znodeFindStart"_s, tr("Search"), {}, this)),
       m_stop(named(new QToolButton(this), u"znodeFindStop"_s)) {
     m_edit->setClearButtonEnabled(true);
     m_edit->installEventFilter(this);
-    m_state->setForegroundRole(QPalette::PlaceholderText);
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(2);
