@@ -27,9 +27,8 @@ QString fragmentOf(const QString& heading) {
 
 }  // namespace
 
-GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(new QTextBrowser(this)) {
+GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(named(new QTextBrowser(this), u"guidePage"_s)) {
     setWindowTitle(tr("Guide"));
-    m_page->setObjectName(u"guidePage"_s);
     m_page->setOpenLinks(false);
     const int em = fontMetrics().height();
     m_page->document()->setDocumentMargin(em);

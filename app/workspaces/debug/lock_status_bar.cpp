@@ -19,8 +19,7 @@ using namespace Qt::StringLiterals;
 
 LockStatusBar::LockStatusBar(const ViewContext& context, const std::function<void(const std::string&)>& show,
                              QWidget* parent)
-    : QWidget(parent), m_context(context), m_label(new WrappedLabel(this)) {
-    m_label->setObjectName(u"lockWords"_s);
+    : QWidget(parent), m_context(context), m_label(named(new WrappedLabel(this), u"lockWords"_s)) {
     m_label->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     QToolButton* button = makeToolButton(u"showLock"_s, tr("Show lock"), {}, this);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });

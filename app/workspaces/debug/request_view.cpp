@@ -11,6 +11,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
@@ -66,10 +67,8 @@ public:
         painter->save();
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
-            painter->setFont(font);
-            painter->setPen(color);
-            painter->drawText(textRect, static_cast<int>(whole.displayAlignment),
-                              metrics.elidedText(label, elide, textRect.width()));
+            drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment),
+                     metrics.elidedText(label, elide, textRect.width()));
             return metrics.horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {

@@ -6,6 +6,8 @@
 #include <QToolButton>
 #include <limits>
 
+#include "app/ui/widgets/builders.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
@@ -18,10 +20,7 @@ constexpr quint32 MaxRandomSeed = 1'000'000;  ///< Keeps random seeds short enou
 
 SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
     using enum FormPage::Column;
-    auto* dice = new QToolButton(&page);
-    dice->setObjectName(prefix + u"SeedDice"_s);
-    dice->setText(u"\u2684"_s);
-    dice->setToolTip(tr("Generate a random seed"));
+    auto* dice = makeToolButton(prefix + u"SeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), &page);
     dice->setAccessibleName(dice->toolTip());
     dice->setFocusPolicy(Qt::StrongFocus);
     m_seed = page.addLineEdit(
