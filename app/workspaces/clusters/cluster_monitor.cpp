@@ -1,12 +1,12 @@
 #include "app/workspaces/clusters/cluster_monitor.h"
 
 #include <QDir>
-#include <QEvent>
 #include <QPromise>
 #include <QThreadPool>
 #include <QWidget>
 
 #include "app/common/handoff.h"
+#include "app/ui/style/event_watcher.h"
 
 namespace qs::app {
 
@@ -33,13 +33,8 @@ QThreadPool& pool() {
 }  // namespace
 
 ClusterMonitor::ClusterMonitor(QWidget& view) : QObject(&view), m_view(view) {
-    view.installEventFilter(this);
+    onEvent(&view, QEvent::Show, [this] { m_timer.start(0); });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &ClusterMonitor::onPolled);
-}
-
-bool ClusterMonitor::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::Show) m_timer.start(0);
-    return false;
 }
 
 void ClusterMonitor::select(const QString& name) {

@@ -37,9 +37,6 @@ signals:
     void clustersRead(const QList<qs::app::ClusterStatus>& clusters);
     void detailsRead(const qs::app::ClusterDetails& details);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     /// Only the worker thread may access this while a poll is in progress.
     struct Poll {
