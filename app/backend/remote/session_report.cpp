@@ -53,7 +53,6 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
         client.session = sessionOf(fields.value("sid"));
         if (client.session == SessionId{}) return;
         client.address = QString::fromUtf8(line.mid(slash + 1, bracket - slash - 1));
-        client.timeoutMs = fields.value("to").toInt();
         client.requestCount = fields.value("recved").toLongLong();
         client.lastOperation = QString::fromUtf8(fields.value("lop"));
         client.meanLatencyMs = fields.value("avglat").toDouble();
@@ -108,7 +107,6 @@ std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& js
             client.session = SessionId{each["session_id"_L1].toInteger()};
             if (client.session == SessionId{}) continue;
             client.address = each["remote_socket_address"_L1].toString();
-            client.timeoutMs = each["session_timeout"_L1].toInt();
             client.requestCount = each["packets_received"_L1].toInteger();
             client.lastOperation = each["last_operation"_L1].toString();
             client.meanLatencyMs = each["avg_latency"_L1].toDouble();

@@ -17,7 +17,6 @@ namespace qs::app {
 struct ConnectedClient {
     QString address;  ///< "127.0.0.1:39326"
     SessionId session;
-    int timeoutMs = 0;         ///< session timeout
     qint64 requestCount = 0;   ///< requests received on this connection
     QString lastOperation;     ///< as the server abbreviates it: "SETD", "PING"
     double meanLatencyMs = 0;  ///< mean request latency on this connection
