@@ -1,11 +1,10 @@
 #include "app/cli/cluster_commands.h"
 
 #include <QDateTime>
-#include <QDir>
 #include <QEventLoop>
+#include <QFileInfo>
 #include <algorithm>
 
-#include "app/backend/api/backend_handle.h"
 #include "app/backend/cluster/cluster_config.h"
 #include "app/backend/daemon/daemon_backend.h"
 #include "app/backend/data_directory/backup.h"

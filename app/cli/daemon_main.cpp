@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <QDateTime>
 #include <QDir>
 #include <QFileSystemWatcher>
 #include <QTimer>

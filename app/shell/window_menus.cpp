@@ -1,6 +1,5 @@
 #include "app/shell/window_menus.h"
 
-#include <QActionGroup>
 #include <QApplication>
 #include <QMenu>
 #include <QMenuBar>

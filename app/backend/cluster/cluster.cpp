@@ -9,7 +9,6 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 #include <QStandardPaths>
-#include <algorithm>
 #include <cerrno>
 
 #include "app/backend/cluster/server_files.h"

@@ -3,7 +3,6 @@
 
 #include <QList>
 #include <QStringList>
-#include <optional>
 
 #include "app/backend/local/server_set.h"
 #include "engine/zookeeper/config/zoo_config.h"

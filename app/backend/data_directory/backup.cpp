@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "app/backend/data_directory/directory_contents.h"
-#include "app/common/plain_error.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {

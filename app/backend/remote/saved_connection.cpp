@@ -2,7 +2,6 @@
 
 #include <QSettings>
 #include <algorithm>
-#include <array>
 
 namespace qs::app {
 

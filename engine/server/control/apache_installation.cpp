@@ -1,6 +1,5 @@
 #include "engine/server/control/apache_installation.h"
 
-#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <sstream>

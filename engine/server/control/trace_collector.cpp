@@ -1,6 +1,5 @@
 #include "engine/server/control/trace_collector.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "engine/base/phrases.h"

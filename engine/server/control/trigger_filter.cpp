@@ -1,7 +1,6 @@
 #include "engine/server/control/trigger_filter.h"
 
 #include "engine/base/format.h"
-#include "engine/zookeeper/tree/path_pattern.h"
 
 namespace qs::control {
 

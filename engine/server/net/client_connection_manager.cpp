@@ -3,7 +3,6 @@
 #include <sys/resource.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "engine/base/format.h"
 #include "engine/server/control/link_name.h"

@@ -6,7 +6,6 @@
 #include "engine/base/mutant.h"
 #include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/files/log.h"
-#include "engine/zookeeper/codec/jute.h"
 
 namespace qs::server {
 

@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "engine/base/format.h"
-
 namespace qs::server {
 
 using asio::ip::tcp;

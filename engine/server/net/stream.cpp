@@ -10,10 +10,8 @@
 #include <asio/error.hpp>
 #include <asio/ip/v6_only.hpp>
 #include <asio/post.hpp>
-#include <chrono>
 #include <system_error>
 #include <utility>
-#include <vector>
 
 #include "engine/base/format.h"
 

@@ -8,7 +8,6 @@
 #include <cerrno>
 #include <cstdlib>
 #include <sstream>
-#include <string_view>
 #include <utility>
 
 #include "engine/base/format.h"

@@ -1,7 +1,6 @@
 #include "engine/simulation/scenario/scenario_runner.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "engine/base/overload.h"
 #include "engine/simulation/simulator/simulator_bounds.h"

@@ -1,6 +1,5 @@
 // Parses commands for simulated clients and their requests.
 #include <algorithm>
-#include <array>
 
 #include "engine/base/parse_integer.h"
 #include "engine/trace/command/keywords.h"

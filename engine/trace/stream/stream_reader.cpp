@@ -1,7 +1,6 @@
 #include "engine/trace/stream/stream_reader.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "engine/base/check.h"
 #include "engine/base/format.h"
