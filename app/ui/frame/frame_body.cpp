@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 
 namespace qs::app {
@@ -29,6 +30,7 @@ FrameBody::FrameBody(QWidget* parent)
             [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / fontScale())); });
     connect(m_grip, &ResizeGrip::resetRequested, this, [this] { setPanelWidth(DefaultPanelWidth); });
     onFontChange(this, [this] { updateLayout(); });
+    onEvent(this, QEvent::Resize, [this] { updateLayout(); });
 }
 
 void FrameBody::setPanels(const QList<Panel>& panels) {
@@ -84,10 +86,6 @@ void FrameBody::updateLayout() {
     m_grip->raise();
     const bool beside = width() >= scaled(MinWidthForSideBySide);
     if (m_view) m_view->setGeometry(0, 0, beside ? available - panels : available, height());
-}
-
-void FrameBody::resizeEvent(QResizeEvent*) {
-    updateLayout();
 }
 
 }  // namespace qs::app

@@ -37,9 +37,6 @@ public:
 
     QSize minimumSizeHint() const override;
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     void updateLayout();
 

@@ -5,6 +5,7 @@
 #include <QButtonGroup>
 #include <algorithm>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
@@ -98,6 +99,9 @@ NavigationRail::NavigationRail(QWidget* parent) : QWidget(parent), m_group(new Q
     setObjectName(QStringLiteral("rail"));
     m_group->setExclusive(false);
     onFontChange(this, [this] { updateLayout(); });
+    onEvent(this, QEvent::Resize, [this] { updateLayout(); });
+    // Updates the layout, because the font may have changed while the sidebar was hidden.
+    onEvent(this, QEvent::Show, [this] { updateLayout(); });
 }
 
 void NavigationRail::setPanels(const QList<Panel>& panels) {
@@ -149,15 +153,6 @@ void NavigationRail::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(rect(), palette().color(QPalette::Window));
     p.fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
-}
-
-void NavigationRail::resizeEvent(QResizeEvent*) {
-    updateLayout();
-}
-
-/// Updates the layout, because the font may have changed while the sidebar was hidden.
-void NavigationRail::showEvent(QShowEvent*) {
-    updateLayout();
 }
 
 }  // namespace qs::app

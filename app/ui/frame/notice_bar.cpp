@@ -7,6 +7,7 @@
 #include <QToolTip>
 #include <algorithm>
 
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
@@ -61,6 +62,7 @@ NoticeBar::NoticeBar(QWidget* parent)
         updateGeometry();
         updateLayout();
     });
+    onEvent(this, QEvent::Resize, [this] { updateLayout(); });
 }
 
 void NoticeBar::setNotice(const QString& message) {
@@ -112,10 +114,6 @@ void NoticeBar::paintEvent(QPaintEvent*) {
     const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
     drawText(p, noticeFont(), theme.text, textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
              elideToTwoLines(m_message, textRect.width()));
-}
-
-void NoticeBar::resizeEvent(QResizeEvent*) {
-    updateLayout();
 }
 
 bool NoticeBar::event(QEvent* event) {

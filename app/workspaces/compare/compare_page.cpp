@@ -11,6 +11,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/frame/control_bar.h"
 #include "app/ui/frame/playback_controls.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
@@ -109,6 +110,7 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
     setFocusProxy(m_panes.front()->topologyView());
     refresh();
     onFontChange(this, [this] { updateHeights(); });
+    onEvent(this, QEvent::Resize, [this] { updateHeights(); });
 }
 
 void ComparePage::connectPane(std::size_t system) {
@@ -375,11 +377,6 @@ void ComparePage::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
     m_pollTimer.stop();
     updateRunning();
-}
-
-void ComparePage::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    updateHeights();
 }
 
 void ComparePage::paintEvent(QPaintEvent*) {

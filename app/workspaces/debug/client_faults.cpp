@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/model/clients/gui_client.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
@@ -50,6 +51,7 @@ ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
                    "dropped. To cancel, break its connection."));
     });
     updateButtonStyle(false);
+    onEvent(this, QEvent::Resize, [this] { refresh(); });
 }
 
 void ClientFaultPanel::updateButtonStyle(bool compact) {
@@ -59,11 +61,6 @@ void ClientFaultPanel::updateButtonStyle(bool compact) {
         button->setFont(uiFont(FontSize::Body));
         button->setCompact(compact);
     }
-    refresh();
-}
-
-void ClientFaultPanel::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
     refresh();
 }
 

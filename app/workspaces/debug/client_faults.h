@@ -24,9 +24,6 @@ public:
     /// Sets the font and height of the buttons. `compact` makes them shorter for small windows.
     void updateButtonStyle(bool compact);
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     enum ButtonId { ResetConnection, DropResponse, Expire, Delay, Cut, Isolate, Crash, Heal, ButtonCount };
 

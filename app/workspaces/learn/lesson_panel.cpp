@@ -9,6 +9,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
@@ -110,7 +111,8 @@ void LessonPanel::createBody(QVBoxLayout& column) {
     body->setSpacing(scaled(8));
     body->addStretch(1);
     m_area->setWidget(inside);
-    m_area->viewport()->installEventFilter(this);
+    for (const QEvent::Type type : {QEvent::Resize, QEvent::Show})
+        onEvent(m_area->viewport(), type, [this] { collapseToFit(); });
     column.addWidget(m_area, 1);
 }
 
@@ -369,11 +371,6 @@ void LessonPanel::collapseToFit() {
 
 void LessonPanel::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
-}
-
-bool LessonPanel::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::Resize || event->type() == QEvent::Show) collapseToFit();
-    return false;
 }
 
 }  // namespace qs::app

@@ -44,7 +44,6 @@ signals:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    bool eventFilter(QObject* viewport, QEvent* event) override;
 
 private:
     void createHeader(QVBoxLayout& column);

@@ -100,6 +100,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     connect(&m_model, &QAbstractItemModel::modelReset, this, &EventList::updatePlaceholder);
     updatePlaceholder();
     onEvent(this, QEvent::Show, [this] { fitTable(); });
+    onEvent(this, QEvent::Resize, [this] { fitTable(); });
 }
 
 void EventList::applyFilter() {
@@ -141,11 +142,6 @@ void EventList::fitTable() {
     const int row = m_view->verticalHeader()->defaultSectionSize();
     const int around = m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth();
     m_view->setMaximumHeight(around + std::max(1, (available - around) / row) * row);
-}
-
-void EventList::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    fitTable();
 }
 
 /// Clears the selection and follows the latest event.

@@ -27,9 +27,6 @@ public:
     void showRecord(quint64 seq);
     void focusSearchField() override;
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     void fitTable();
     void applyFilter();

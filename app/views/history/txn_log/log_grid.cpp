@@ -72,6 +72,8 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     updateMetrics();
     onEvent(this, QEvent::Show, [this] { onUpdated(); });
     onFontChange(this, [this] { updateMetrics(); });
+    onEvent(this, QEvent::FocusIn, [this] { viewport()->update(); });
+    onEvent(this, QEvent::FocusOut, [this] { viewport()->update(); });
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
@@ -335,16 +337,6 @@ bool LogGrid::viewportEvent(QEvent* event) {
         QToolTip::hideText();
     }
     return true;
-}
-
-void LogGrid::focusInEvent(QFocusEvent* event) {
-    viewport()->update();
-    QAbstractScrollArea::focusInEvent(event);
-}
-
-void LogGrid::focusOutEvent(QFocusEvent* event) {
-    viewport()->update();
-    QAbstractScrollArea::focusOutEvent(event);
 }
 
 }  // namespace qs::app
