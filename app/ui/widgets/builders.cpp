@@ -5,6 +5,7 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QSplitter>
 #include <QTableView>
 #include <QToolButton>
 
@@ -93,6 +94,14 @@ QVBoxLayout* vbox(QWidget* owner, QMargins margins, std::initializer_list<BoxIte
 
 QVBoxLayout* vbox(QWidget* owner, std::initializer_list<BoxItem> items) {
     return withItems(new QVBoxLayout(owner), items);
+}
+
+void addPanes(QSplitter& splitter, std::initializer_list<BoxItem> panes) {
+    splitter.setChildrenCollapsible(false);
+    for (const BoxItem& pane : panes) {
+        splitter.addWidget(pane.widget);
+        if (pane.stretch != 0) splitter.setStretchFactor(splitter.indexOf(pane.widget), pane.stretch);
+    }
 }
 
 }  // namespace qs::app

@@ -11,6 +11,7 @@ class QDialog;
 class QDialogButtonBox;
 class QLineEdit;
 class QMessageBox;
+class QSplitter;
 class QTableView;
 class QToolButton;
 
@@ -71,5 +72,7 @@ QHBoxLayout* hbox(QWidget* owner, QMargins margins, std::initializer_list<BoxIte
 QVBoxLayout* vbox(QWidget* owner, QMargins margins, std::initializer_list<BoxItem> items);
 /// Uses the default margins of the style. With a null `owner`, creates a layout for nesting.
 QVBoxLayout* vbox(QWidget* owner, std::initializer_list<BoxItem> items);
+/// Adds widgets to `splitter` as panes that cannot be collapsed.
+void addPanes(QSplitter& splitter, std::initializer_list<BoxItem> panes);
 
 }  // namespace qs::app

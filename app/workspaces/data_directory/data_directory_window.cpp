@@ -103,8 +103,7 @@ void DataDirectoryWindow::showContents(const DirectoryContentsPtr& contents) {
     auto* splitter = new QSplitter(Qt::Vertical, this);
     m_body = splitter;
     m_treeView = new HistoricalTreeView(contents, splitter);
-    splitter->addWidget(createTxnList());
-    splitter->setChildrenCollapsible(false);
+    addPanes(*splitter, {createTxnList()});
     splitter->setHandleWidth(8);
     splitter->setSizes({3000, 2000});
     m_layout->addWidget(splitter, 1);

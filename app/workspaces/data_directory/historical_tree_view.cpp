@@ -54,9 +54,7 @@ HistoricalTreeView::HistoricalTreeView(DirectoryContentsPtr contents, QWidget* p
     auto* browser = new QWidget(this);
     vbox(browser, NoMargins, {hbox({{m_pathBar, 1}, search}), {m_tree, 1}});
     auto* splitter = new QSplitter(this);
-    splitter->addWidget(browser);
-    splitter->addWidget(m_details);
-    splitter->setChildrenCollapsible(false);
+    addPanes(*splitter, {browser, m_details});
     splitter->setHandleWidth(8);
     splitter->setSizes({2000, 4000});
     vbox(this, NoMargins, {hbox({{m_position, 1}, m_export}), {splitter, 1}});

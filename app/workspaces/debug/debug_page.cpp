@@ -35,11 +35,7 @@ constexpr int MinDataWidth = 280;
 constexpr int FaultColumnWidth = 372;
 constexpr int MinFaultColumnWidth = 288;
 constexpr int SessionsHeight = 190;
-
-void setUpSplitter(QSplitter& splitter) {
-    splitter.setChildrenCollapsible(false);
-    splitter.setHandleWidth(4);  // a thinner handle would overlap the adjacent widgets
-}
+constexpr int SplitterHandleWidth = 4;  ///< A thinner handle would overlap the adjacent widgets.
 
 /// Returns a container with the same background as the topology view.
 QWidget* makeSurface(std::initializer_list<BoxItem> items) {
@@ -76,16 +72,11 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
     m_overview->setRequestTracker(context.run.clients.requests);
     (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);
     auto* middle = new QSplitter(Qt::Vertical);
-    setUpSplitter(*middle);
-    middle->addWidget(createSessionPane());
-    middle->addWidget(m_requests);
-    middle->setStretchFactor(1, 1);
+    middle->setHandleWidth(SplitterHandleWidth);
+    addPanes(*middle, {createSessionPane(), {m_requests, 1}});
     middle->setSizes({scaled(SessionsHeight), scaled(2 * SessionsHeight)});
-    setUpSplitter(*m_columns);
-    m_columns->addWidget(m_znodeContainer);
-    m_columns->addWidget(middle);
-    m_columns->addWidget(makeSurface({m_overview, {m_faults, 1}}));
-    m_columns->setStretchFactor(1, 1);
+    m_columns->setHandleWidth(SplitterHandleWidth);
+    addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeSurface({m_overview, {m_faults, 1}})});
     vbox(this, NoMargins, {m_address, m_verdict, {m_columns, 1}})->setSpacing(0);
     connect(m_sessions, &SessionView::znodeSelected, this, m_hooks.goToZnode);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);

@@ -48,11 +48,7 @@ RemoteSessionPage::RemoteSessionPage(const RemoteClient& client, const std::vect
     owned->setBuddy(m_ephemerals);
     vbox(right, NoMargins, {owned, {m_ephemerals, 1}});
     auto* parts = new QSplitter(this);
-    parts->setChildrenCollapsible(false);
-    parts->addWidget(m_view);
-    parts->addWidget(right);
-    parts->setStretchFactor(0, 3);
-    parts->setStretchFactor(1, 1);
+    addPanes(*parts, {{m_view, 3}, {right, 1}});
     vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_warning});
     connect(&m_timer, &QTimer::timeout, this, &RemoteSessionPage::poll);
     connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);

@@ -59,11 +59,7 @@ RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chro
       m_actions(new SubtreeActions(
           m_batch, remoteTreeReader(client), [this] { return m_znode ? &*m_znode : nullptr; }, this)) {
     auto* parts = new QSplitter(this);
-    parts->setChildrenCollapsible(false);
-    parts->addWidget(createTree());
-    parts->addWidget(createDetails());
-    parts->setStretchFactor(0, 2);
-    parts->setStretchFactor(1, 3);
+    addPanes(*parts, {{createTree(), 2}, {createDetails(), 3}});
     vbox(this, {0, 8, 0, 0}, {createToolBar(), {parts, 1}, m_unsaved, new BatchProgressBar(m_batch, this)});
     connect(m_unsaved, &UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);

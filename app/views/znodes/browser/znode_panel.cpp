@@ -134,11 +134,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
 
 QWidget* ZnodePanel::makeTree() {
     m_splitter = named(new QSplitter(Qt::Vertical, this), u"znodeSplitter"_s);
-    m_splitter->addWidget(m_tree);
-    m_splitter->addWidget(makeDetails());
-    m_splitter->setStretchFactor(0, 2);
-    m_splitter->setStretchFactor(1, 3);
-    m_splitter->setChildrenCollapsible(false);
+    addPanes(*m_splitter, {{m_tree, 2}, {makeDetails(), 3}});
     m_splitter->setHandleWidth(8);
     m_splitter->setSizes({2000, 2000});
     return m_splitter;
