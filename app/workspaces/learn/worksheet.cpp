@@ -8,6 +8,7 @@
 #include "app/model/run/run.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/task_card.h"
@@ -38,6 +39,7 @@ Result<QList<QImage>> drawQuestions(const scenario::Scenario& lesson) {
     ReadOnlySink sink;
     TopologyCanvas canvas(run.index, run.viewState, sink);
     canvas.setRequestTracker(run.clients.requests);
+    canvas.setTheme(lightTheme());
     canvas.setReducedMotion(true);
     canvas.resize(WorksheetCanvasSize * fontScale());
     QList<QImage> out;
