@@ -5,6 +5,7 @@ import pathlib
 import signal
 import socket
 import subprocess
+import sys
 
 from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, main
 from named_cluster import ClusterCase
@@ -24,14 +25,18 @@ class Environment(ClusterCase):
         self.assertFalse(os.path.exists(cluster.directory))
         return address
 
-    def run_program(self, *program, **options):
-        return subprocess.run([PROGRAM, "run", "-", "--backend", "local", "--port", str(self.port), "--protocol", PROTOCOL, "--",
-                               *program], input="expect leader\nkill 1\nrestart 1\n", text=True, capture_output=True,
-                              timeout=DEADLINE, check=False, **options)
+    def run_program(self, command, **options):
+        """Runs a shell command, and then a client that stays connected until server 1 has restarted."""
+        client = ("import os, time, kazoo.client\nzk = kazoo.client.KazooClient(os.environ['ZOOKEEPER_HOSTS'], command_retry=-1)\n"
+                  "zk.start(100)\nwhile not zk.retry(zk.exists, '/done'): time.sleep(0.05)")
+        steps = "wait client program within 100s\nkill 1\nrestart 1\nexpect converged within 100s\nclient c at 1\nclient c: create /done\n"
+        return subprocess.run([PROGRAM, "run", "-", "--protocol", PROTOCOL, "--", "sh", "-c", command + '; "$0" -c "$1"',
+                               sys.executable, client], input=steps, text=True, capture_output=True, timeout=DEADLINE,
+                              check=False, **options)
 
     def test_umask(self):
         self.lives(self.cluster, umask=0)
-        done = self.run_program("sh", "-c", "umask", umask=0)
+        done = self.run_program("umask", umask=0)
         self.assertEqual((done.returncode, "0000" in done.stdout), (0, True), done.stderr)
 
     def test_special_characters_in_the_home_directory(self):

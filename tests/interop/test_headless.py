@@ -241,6 +241,8 @@ verify
 
 
 class Programs(unittest.TestCase):
+    CONNECT = "'%s' znode get $ZOOKEEPER_HOSTS /; " % PROGRAM
+
     def play(self, text, *arguments):
         with tempfile.TemporaryDirectory() as folder:
             with open(folder + "/s", "w") as file:
@@ -249,16 +251,17 @@ class Programs(unittest.TestCase):
             return status, out, xml.parse(folder + "/x").getroot().get("failures")
 
     def test_run_waits_for_the_program(self):
-        status, out, failures = self.play("verify\n", "--", "sh", "-c", "sleep 0.3; echo $ZOOKEEPER_HOSTS")
-        self.assertEqual((status, out[0], failures), (0, "serving " + out[1], "0"))
+        status, out, failures = self.play("verify\n", "--", "sh", "-c", self.CONNECT + "sleep 0.3; echo done")
+        self.assertEqual((status, out[0], failures), (0, "done", "0"))
 
     def test_failed_program_fails_the_run(self):
         for text in "verify\n", "wait 100s\n":
             status, out, failures = self.play(text, "--", "sh", "-c", "exit 7")
-            self.assertEqual((status, out[1], failures), (1, "the program sh exited with code 7", "1"))
+            self.assertEqual((status, out[0], failures), (1, "the program sh exited with code 7", "1"))
 
     def test_program_is_stopped_on_request_or_on_failure(self):
-        self.assertEqual(self.play("expect leader\n", "--terminate", "--", "sleep", "1000")[0], 0)
+        self.assertEqual(self.play("wait client program within 100s\n", "--terminate", "--", "sh", "-c",
+                                   self.CONNECT + "sleep 1000")[0], 0)
         self.assertEqual(self.play("expect leader\nexpect no leader within 1s\n", "--", "sleep", "1000")[0], 1)
 
     def test_missing_program_is_bad_input(self):
