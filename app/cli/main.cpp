@@ -24,7 +24,9 @@ int startGui(int argc, char** argv, const CommandLineOptions&) {
         return failWith(
             "this command needs the desktop application, but quorumscope-gui is not on the PATH; install the bundle or "
             "the Debian package");
-    ::execv(QFile::encodeName(path).constData(), argv);
+    QByteArray program = QFile::encodeName(path);
+    argv[0] = program.data();  // Recent versions of Qt find their plugins relative to this path.
+    ::execv(argv[0], argv);
     const QString reason = qt_error_string(errno);
     return failWith(QStringLiteral("cannot start %1: %2").arg(path, reason).toStdString());
 }
