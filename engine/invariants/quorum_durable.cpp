@@ -5,6 +5,8 @@
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/zookeeper/config/server_list.h"
 
+#include <fmt/ranges.h>
+
 namespace qs::invariants {
 
 namespace {

@@ -1,5 +1,6 @@
 #include "engine/base/cli/command_line.h"
 
+#include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 #include <cstring>
 #include <iostream>
