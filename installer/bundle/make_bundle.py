@@ -35,7 +35,6 @@ def run(*command):
 class Bundle:
     def __init__(self, toolchain, root):
         self.toolchain = toolchain
-        self.root = root
         self.libraries = root / "lib/quorumscope"
         self.copied = set()  # paths relative to the toolchain
 
@@ -67,9 +66,8 @@ class Bundle:
                                 lambda match: match[0].replace(prefix, b"/usr").ljust(len(match[0]), b"\0"),
                                 path.read_bytes()))
 
-    def add_licenses(self):
+    def add_licenses(self, directory, notice=""):
         """Copies the license texts of every package that contributed to the bundle, and lists those packages."""
-        directory = self.root / "share/licenses"
         packages = [json.loads(path.read_text()) for path in sorted(self.toolchain.glob("conda-meta/*.json"))]
         unpacked = {package["name"]: Path(package["extracted_package_dir"]) for package in packages}
         lines = []
@@ -82,8 +80,8 @@ class Bundle:
             shutil.copytree(unpacked[source] / subdirectory, directory / name)
         shutil.copy(HERE.parent.parent / "LICENSE", directory)
         (directory / "README.txt").write_text(
-            "Quorumscope is licensed under Apache-2.0. bin/quorumscope links Qt Charts, so that program is covered by\n"
-            "GPL-3.0. The bundle includes files from these conda-forge packages. Their build recipes, which name the\n"
+            "Quorumscope is licensed under Apache-2.0.\n" + notice +
+            "This distribution includes files from these conda-forge packages. Their build recipes, which name the\n"
             "source archives, are at https://github.com/conda-forge.\n\n" + "".join(lines))
 
 
@@ -100,7 +98,7 @@ def assemble(toolchain, tree, root):
     for font in FONTS:
         bundle.copy("fonts/%s.ttf" % font, data / ("fonts/%s.ttf" % font))
     bundle.copy("share/qt6/translations/qtbase_zh_CN.qm", data / "translations/qtbase_zh_CN.qm")
-    bundle.add_licenses()
+    bundle.add_licenses(root / "share/licenses", "bin/quorumscope-gui links Qt Charts, so it is covered by GPL-3.0.\n")
     (root / "bin/qt.conf").write_text(QT_CONF)
     shutil.copy(HERE / "fonts.conf", data / "fonts")
     for name in "README.txt", "install-desktop-entry":

@@ -25,10 +25,9 @@ foreach(library fmt::fmt mimalloc)
     endif()
   endif()
 endforeach()
-set_target_properties(quorumscope quorumscope-sim quorumscope-replica quorumscope-proxy
-                      PROPERTIES INSTALL_RPATH $ORIGIN/../${private_libraries})
-install(TARGETS quorumscope quorumscope-sim quorumscope-replica quorumscope-proxy
-        RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+set(programs quorumscope quorumscope-gui quorumscope-sim quorumscope-replica quorumscope-proxy)
+set_target_properties(${programs} PROPERTIES INSTALL_RPATH $ORIGIN/../${private_libraries})
+install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 configure_file(quorumscope.desktop.in quorumscope.desktop @ONLY)
 configure_file(quorumscope.metainfo.xml.in org.quorumscope.quorumscope.metainfo.xml @ONLY)
