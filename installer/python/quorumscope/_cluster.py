@@ -1,0 +1,278 @@
+"""A typed interface to the scenario statements of GRAMMAR.md."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shlex
+import sys
+import time
+import uuid
+from pathlib import Path
+from typing import Any, Iterable, Mapping, NamedTuple
+
+from ._process import RESPONSE_TIMEOUT, QuorumscopeError, RunProcess
+
+__tracebackhide__ = True  # pytest reports errors at the line of the test.
+
+RECORDINGS = "quorumscope-failures"
+WAIT_TIMEOUT = 30.0
+MAX_FAILURE_LINES = 4
+MAX_FAILURE_LINE_LENGTH = 200
+
+
+def quote(text: str | bytes) -> str:
+    data = text.encode(errors="replace") if isinstance(text, str) else text
+    return '"%s"' % "".join(chr(byte) if 32 <= byte < 127 and byte not in b'"\\$' else "\\x%02x" % byte for byte in data)
+
+
+def duration(seconds: float) -> str:
+    return f"{round(seconds * 1e6)}us"
+
+
+def node_list(servers: Iterable[int]) -> str:
+    return ",".join(f"{server:d}" for server in servers)
+
+
+class Session(NamedTuple):
+    """An open session of this process or of one of its descendants."""
+
+    id: int
+    """The session ID. In kazoo, this is `client.client_id[0]`."""
+    client: str
+    """The name for use in statements, such as `program#2`."""
+    server: int | None
+    """The server to which the client is connected, or None while it is disconnected."""
+
+
+class ZooKeeperCluster:
+    """A temporary local cluster, which stops at the latest when this process exits.
+
+        with ZooKeeperCluster() as zookeeper:
+            service = Service(zookeeper.hosts)
+            zookeeper.expire_sessions()
+
+    A fault method returns once the fault has taken effect. A client fault applies to all open sessions, or to the one
+    whose ID is `session`. Methods raise QuorumscopeError if a fault would reach nobody or a wait times out.
+
+    Servers are numbered from 1, and times are in seconds. Any thread can call the methods. Statements run one at a
+    time, so a wait in one thread can delay the other threads."""
+
+    def __init__(self, servers: int = 3, *, observers: int = 0, protocol: str = "zab",
+                 settings: Mapping[str, object] | None = None, apache: bool | str | os.PathLike[str] = False,
+                 production_times: bool = False, recording: str | os.PathLike[str] | None = None) -> None:
+        """Starts the cluster, and returns once all servers are serving.
+
+        :param servers: The number of voters.
+        :param observers: The number of observers, which are numbered after the voters.
+        :param protocol: "zab" or "multipaxos".
+        :param settings: Additional entries for each server's zoo.cfg.
+        :param apache: True to run Apache ZooKeeper, or the directory of its installation.
+        :param production_times: True to use production timeouts instead of short ones.
+        :param recording: The file to write if the test fails. The default is a new file in quorumscope-failures."""
+        path = os.path.abspath(recording or f"{RECORDINGS}/run-{uuid.uuid4().hex[:8]}.qsrec")
+        options = [f"--servers={servers}", f"--observers={observers}", f"--protocol={protocol}", "--failure-trace", path]
+        for key, value in (settings or {}).items():
+            options += ["--set", f"{key}={str(value).lower() if isinstance(value, bool) else value}"]
+        if apache:
+            options.append("--apache" if apache is True else f"--apache={os.fspath(apache)}")
+        if production_times:
+            options.append("--production-times")
+        self.recording: Path | None = None
+        """The recording that close() has kept, or None if the test has not failed."""
+        self._has_failed = False
+        self._process = RunProcess(options)
+        try:
+            self.hosts: str = self._process.exchange()["hosts"]
+            """The connect string, which lists the servers in order."""
+        except BaseException:
+            self.discard()
+            raise
+
+    @property
+    def leader(self) -> int | None:
+        """The leader, or None if no leader is serving."""
+        leader: int | None = self._request("sessions")["leader"]
+        return leader
+
+    @property
+    def sessions(self) -> list[Session]:
+        """The open sessions of this process and its descendants."""
+        return [Session(int(entry["id"], 16), entry["client"], entry["server"])
+                for entry in self._request("sessions")["sessions"]]
+
+    def expire_sessions(self, session: int | None = None) -> None:
+        """Expires sessions, which deletes their ephemeral znodes. A client finds out when it reconnects."""
+        self.wait_for_leader()
+        for client in self._clients(session):
+            self._request(f"expire client {client}")
+        self.wait_for_leader()  # This step also waits until the sessions have ended.
+
+    def drop_connections(self, session: int | None = None) -> None:
+        """Resets the connections of the connected clients. Their sessions survive."""
+        for client in self._clients(session, connected=True):
+            self._request(f"drop client {client}")
+
+    def drop_next_write_response(self, session: int | None = None) -> None:
+        """Commits each connected client's next successful write, and closes the connection instead of responding.
+
+        The client sees ConnectionLoss. The test fails unless each of the clients writes."""
+        for client in self._clients(session, connected=True):
+            self._request(f"drop response client {client}")
+
+    def isolate_clients(self, session: int | None = None) -> None:
+        """Silently blocks the clients' traffic until heal(). If a session ends, the next new one inherits the fault."""
+        for client in self._clients(session):
+            self._request(f"cut client {client}")
+
+    def delay_clients(self, seconds: float, session: int | None = None) -> None:
+        """Delays the clients' traffic until heal(). If a session ends, the next new one inherits the fault."""
+        if seconds <= 0:
+            raise ValueError("the delay must be positive; use heal() to remove a delay")
+        for client in self._clients(session):
+            self._request(f"delay client {client} {duration(seconds)}")
+
+    def kill(self, *servers: int) -> None:
+        """Crashes servers."""
+        self._request(f"kill {node_list(servers)}")
+
+    def kill_leader(self) -> int:
+        """Waits for a leader, crashes it, and returns its number."""
+        leader = self.wait_for_leader()
+        self.kill(leader)
+        return leader
+
+    def stop(self, *servers: int) -> None:
+        """Shuts servers down gracefully."""
+        self._request(f"stop {node_list(servers)}")
+
+    def restart(self, *servers: int) -> None:
+        """Starts crashed or stopped servers from their data. wait_for_server() waits until they are serving."""
+        self._request(f"restart {node_list(servers)}")
+
+    def freeze(self, *servers: int) -> None:
+        """Suspends servers without closing their connections, as a long garbage collection would."""
+        self._request(f"freeze {node_list(servers)}")
+
+    def thaw(self, *servers: int) -> None:
+        """Resumes frozen servers."""
+        self._request(f"thaw {node_list(servers)}")
+
+    def partition(self, *servers: int) -> None:
+        """Separates these servers from the others until heal(). Clients can still reach both sides."""
+        others = [server for server in range(1, self.hosts.count(",") + 2) if server not in servers]
+        if not servers or not others:
+            raise ValueError("a partition needs at least one server on each side")
+        self._request(f"cut {node_list(servers)}<->{node_list(others)}")
+
+    def heal(self) -> None:
+        """Ends all partitions, isolations and delays. This does not thaw or restart servers."""
+        self._request("heal all")
+
+    def wait_for_client(self, count: int = 1, *, timeout: float = WAIT_TIMEOUT) -> list[Session]:
+        """Waits until at least `count` sessions are connected, and returns the connected sessions."""
+        deadline = time.monotonic() + timeout
+        while len(connected := [each for each in self.sessions if each.server is not None]) < count:
+            if time.monotonic() >= deadline:
+                raise QuorumscopeError(f"{len(connected)} of {count} clients are connected after {timeout:g} s")
+            time.sleep(0.02)
+        return connected
+
+    def wait_for_leader(self, *, other_than: int | None = None, timeout: float = WAIT_TIMEOUT) -> int:
+        """Waits until a leader is serving, and returns its number.
+
+        A partitioned leader keeps serving until it times out. Use `other_than` to wait for its successor."""
+        leader: int = self._expect("leader" if other_than is None else f"leader not {other_than:d}", timeout)["leader"]
+        return leader
+
+    def wait_for_server(self, server: int, *, timeout: float = WAIT_TIMEOUT) -> None:
+        """Waits until a server is serving clients."""
+        self._expect(f"present path=/ on {server:d}", timeout)
+
+    def wait_for_znode(self, path: str, data: bytes | None = None, *, timeout: float = WAIT_TIMEOUT) -> None:
+        """Waits until a znode exists on the leader, and has the data if that is given."""
+        with_data = "" if data is None else " " + quote(b"data=" + data)
+        self._expect(f"present {quote('path=' + path)}{with_data} on leader", timeout)
+
+    def wait_for_no_znode(self, path: str, *, timeout: float = WAIT_TIMEOUT) -> None:
+        """Waits until a znode does not exist on the leader."""
+        self._expect(f"absent {quote('path=' + path)} on leader", timeout)
+
+    def execute(self, statement: str, *block: str, timeout: float = RESPONSE_TIMEOUT) -> str:
+        """Runs one scenario statement, such as "disk 2 full", and returns the text of the response.
+
+        `block` holds the steps of an `on` statement. If the statement takes longer than `timeout`, the cluster stops."""
+        lines = [line.strip() for line in (statement, *block)]
+        for line in lines:
+            if len(line.splitlines()) != 1 or line.startswith("#") or line == "quit":
+                raise ValueError(f"expected one statement other than quit, found {line!r}")
+        if block and not lines[0].startswith("on "):
+            raise ValueError("only an `on` statement can have a block")
+        return str(self._request("\n  ".join(lines), timeout)["text"])
+
+    def audit(self) -> None:
+        """Raises QuorumscopeError if no client has connected, a fault reached nobody, or an invariant was violated."""
+        self._request("audit")
+
+    def mark_failed(self, message: str) -> None:
+        """Makes close() keep a recording, which opens at this moment and shows the first lines of the message."""
+        lines = [line[:MAX_FAILURE_LINE_LENGTH] for line in message.splitlines()[:MAX_FAILURE_LINES]]
+        self._request("fail " + quote("\n".join(lines)))
+        self._has_failed = True
+
+    def close(self) -> None:
+        """Stops the cluster, and keeps a recording if the test has failed. Further calls have no effect.
+
+        Raises QuorumscopeError as audit() does. After mark_failed(), only a violated invariant is reported."""
+        with self._process.lock:
+            if self._process.is_stopped:
+                return
+            try:
+                self._request("quit")
+                verdict = self._process.exchange()
+            finally:
+                log = self._process.stop()
+        if verdict["recording"]:
+            self.recording = Path(verdict["recording"])
+        elif verdict["exitCode"] != 0:
+            raise QuorumscopeError(f"{verdict['message']}\nThe recording could not be saved.\n{log}".strip())
+        if verdict["exitCode"] != int(self._has_failed):
+            raise QuorumscopeError(verdict["message"])
+
+    def discard(self) -> None:
+        """Stops the cluster without an audit or a recording."""
+        self._process.stop()
+
+    def __enter__(self) -> ZooKeeperCluster:
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        try:
+            if isinstance(error, Exception):
+                with contextlib.suppress(QuorumscopeError):
+                    self.mark_failed(f"{type(error).__name__}: {error}")
+            if error is None or self._has_failed:
+                self.close()
+        finally:
+            self.discard()
+            if self.recording:
+                print("To open the recording, run: quorumscope", shlex.quote(str(self.recording)), file=sys.stderr)
+
+    def _request(self, statement: str, timeout: float = RESPONSE_TIMEOUT) -> Any:
+        response = self._process.exchange(statement, timeout)
+        if not response["ok"]:
+            raise QuorumscopeError(response["text"])
+        return response
+
+    def _expect(self, condition: str, timeout: float) -> Any:
+        return self._request(f"expect {condition} within {duration(timeout)}", timeout + RESPONSE_TIMEOUT)
+
+    def _clients(self, session: int | None, connected: bool = False) -> list[str]:
+        """Returns the names of the clients that a fault applies to. Client libraries report signed session IDs."""
+        clients = [each.client for each in self.sessions
+                   if (session is None or each.id == session % 2**64) and (each.server is not None or not connected)]
+        if not clients:
+            subject = "no session is" if session is None else f"session {session % 2**64:#x} is not"
+            raise QuorumscopeError(f"the fault would reach nobody, because {subject} "
+                                   f"{'connected' if connected else 'open'}; call wait_for_client() first")
+        return clients

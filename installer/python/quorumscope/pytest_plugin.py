@@ -1,0 +1,166 @@
+"""The `zookeeper` fixture. It supports pytest 6.0 and later.
+
+The hooks stop the cluster, because a fixture cannot see whether the test or another fixture's teardown has failed."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import os
+import re
+import shlex
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Generator
+
+import pytest
+
+from ._cluster import RECORDINGS, ZooKeeperCluster
+from ._process import QuorumscopeError
+
+MAX_NAME_LENGTH = 100
+
+
+@dataclass
+class _Run:
+    """The state of one test. It is stored in the attribute `_quorumscope` of the test item."""
+
+    cluster: ZooKeeperCluster
+    recording: Path
+    problem: str = ""  # A failed audit that has not been reported yet.
+    has_failed: bool = False
+    is_exempt: bool = False  # The test was skipped or was expected to fail.
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    group = parser.getgroup("quorumscope", "the zookeeper fixture")
+    group.addoption("--zookeeper-servers", type=int, default=3, metavar="N", help="Number of voters (default: 3).")
+    group.addoption("--zookeeper-set", action="append", default=[], metavar="KEY=VALUE",
+                    help="Add a setting to each server's zoo.cfg. May be repeated.")
+    group.addoption("--zookeeper-apache", action="store_true",
+                    help="Run Apache ZooKeeper, from $ZOOKEEPER_HOME or Debian's package.")
+    group.addoption("--zookeeper-recordings", default=RECORDINGS, metavar="DIR",
+                    help=f"Directory for the recordings of failed tests, relative to rootdir (default: {RECORDINGS}).")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "zookeeper(servers=3, observers=0, protocol='zab', settings={}, apache=False, "
+                                       "production_times=False): configure the cluster of the zookeeper fixture.")
+    for setting in config.option.zookeeper_set:
+        if "=" not in setting:
+            raise pytest.UsageError(f"--zookeeper-set: expected KEY=VALUE, found {setting!r}")
+
+
+@pytest.fixture
+def zookeeper(request: pytest.FixtureRequest) -> ZooKeeperCluster:
+    """A new ZooKeeper-compatible cluster for this test. See help(quorumscope.ZooKeeperCluster) for the faults.
+
+    The test fails if no client connects, a fault reaches nobody, or the servers violate an invariant."""
+    __tracebackhide__ = True
+    option = request.config.option
+    arguments = {"servers": option.zookeeper_servers, "apache": option.zookeeper_apache,
+                 "settings": dict(setting.split("=", 1) for setting in option.zookeeper_set)}
+    for marker in reversed(list(request.node.iter_markers("zookeeper"))):
+        if marker.args:
+            raise TypeError("the zookeeper marker takes only keyword arguments, such as servers=5")
+        arguments.update(marker.kwargs, settings={**arguments["settings"], **marker.kwargs.get("settings", {})})
+    recording = _recording_path(request.node)
+    recording.unlink(missing_ok=True)
+    cluster = ZooKeeperCluster(recording=recording, **arguments)
+    request.node._quorumscope = _Run(cluster, recording)
+    return cluster
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
+    outcome = yield
+    run = getattr(item, "_quorumscope", None)
+    if run and not outcome.excinfo:
+        try:
+            run.cluster.audit()
+        except QuorumscopeError as error:
+            run.problem = str(error)
+
+
+# As the outermost wrapper, this hook sees the report after pytest has applied xfail.
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
+def pytest_runtest_makereport(item: Any, call: Any) -> Generator[None, Any, None]:
+    report = (yield).get_result()
+    run = getattr(item, "_quorumscope", None)
+    if not run:
+        return
+    if call.when != "teardown":
+        run.is_exempt = report.skipped or hasattr(report, "wasxfail") or item.config.getoption("setuponly", False)
+    if run.problem and report.passed and not run.is_exempt:
+        _fail_report(item, call, report, run.problem)
+    run.problem = ""
+    if report.failed and not run.has_failed:
+        run.has_failed = True
+        with contextlib.suppress(QuorumscopeError):  # The cluster may be the cause of the failure.
+            run.cluster.mark_failed(_describe_failure(item, call, report))
+            if hasattr(report.longrepr, "addsection"):
+                report.longrepr.addsection("To open the recording, run", _open_command(item.config, run.recording))
+    if call.when != "teardown":
+        return
+    try:
+        if run.has_failed or not run.is_exempt:
+            run.cluster.close()
+    except QuorumscopeError as error:
+        if not report.failed:
+            _fail_report(item, call, report, str(error))
+    finally:
+        _discard(item)
+    if run.cluster.recording:
+        report.quorumscope_recording = str(run.cluster.recording)  # pytest-xdist forwards additional attributes.
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    # An interrupted test has no teardown report.
+    for item in getattr(session, "items", []):
+        _discard(item)
+
+
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    paths = {report.quorumscope_recording for reports in terminalreporter.stats.values() for report in reports
+             if hasattr(report, "quorumscope_recording")}
+    if paths:
+        terminalreporter.section("recordings of failed tests")
+    for path in sorted(paths):
+        terminalreporter.line(_open_command(config, Path(path)))
+
+
+def _discard(item: pytest.Item) -> None:
+    if run := vars(item).pop("_quorumscope", None):
+        run.cluster.discard()
+
+
+def _recording_path(item: Any) -> Path:
+    """The hash distinguishes tests whose IDs differ only in the characters that the name leaves out."""
+    name = re.sub(r"\W+", "-", item.name, flags=re.ASCII)[:MAX_NAME_LENGTH].strip("-")
+    digest = hashlib.sha256(os.fsencode(item.nodeid)).hexdigest()[:8]
+    root = getattr(item.config, "rootpath", None) or item.config.rootdir
+    return Path(root, item.config.option.zookeeper_recordings, f"{name}-{digest}.qsrec")
+
+
+def _open_command(config: pytest.Config, recording: Path) -> str:
+    """A relative path also works on another machine, after the recordings have been downloaded from CI."""
+    with contextlib.suppress(ValueError):
+        recording = recording.relative_to(config.invocation_params.dir)
+    return "quorumscope " + shlex.quote(str(recording))
+
+
+def _fail_report(item: pytest.Item, call: Any, report: Any, message: str) -> None:
+    call.excinfo = call.from_call(lambda: pytest.fail(message, pytrace=False), call.when).excinfo
+    report.outcome = "failed"
+    report.longrepr = item.repr_failure(call.excinfo)
+
+
+def _describe_failure(item: pytest.Item, call: Any, report: Any) -> str:
+    if not call.excinfo:
+        return f"{item.nodeid}\n{report.longrepr}"
+    file, line, name = item.location
+    for entry in call.excinfo.traceback:
+        if str(entry.path).endswith(os.sep + file):
+            line = entry.lineno
+    return f"{name} ({file}:{(line or 0) + 1})\n{call.excinfo.typename}: {call.excinfo.value}"
