@@ -1,0 +1,47 @@
+package org.quorumscope.junit;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Provides a new {@link ZooKeeperCluster} for each test, as a parameter of the test method and of its
+ * {@code @BeforeEach} and {@code @AfterEach} methods. An annotation on a method replaces the one on its class.
+ *
+ * <p>The test fails if no client connects, a fault reaches nobody, or the servers violate an invariant. A failed test
+ * keeps a recording in {@code quorumscope-failures}, or in the directory that the configuration parameter
+ * {@code quorumscope.recordings} names.
+ *
+ * <p>The extension runs {@code $QUORUMSCOPE_PROGRAM}, or else {@code quorumscope} from {@code $PATH}.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+@ExtendWith(ZooKeeperExtension.class)
+public @interface WithZooKeeper {
+    /** The number of voters. */
+    int servers() default 3;
+
+    /** The number of observers, which are numbered after the voters. */
+    int observers() default 0;
+
+    /** "zab" or "multipaxos". */
+    String protocol() default "zab";
+
+    /** Additional entries for each server's zoo.cfg, as KEY=VALUE. */
+    String[] settings() default {};
+
+    /**
+     * Runs Apache ZooKeeper, from {@code $ZOOKEEPER_HOME} or Debian's package. The configuration parameter
+     * {@code quorumscope.apache=true} does so for all tests.
+     */
+    boolean apache() default false;
+
+    /** Uses production timeouts instead of short ones. */
+    boolean productionTimes() default false;
+}
