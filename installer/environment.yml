@@ -1,5 +1,5 @@
-# The conda-forge toolchain. `installer/bootstrap` uses it for the bundle, and wherever Debian's packages are not
-# available. sysroot_linux-64 sets the oldest glibc on which the programs run.
+# The conda-forge toolchain. `installer/bootstrap` uses it for the bundle and the wheel, and wherever Debian's packages
+# are not available. sysroot_linux-64 sets the oldest glibc on which the programs run.
 name: quorumscope
 channels:
   - conda-forge
@@ -15,6 +15,7 @@ dependencies:
   - freetype=2.14.3
   - giflib=5.2.2
   - gxx=16.2.0
+  - hatchling=1.32.4
   - kazoo=2.10.0
   - libdeflate=1.25
   - libgl-devel=1.7.0
@@ -24,7 +25,10 @@ dependencies:
   - nlohmann_json=3.12.0
   - patchelf=0.17.2
   - pkg-config=0.29.2
+  - pytest=9.1.1
+  - pytest-xdist=3.8.0
   - python=3.13
   - qt6-charts=6.11.1
   - qt6-main=6.11.1
   - sysroot_linux-64=2.28
+  - wheel=0.48.0

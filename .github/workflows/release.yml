@@ -15,10 +15,13 @@ jobs:
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
       - run: installer/bootstrap bundle
+      - run: installer/bootstrap wheel
       - uses: actions/upload-artifact@v4
         with:
           name: bundle
-          path: build/quorumscope-*.tar.gz
+          path: |
+            build/quorumscope-*.tar.gz
+            build/quorumscope-*.whl
           if-no-files-found: error
 
   package:
@@ -28,10 +31,13 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: installer/bootstrap package
+      - run: installer/bootstrap jar
       - uses: actions/upload-artifact@v4
         with:
           name: package
-          path: build/quorumscope_*.deb
+          path: |
+            build/quorumscope_*.deb
+            build/quorumscope-junit-*.jar
           if-no-files-found: error
 
   # The release is a draft. Publish it after `installer/bootstrap test --release` has passed.

@@ -1,0 +1,60 @@
+"""Creates the wheel from installer/python and a build tree that uses the conda-forge toolchain.
+
+usage: make_wheel.py TOOLCHAIN BUILD_TREE OUTPUT_DIRECTORY"""
+
+import contextlib
+import os
+import shutil
+import struct
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from make_bundle import HERE, MAX_GLIBC, Bundle, run
+
+PROGRAMS = "quorumscope", "quorumscope-proxy", "quorumscope-replica", "quorumscope-sim"
+# An ICU data archive without entries, as in ICU's stubdata.cpp: the header's size and magic number, a UDataInfo, and an
+# empty table of contents.
+EMPTY_ICU_DATA = struct.pack("<HBB HHBBBx4sB7x 8x 32x", 32, 0xda, 0x27, 20, 0, 0, 0, 2, b"ToCP", 1)
+
+
+def remove_icu_data(bundle):
+    """Qt Core links ICU's tables for collation and legacy encodings, which would add 12 MB. Only the GUI uses them."""
+    library, = bundle.libraries.glob("libicudata.so.*")
+    source = "_Alignas(16) const unsigned char icudt%s_dat[] = {%s};" % (library.suffix[1:], ",".join(map(str, EMPTY_ICU_DATA)))
+    subprocess.run(["gcc", "-shared", "-nostdlib", "-Wl,-soname," + library.name, "-o", library, "-x", "c", "-"],
+                   input=source, text=True, check=True)
+    bundle.add_binary(library)
+
+
+def assemble(toolchain, tree, project):
+    shutil.copytree(HERE.parent / "python", project, ignore=shutil.ignore_patterns("__pycache__"))
+    root = project / "quorumscope/_native"
+    bundle = Bundle(toolchain, root)
+    (root / "bin").mkdir(parents=True)
+    for name in PROGRAMS:
+        bundle.add_binary(Path(shutil.copy(tree / "bin" / name, root / "bin")))
+    remove_icu_data(bundle)
+    shutil.copytree(HERE.parent.parent / "resources/scenarios", root / "share/quorumscope/scenarios")
+    bundle.add_licenses(root / "share/licenses")
+
+
+def main(toolchain, tree, output):
+    version = run(tree / "bin/quorumscope-sim", "--version").split()[-1]
+    platform = "manylinux_%d_%d_%s" % (*MAX_GLIBC, os.uname().machine)
+    with tempfile.TemporaryDirectory(dir=output) as temporary:
+        project = Path(temporary, "project")
+        assemble(toolchain, tree, project)
+        with contextlib.chdir(project):
+            run(sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", temporary)
+        untagged = Path(temporary, "quorumscope-%s-py3-none-any.whl" % version)
+        if not untagged.exists():
+            sys.exit("set the version in installer/python/pyproject.toml to " + version)
+        name = run(sys.executable, "-m", "wheel", "tags", "--platform-tag", platform, untagged).strip()
+        wheel = Path(temporary, name).replace(output / name)
+    print("created %s (%.0f MB)" % (wheel, wheel.stat().st_size / 1e6))
+
+
+if __name__ == "__main__":
+    main(*(Path(argument).resolve() for argument in sys.argv[1:4]))
