@@ -1,103 +1,94 @@
-"""Runs the examples from the CI page of the guide: kazoo with pytest, and Curator with JUnit. Their tests must pass for
+"""Runs the examples from the CI page of the guide with pytest, JUnit and `quorumscope run`. Their tests must pass for
 a service that registers again after its session expires, and fail for one that does not. The lock test must pass with a
 fencing token and fail without one."""
 
+import contextlib
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 import unittest
 
-from curator import java, javac
+from curator import MAKE_JAR, javac, junit
 from harness import PROGRAM, Cluster, free_block, main, run
+from user_project import PYTEST, ProjectCase, ci_examples, ci_page
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 REGISTER_ONCE = ("client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(PATH, ADDRESS)")
-PYTEST = ["/usr/bin/python3", "-m", "pytest", "-q", "-p", "no:cacheprovider"]
-
-if subprocess.run(["/usr/bin/python3", "-c", "import pytest, kazoo"], capture_output=True, check=False).returncode != 0:
-    sys.exit("pytest or kazoo is missing: apt-get install python3-pytest python3-kazoo")
+NOT_REGISTERED = "/services/billing does not exist"
 
 
-def examples():
-    """Returns the example files on the page, keyed by file name."""
-    with open(os.path.join(HERE, "../../resources/guide/en/ci.md"), encoding="utf-8") as page:
-        return dict(re.findall("^`([^`]+)`:\n\n```\n(.*?)```$", page.read(), re.M | re.S))
-
-
-class Examples(unittest.TestCase):
+class Examples(ProjectCase):
     def setUp(self):
-        self.folder = tempfile.mkdtemp(prefix="ci-")
-        self.addCleanup(shutil.rmtree, self.folder, True)
-        self.files = examples()
-        port = str(free_block(3))
-        for name in ("test_service.py", "ServiceTest.java", "test_worker.py"):
-            self.files[name] = self.files[name].replace('"run", ', '"run", "--port", "%s", ' % port)
-
-    def run_in_folder(self, command, environment=os.environ):
-        for name, text in self.files.items():
-            with open(os.path.join(self.folder, name), "w", encoding="utf-8") as file:
-                file.write(text)
-        path = os.path.dirname(PROGRAM) + ":" + os.environ["PATH"]
-        done = subprocess.run(command, cwd=self.folder, env=dict(environment, PATH=path), capture_output=True, text=True,
-                              timeout=200, check=False)
-        return done.returncode, done.stdout + done.stderr
+        super().setUp()
+        for name, text in ci_examples().items():
+            self.write(name, text)
 
     def change(self, name, old, new):
-        self.assertEqual(self.files[name].count(old), 1)
-        self.files[name] = self.files[name].replace(old, new)
+        text = (self.folder / name).read_text()
+        self.assertEqual(text.count(old), 1)
+        self.write(name, text.replace(old, new))
 
-    def test_kazoo_example_detects_missing_registration(self):
-        pytest = PYTEST + ["test_service.py"]
-        status, output = self.run_in_folder(pytest)
-        self.assertEqual(status, 0, output)
-        with open(os.path.join(self.folder, "again.xml"), encoding="utf-8") as report:
-            self.assertIn('tests="4" failures="0" skipped="0"', report.read())
-        self.change("service.py", "zk.add_listener", "# zk.add_listener")
-        status, output = self.run_in_folder(pytest)
-        self.assertEqual(status, 1, output)
-        self.assertIn("/services/billing does not exist on node leader after 20s", output)
-        with open(os.path.join(self.folder, "again.xml"), encoding="utf-8") as report:
-            self.assertIn('failures="1" skipped="1"', report.read())
+    def remove_listener(self):
+        self.change("service.py", "self.zk.add_listener(self.on_state)", "")
 
-    def test_kazoo_example_runs_on_named_clusters(self):
-        example = examples()["test_service.py"]
+    def run_command(self, *options):
+        command = re.search("^quorumscope run .*", ci_page(), re.M).group().split()
+        return [*command[:2], *options, *(sys.executable if word == "python3" else word for word in command[2:])]
+
+    def test_translation_has_the_same_examples(self):
+        self.assertEqual(ci_page("zh_CN").split("```")[1::2], ci_page().split("```")[1::2])
+
+    def test_pytest_example_detects_missing_registration(self):
+        self.expect(0, *PYTEST, "test_service.py")
+        self.expect(0, *PYTEST, "test_service.py", "--zookeeper-apache")
+        self.remove_listener()
+        output = self.expect(1, *PYTEST, "test_service.py")
+        self.assertIn(NOT_REGISTERED, output)
+        command = "\nquorumscope %s\n" % self.recordings()[0]
+        self.assertIn(command, output)
+        self.assertIn(command, ci_page())
+
+    def test_scenario_example_detects_missing_registration(self):
+        self.expect(0, *self.run_command())
+        self.assertIn('failures="0" skipped="0"', (self.folder / "again.xml").read_text())
+        self.remove_listener()
+        output = self.expect(1, *self.run_command())
+        self.assertIn(NOT_REGISTERED, output)
+        self.assertIn(self.recordings()[0], output)
+        self.assertIn('failures="1"', (self.folder / "again.xml").read_text())
+
+    def test_scenario_example_runs_on_other_clusters(self):
+        self.expect(0, *self.run_command("--backend", "sim"))
         for name, options in ("demo", []), ("real", ["--apache"]):
-            cluster = Cluster(self.folder, name)
+            cluster = Cluster(self.environment["QUORUMSCOPE_HOME"], name)
             cluster.ok("create", "--port", free_block(3), "--start", "--owner", os.getpid(), *options)
             self.addCleanup(cluster, "stop")
-            self.files["test_service.py"] = example
-            self.change("test_service.py", '"--backend", "local"', '"--cluster", "%s"' % name)
-            status, output = self.run_in_folder(PYTEST + ["test_service.py"], cluster.environment)
-            self.assertEqual(status, 0, output)
+            self.expect(0, *self.run_command("--cluster", name))
 
     def test_lock_example_detects_missing_fencing(self):
-        pytest = PYTEST + ["test_worker.py"]
-        status, output = self.run_in_folder(pytest)
-        self.assertEqual(status, 0, output)
+        self.expect(0, *PYTEST, "test_worker.py")
         self.change("worker.py", " where not exists (select 1 from work where token > :token)", "")
-        status, output = self.run_in_folder(pytest)
-        self.assertEqual(status, 1, output)
-        message = re.search(r'assert tokens == sorted\(tokens\), "(.+)"', self.files["test_worker.py"]).group(1)
-        self.assertIn("AssertionError: " + message, output)
+        self.assertIn("AssertionError: both workers wrote at the same time", self.expect(1, *PYTEST, "test_worker.py"))
 
-    def test_curator_example_detects_missing_registration(self):
-        self.files["again.scenario"] = self.files["again.scenario"].replace("python3", "java")
-        junit = java(self.folder, "org.junit.runner.JUnitCore", "ServiceTest")
+    def test_junit_example_detects_missing_registration(self):
         build = javac(self.folder, "Service.java", "ServiceTest.java")
-        for registers_once in (False, True):
-            if registers_once:
-                self.change("Service.java", "new PersistentNode(client, CreateMode.EPHEMERAL, false, PATH, ADDRESS).start()", REGISTER_ONCE)
-            status, output = self.run_in_folder(build)
-            self.assertEqual(status, 0, output)
-            status, output = self.run_in_folder(junit)
-            self.assertEqual(status, 1 if registers_once else 0, output)
-            self.assertIn("does not exist on node leader after 20s" if registers_once else "OK (1 test)", output)
+        test = junit(self.folder, "--select-class", "ServiceTest")
+        self.expect(0, MAKE_JAR, "extension.jar")
+        self.expect(0, *build)
+        self.expect(0, *test)
+        self.expect(0, *test, "--config", "quorumscope.apache=true")
+        self.change("Service.java", "new PersistentNode(client, CreateMode.EPHEMERAL, false, PATH, ADDRESS).start()", REGISTER_ONCE)
+        self.expect(0, *build)
+        self.assertIn(NOT_REGISTERED, self.expect(1, *test))
 
 
 class Files(unittest.TestCase):
+    def setUp(self):
+        # A failed run keeps a recording in the current directory.
+        self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
+
     def run_scenario(self, text, *arguments):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
             file.write(text)
@@ -129,7 +120,7 @@ verify
             self.assertEqual(output[-1].endswith("of virtual time"), backend is list, output)
             status, output, log = self.run_scenario(text % "wait client bob within 1s", *backend())
             self.assertEqual(status, 1, (output, log))
-            self.assertIn("client bob is not connected after 1s", output[-2])
+            self.assertIn("client bob is not connected after 1s", "\n".join(output))
 
     def test_local_cluster_rejects_simulator_only_steps(self):
         status, _, log = self.run_scenario("settle\n", "--backend", "local")
@@ -163,7 +154,7 @@ for _ in range(3):
 """
         path = "import sys; sys.path.insert(0, %r)\n" % HERE
         for ensemble in "zab", "eventual", "eventual r=2 w=2":
-            status, output, log = self.run_scenario("ensemble %s\nwait 1s\n" % ensemble,
+            status, output, log = self.run_scenario("ensemble %s\nwait 1s\n" % ensemble, "--backend", "sim",
                                                     "--", sys.executable, "-B", "-c", path + program)
             self.assertEqual(status, 0, (ensemble, output, log))
 

@@ -12,8 +12,9 @@ from harness import DEADLINE, PROGRAM, main
 from kazoo_clients import client, stop
 
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
-# One example opens a window, which test_clusters.py covers. The other is the first line of a loop.
-SKIPPED = re.compile(r"quorumscope cluster open |.*; do$")
+# One example opens a window, which test_clusters.py covers. test_ci.py runs the second. The third is the first line of a
+# loop.
+SKIPPED = re.compile(r"quorumscope cluster open |quorumscope run again.scenario |.*; do$")
 
 # The shell functions that the table uses. An example that needs a cluster starts with the running cluster "demo",
 # which has the znode /app with the data "old".
@@ -91,8 +92,8 @@ EFFECTS = [
     (r"run - --backend local --trace FILE", "", "quorumscope-sim check FILE"),
     (r"run test.scenario --backend local --apache|run test.scenario --cluster demo", "scenario test.scenario", "grep '^ok: ' out"),
     (r"run test.scenario --backend local -- ./my-program", "scenario test.scenario; program my-program", "grep 127.0.0.1 hosts"),
-    (r"run (test.scenario|FILE) --backend local --junit (result|OUT).xml -- (./my-test|PROGRAM)",
-     "scenario test.scenario; scenario FILE; program my-test; program PROGRAM", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
+    (r"run test.scenario --backend local --junit result.xml -- ./my-test",
+     "scenario test.scenario; program my-test", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
     (r"export run.scenario (slide.png|election.svg|election.mmd|failover.gif|handout.html)( .*)?", "scenario run.scenario",
      "find slide.* election.* failover.* handout.* -size +100c | grep ."),
     (r"export run.scenario outcomes.gif .*",
