@@ -74,12 +74,15 @@ qs_interop_tests("interop;zookeeper" quorumscope cluster_restore)
 qs_interop_tests("interop;full" quorumscope apache_interrupted_changes cluster_environment_multipaxos examples)
 qs_interop_tests(interop quorumscope cluster_history)
 qs_interop_tests("interop;full" quorumscope cluster_history_multipaxos apache_recovery)
+qs_interop_tests(interop quorumscope pytest_plugin)
+qs_interop_tests("interop;zookeeper" quorumscope junit_extension)
+qs_interop_tests("interop;full" quorumscope pytest_parallel)
 
 # These tests use only the subcommands "run", "cluster" and "znode".
 set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
-             apache_recovery)
+             apache_recovery pytest_plugin junit_extension pytest_parallel)
 get_property(tests DIRECTORY PROPERTY TESTS)
 list(JOIN headless "|" headless)
 list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos)?$")
@@ -91,7 +94,7 @@ qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}
 # These tests saturate the machine or compare response times. In kazoo's suite, test_lock hangs on a busy machine if its
 # main thread misses the moment between two lock holders.
 set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients interop_kazoo_suite
-                     interop_kazoo_suite_multipaxos PROPERTIES RUN_SERIAL ON)
+                     interop_kazoo_suite_multipaxos interop_pytest_parallel PROPERTIES RUN_SERIAL ON)
 set_tests_properties(interop_examples PROPERTIES RUN_SERIAL ON)  # The examples use fixed ports.
 
 # qs_release_tests(NAME RELEASE...) runs test_NAME.py against a minimal system of each Debian release. Requires root.
@@ -105,3 +108,4 @@ endfunction()
 
 qs_release_tests(package bookworm trixie)
 qs_release_tests(bundle bullseye trixie)
+qs_release_tests(wheel bullseye trixie)

@@ -1,0 +1,149 @@
+// Tests that use the JUnit extension. Some fail on purpose. test_junit_extension.py checks the outcome of each.
+
+import static org.junit.jupiter.api.Assertions.*;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.*;
+import org.junit.jupiter.api.*;
+import org.quorumscope.junit.*;
+
+@WithZooKeeper
+class ExtensionCases {
+    @Test
+    void noClient(ZooKeeperCluster zookeeper) {}
+
+    @Test
+    void noSession(ZooKeeperCluster zookeeper) {
+        zookeeper.expireSessions();
+    }
+
+    @Test
+    void skips(ZooKeeperCluster zookeeper) {
+        Assumptions.assumeTrue(false);
+    }
+
+    @Test
+    @WithZooKeeper(servers = 99)
+    void cannotStart(ZooKeeperCluster zookeeper) {}
+
+    @Nested
+    class Connected {
+        final Semaphore connections = new Semaphore(0);
+        ZooKeeperCluster zookeeper;
+        ZooKeeper zk;
+        boolean failsTeardown;
+
+        @BeforeEach
+        void connect(ZooKeeperCluster cluster) throws Exception {
+            zookeeper = cluster;
+            zk = new ZooKeeper(cluster.hosts(), 30_000, event -> {
+                if (event.getState() == Watcher.Event.KeeperState.SyncConnected) connections.release();
+            });
+            awaitConnection();
+        }
+
+        @AfterEach
+        void close() throws Exception {
+            zk.close();
+            assertFalse(failsTeardown, "in teardown");
+        }
+
+        void awaitConnection() throws Exception {
+            assertTrue(connections.tryAcquire(120, TimeUnit.SECONDS));
+        }
+
+        void create(String path, byte... data) throws Exception {
+            zk.create(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        }
+
+        @Test
+        void expiresOneSession() throws Exception {
+            create("/lost");
+            try (ZooKeeper other = new ZooKeeper(zookeeper.hosts(), 30_000, event -> {})) {
+                zookeeper.waitForClient(2);
+                zookeeper.expireSessions(zk.getSessionId());
+                zookeeper.waitForNoZnode("/lost");
+                other.exists("/", false);
+                assertArrayEquals(new long[] {other.getSessionId()}, zookeeper.sessions().stream().mapToLong(Session::id).toArray());
+                assertThrows(QuorumscopeException.class, () -> zookeeper.expireSessions(zk.getSessionId()));
+            }
+        }
+
+        @Test
+        void injectsClientFaults() throws Exception {
+            zookeeper.dropConnections();
+            awaitConnection();
+            zookeeper.dropNextWriteResponse();
+            assertThrows(KeeperException.ConnectionLossException.class, () -> create("/order"));
+            awaitConnection();
+            zookeeper.isolateClients();
+            zk.delete("/order", -1, (code, path, context) -> {}, null);
+            assertThrows(QuorumscopeException.class, () -> zookeeper.within(Duration.ofMillis(100)).waitForNoZnode("/order"));
+            zookeeper.heal();
+            zookeeper.waitForNoZnode("/order");
+            Duration delay = Duration.ofMillis(200);
+            zookeeper.delayClients(delay);
+            long start = System.nanoTime();
+            zk.exists("/", false);
+            assertTrue(System.nanoTime() - start >= delay.toNanos());
+        }
+
+        @Test
+        void injectsServerFaults() {
+            int first = zookeeper.killLeader();
+            int second = zookeeper.waitForLeader();
+            zookeeper.stop(second);
+            assertTrue(zookeeper.leader().isEmpty());
+            zookeeper.restart(first, second);
+            zookeeper.waitForServer(first);
+            zookeeper.freeze(first);
+            zookeeper.thaw(first);
+            int third = zookeeper.waitForLeader();
+            zookeeper.partition(third);
+            assertNotEquals(third, zookeeper.waitForLeaderOtherThan(third));
+        }
+
+        @Test
+        @WithZooKeeper(servers = 1, settings = "maxSessionTimeout=12345")
+        void appliesAnnotation(ZooKeeperCluster same) {
+            assertSame(zookeeper, same);
+            assertFalse(zookeeper.hosts().contains(","));
+            assertEquals(12345, zk.getSessionTimeout());
+        }
+
+        @Test
+        void quotesArguments() throws Exception {
+            String path = "/a \"ok\":true} #c $d \\ \u9501";
+            byte[] data = {'"', '\n', 0, -1};
+            Exception error = assertThrows(QuorumscopeException.class, () -> zookeeper.within(Duration.ofMillis(1)).waitForZnode(path));
+            assertTrue(error.getMessage().contains(path), error.getMessage());
+            create(path, data);
+            zookeeper.waitForZnode(path, data);
+            assertThrows(IllegalArgumentException.class, () -> zookeeper.execute("wait 1ms\nkill all"));
+            assertEquals("killed 1", zookeeper.execute("kill 1"));
+        }
+
+        @Test
+        void noWrite() {
+            zookeeper.dropNextWriteResponse();
+        }
+
+        @Test
+        void asserts() {
+            fail("\"$x\"\nquit");
+        }
+
+        @Test
+        void interrupted() {
+            Thread.currentThread().interrupt();
+            zookeeper.execute("wait 1s");
+        }
+
+        @Test
+        void teardown() {
+            failsTeardown = true;
+        }
+    }
+}
