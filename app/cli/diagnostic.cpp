@@ -24,6 +24,8 @@ int failWith(std::string_view message, int exitCode) {
 
 void escapeQtMessages() {
     qInstallMessageHandler([](QtMsgType type, const QMessageLogContext& context, const QString& message) {
+        // A container usually has no UTF-8 locale. Qt then switches to one, which needs no warning.
+        if (message.startsWith(u"Detected locale") && message.contains(u"has switched to")) return;
         std::fprintf(stderr, "%s\n", toPrintableLines(qFormatLogMessage(type, context, message).toStdString()).c_str());
     });
 }
