@@ -28,7 +28,10 @@ restarted() { serving 3 && [ "$(pids | grep -cvxFf before)" = "$1" ]; }
 has() { [ "$(q znode get "${3:-demo}" "$1")" = "$2" ]; }
 http() { python3 -c 'import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read())' "http://127.0.0.1:$1" | grep -q "$2"; }
 scenario() { printf '%s\n' 'expect leader' 'at 4100ms' 'kill leader' 'expect leader' 'at 5s' > "$1"; }
-program() { printf '#!/bin/sh\necho $ZOOKEEPER_HOSTS > hosts\n' > "$1" && chmod +x "$1"; }
+program() {
+    echo 'expect present path=/done on leader' > test.scenario
+    printf '#!/bin/sh\necho $ZOOKEEPER_HOSTS > hosts\nquorumscope znode create $ZOOKEEPER_HOSTS /done\n' > "$1" && chmod +x "$1"
+}
 old() {
     q cluster create old --start && q znode create old /app old
     for value in 1 2 3; do q znode set old /app new; done
@@ -87,13 +90,13 @@ EFFECTS = [
     (r"znode stat demo /app --json", "", "grep '\"dataLength\": 3' out"),
     (r"znode export demo /app app.json", "", "grep '\"text\": \"old\"' app.json"),
     (r"znode import demo app.json /copy", "q znode export demo /app app.json", "has /copy old"),
-    (r"run - (--servers 3 --port 2181|--protocol multipaxos)", "", "grep '^serving 127.0.0.1:2181,' out"),
+    (r"run - --protocol multipaxos", "", "grep '^serving 127.0.0.1:' out"),
+    (r"run - --servers 3 --port 2181", "", "grep '^serving 127.0.0.1:2181,' out"),
     (r"run -|run - --cluster demo", "", "grep '^ok' out"),
     (r"run - --backend local --trace FILE", "", "quorumscope-sim check FILE"),
     (r"run test.scenario --backend local --apache|run test.scenario --cluster demo", "scenario test.scenario", "grep '^ok: ' out"),
-    (r"run test.scenario --backend local -- ./my-program", "scenario test.scenario; program my-program", "grep 127.0.0.1 hosts"),
-    (r"run test.scenario --backend local --junit result.xml -- ./my-test",
-     "scenario test.scenario; program my-test", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
+    (r"run test.scenario -- ./my-program", "program my-program", "grep 127.0.0.1 hosts"),
+    (r"run test.scenario --junit result.xml -- ./my-test", "program my-test", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
     (r"export run.scenario (slide.png|election.svg|election.mmd|failover.gif|handout.html)( .*)?", "scenario run.scenario",
      "find slide.* election.* failover.* handout.* -size +100c | grep ."),
     (r"export run.scenario outcomes.gif .*",
