@@ -99,6 +99,7 @@ class ExtensionCases {
             zookeeper.restart(first, second);
             zookeeper.waitForServer(first);
             zookeeper.freeze(first);
+            assertThrows(QuorumscopeException.class, () -> zookeeper.within(Duration.ofMillis(300)).waitForServer(first));
             zookeeper.thaw(first);
             int third = zookeeper.waitForLeader();
             zookeeper.partition(third);

@@ -36,7 +36,8 @@ class Inference(ApacheCase):
         self.agrees_with(1, 2, 3)
         self.play("expect present path=/a data=one on all")
 
-        self.play("kill leader", "expect leader not %d within 60s" % first)
+        self.execute("kill leader")
+        self.play("expect leader not %d within 60s" % first)
         write(zk, "/b", b"two")
         self.agrees_with(*others)
         second = self.leader()

@@ -39,11 +39,10 @@ class Faults(ApacheCase):
         zk = self.client()
         states = []
         zk.add_listener(states.append)
-        self.play("wait client python3", "client other at all")
         zk.create("/mine", ephemeral=True)
         fired = threading.Event()
         zk.exists("/watched", lambda event: fired.set())
-        self.play("client other: create /watched x", "expect fired path=/watched 1")
+        self.play("client other at all", "client other: create /watched x", "expect fired path=/watched 1")
         self.assertTrue(fired.wait(DEADLINE))
 
         self.execute("delay client python3 300ms")
@@ -61,7 +60,9 @@ class Faults(ApacheCase):
         self.play("expect absent path=/mine on all")
 
         zk.create("/mine", ephemeral=True)
-        self.play("expect present path=/mine on all", "cut client python3", "expect absent path=/mine on all within 60s")
+        self.play("expect present path=/mine on all")
+        self.execute("cut client python3")
+        self.play("expect absent path=/mine on all within 60s")
         self.assertEqual(states[-1], "SUSPENDED")
         self.execute("heal client python3")
         require(lambda: states.count("LOST") == 2, "the client has learned of the expiry")
@@ -145,7 +146,8 @@ class Faults(ApacheCase):
         self.create()
         zk = self.client(3)
         zk.create("/a", b"1")
-        self.play("expect converged", "stop 1")
+        self.play("expect converged")
+        self.execute("stop 1")
         logs = pathlib.Path(self.cluster.directory, "1/data/version-2")
         (logs / "log.100000002").write_bytes((logs / "log.100000001").read_bytes())
         zk.create("/b", b"2")
@@ -156,7 +158,7 @@ class Faults(ApacheCase):
     def test_delayed_data_is_bounded(self):
         self.create()
         session = wire.Session(self.port)
-        self.play("wait client python3", "delay client python3 60s")
+        self.execute("delay client python3 60s")
         session.link.settimeout(2)
         with self.assertRaises(TimeoutError):
             for _ in range(200):

@@ -195,7 +195,7 @@ class BadInput(Case):
         self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL)
         for arguments in self.RUNNING_ONLY:
             self.refused(1, "cluster 'demo' is stopped", *arguments)
-        self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 1)
+        self.assertEqual(self.play("kill leader\n").wait(DEADLINE), 2)
         self.refused(1, "the cluster has no history", "record", "/dev/null")
         self.refused(2, "already exists", "create")
         self.refused(2, "has no server 4", "stop", 4)
@@ -391,7 +391,7 @@ class UnderLoad(Case):
         steps = textwrap.dedent(text.split("ensemble zab replicas=3\n")[1].split("\n\n")[0]) + "\n"
         for number, address in enumerate(self.create().split(",")):
             path = "/order%d" % number
-            with self.play(steps.replace("/order", path)) as scenario:
+            with self.play(steps.replace("/order", path).replace("client program", "client python3")) as scenario:
                 scenario.stdout.readline()
                 zk = client(address)
                 self.assertRaises(ConnectionLoss, zk.create, path)

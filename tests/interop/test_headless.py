@@ -7,7 +7,7 @@ import tempfile
 import unittest
 import xml.etree.ElementTree as xml
 
-from harness import Headless, free_block, main, require, run
+from harness import PROGRAM, Headless, free_block, main, require, run
 
 
 class Arguments(unittest.TestCase):

@@ -50,6 +50,8 @@ const std::vector<daemon_protocol::Message>& examples() {
                       {QStringLiteral("cut 1->2")}},
         control::SetTrigger{"Applied", "ACK", "/a", true},
         daemon_protocol::ResumeServer{NodeId{1}},
+        RunScope{{7, 8, true, true}, true, true},
+        daemon_protocol::EndRun{},
     };
     return all;
 }
