@@ -8,6 +8,7 @@
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario.h"
+#include "engine/zookeeper/tree/tree.h"
 
 namespace qs::scenario {
 
@@ -410,7 +411,10 @@ private:
     void expectZnode(LineReader& in, bool present) {
         ExpectZnode e;
         e.mustExist = present;
+        const command::Token path = in.peekToken();
         e.path = in.readValue("path");
+        // An invalid path is always absent, so the step could never fail.
+        if (const char* problem = tree::validatePath(e.path)) return in.fail(path, problem);
         if (present && in.nextHasKey("data")) e.data = in.readValue("data");
         if (!in.consume("on")) return in.failAtNextToken("expected on NODE");
         e.nodeSelector = in.readNodes();

@@ -386,11 +386,12 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
             return fmt::format("node {} is not {}", s.nodeSelector, keywordFor(RoleKeywords, s.role));
         },
         [](const ExpectZnode& s) {
-            if (!s.mustExist)
-                return fmt::format("{} still exists on node {}, or the node is not serving", s.path, s.nodeSelector);
-            if (s.data)
-                return fmt::format("{} does not have the data \"{}\" on node {}", s.path, *s.data, s.nodeSelector);
-            return fmt::format("{} does not exist on node {}", s.path, s.nodeSelector);
+            const std::string nodes = s.nodeSelector == "leader" ? "the leader"
+                                      : s.nodeSelector == "all"  ? "some node"
+                                                                 : "node " + s.nodeSelector;
+            if (!s.mustExist) return fmt::format("{} still exists on {}, or the node is not serving", s.path, nodes);
+            if (s.data) return fmt::format("{} does not have the data \"{}\" on {}", s.path, *s.data, nodes);
+            return fmt::format("{} does not exist on {}", s.path, nodes);
         },
         [](const ExpectSync& s) {
             return fmt::format("node {} did not sync with {}", s.nodeSelector, keywordFor(SyncKeywords, s.mode));
@@ -414,13 +415,19 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
         [](const WaitForClient& s) { return fmt::format("client {} is not connected", s.client); },
         [](const ExpectViolation& s) { return s.checkId + " was not violated"; },
     };
-    std::string text = awaitsExpiry(action, probe) ? "the session has not expired" : std::visit(expectation, action);
-    if (!text.empty()) text += fmt::format(" after {}; ", formatDuration(timeoutOf(action)));
+    const std::string unmet =
+        awaitsExpiry(action, probe) ? "the session has not expired" : std::visit(expectation, action);
+    std::vector<std::string> parts;
+    if (!unmet.empty()) parts.push_back(fmt::format("{} after {}", unmet, formatDuration(timeoutOf(action))));
     if (isOneOf<WaitForClient>(action)) {
         const std::string clients = fmt::format("{}", fmt::join(probe.clientNames(), ", "));
-        text += fmt::format("connected clients: {}; ", clients.empty() ? "none" : clients);
+        parts.push_back("connected clients: " + (clients.empty() ? "none" : clients));
     }
-    return text + "current state: " + probe.status();
+    // While every voter is serving, the state of the servers does not explain what a client has failed to do.
+    const bool isHealthy =
+        std::ranges::all_of(probe.voters().nodes(), [&](NodeId node) { return probe.serving(node); });
+    if (!isHealthy || !isOneOf<ExpectZnode, WaitForClient>(action)) parts.push_back("current state: " + probe.status());
+    return fmt::format("{}", fmt::join(parts, "; "));
 }
 
 }  // namespace qs::scenario

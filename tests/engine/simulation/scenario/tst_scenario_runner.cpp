@@ -260,10 +260,10 @@ private slots:
             "expect response x ok\n"
             "expect present path=/x data=2 on 1 within 1s\n",
             5, "/x does not have the data \"2\" on node 1");
-        row("no client connected", "expect leader\nwait client y within 1s\n", 2,
+        row("no client connected", "expect leader\nkill 1\nwait client y within 1s\n", 3,
             "after 1s; connected clients: none; current state: ");
         row("other clients connected", "expect leader\nclient b at 1\nclient a at 2\nwait client y within 1s\n", 4,
-            "client y is not connected after 1s; connected clients: a, b; current state: ");
+            "client y is not connected after 1s; connected clients: a, b");
         row("not absent",
             "expect leader as A\n"
             "client x at A\n"
