@@ -25,16 +25,21 @@ std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatu
     return holder->name;
 }
 
-/// Returns the name under which the process is isolated, or else the first name that no running process is using.
+/// Returns a name under which the process has a fault, or else the first name that no running process is using. A test
+/// runner never takes over the name of an open session, because the test may still address that session.
 std::string ProgramNames::testedName(qint64 process, const NameStatusLookup& statusOf) const {
-    for (const auto& [name, holder] : m_testedProcesses)
-        if (holder == process && !m_tested.isTestRunner && !statusOf(name).fault.unreachableNodes.empty()) return name;
+    for (const auto& [name, holder] : m_testedProcesses) {
+        if (holder != process) continue;
+        const command::ClientNameStatus use = statusOf(name);
+        const bool isIsolated = !m_tested.isTestRunner && !use.fault.unreachableNodes.empty();
+        if (isIsolated || (!use.isExternal && use.fault.isActive())) return name;
+    }
     for (std::size_t number = 1;; ++number) {
         std::string name = command::programName(number);
         const command::ClientNameStatus use = statusOf(name);
         const auto holder = m_testedProcesses.find(name);
         const bool hasExited = holder != m_testedProcesses.end() && !m_isRunning(holder->second);
-        if (!use.isBuiltIn && (!use.isExternal || hasExited)) return name;
+        if (!use.isBuiltIn && (!use.isExternal || (hasExited && !m_tested.isTestRunner))) return name;
     }
 }
 

@@ -150,6 +150,9 @@ private slots:
         b.names.programs().setProgramUnderTest({.root = self, .run = self, .isTestRunner = true});
         QCOMPARE(b.connectProgram(SessionId{6}, self), std::string("program#3"));
         QCOMPARE(b.names.programSessions().size(), 4U);
+        for (const SessionId session : {SessionId{2}, SessionId{4}, SessionId{5}})
+            b.closeSession(session);
+        QCOMPARE(b.connectProgram(SessionId{7}, self), std::string("program#2"));
     }
 
     /// Programs on other machines have no local process ID.
