@@ -17,6 +17,9 @@ constexpr VirtualTime MinReactionDelay = VirtualTime::ofMs(200);
 /// A shorter fault counts only if the program was active. The trace has no pings, so a longer one always counts.
 constexpr VirtualTime MinFaultDuration = VirtualTime::ofMs(250);
 constexpr VirtualTime TimeToFail = VirtualTime::ofMs(1000);
+/// The Java client waits for up to two seconds before it reconnects.
+constexpr VirtualTime MaxReconnectTime = VirtualTime::ofMs(5000);
+constexpr VirtualTime MaxTeardownDuration = VirtualTime::ofMs(2000);
 
 }  // namespace
 
@@ -47,13 +50,14 @@ void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables
         onDisconnected(record.at, *gone, tables.text(gone->reason));
     } else if (const auto* call = trace::as<trace::ClientCall>(record); call && m_sessions.contains(call->session)) {
         m_firstRequestTime = std::min(m_firstRequestTime, record.at);
-        if (call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession))
-            m_sessions.at(call->session).isClosing = true;
-        onActivity(record.at);
+        const bool isClose = call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
+        m_sessions.at(call->session).isClosing = isClose;
+        m_teardownTime = isClose ? std::min(m_teardownTime, record.at) : VirtualTime::never();
+        if (!isClose) onActivity(record.at);
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         const auto session = m_sessions.find(response->session);
         if (session == m_sessions.end()) return;
-        onActivity(record.at);
+        if (!session->second.isClosing) onActivity(record.at);
         if (!m_faults.empty() && record.at > m_faults.back().time + MinReactionDelay)
             onReaction(session->second.client, record.at);
     } else if (const auto* applied = trace::as<trace::Applied>(record); applied && !m_sessions.empty()) {
@@ -101,7 +105,8 @@ void FaultAudit::onFault(const trace::Record& record, const command::Command& co
     const bool hitsProgram = command::isProgramName(target);
     m_faults.push_back({record.at, text});
     m_lastTarget = hitsProgram ? target : std::string();
-    m_reactionTime = VirtualTime::never();
+    m_reactionTime = m_teardownTime = VirtualTime::never();
+    std::erase_if(m_expiryDeadlines, [&](VirtualTime each) { return each <= record.at; });
     const auto add = [&](Need need) -> PendingFault& {
         return m_pending.emplace_back(PendingFault{m_faults.back(), record.seq, need, m_lastTarget});
     };
@@ -117,6 +122,8 @@ void FaultAudit::onFault(const trace::Record& record, const command::Command& co
     for (auto& [id, session] : m_sessions) {
         const bool isTarget = hitsProgram && session.client == target;
         if (isTarget && isExpiry) add(Need::EndedSession).session = id;
+        if (isTarget && isExpiry && !session.isAbandoned && m_cuts[target].empty())
+            m_expiryDeadlines.push_back(record.at + MaxReconnectTime);
         if (isTarget && isOneOf<command::ResetClient>(command)) session.isBeingDropped = true;
         if (!isTarget && !audience.empty()) continue;
         hasSession = true;
@@ -173,6 +180,8 @@ void FaultAudit::onSessionOpened(const trace::Record& record, const trace::Sessi
 
 void FaultAudit::onDisconnected(VirtualTime time, const trace::ClientDisconnected& gone, const std::string& reason) {
     m_connecting.erase(gone.connection);
+    if (reason == makeText<Phrase::SessionExpired>().english && !m_expiryDeadlines.empty())
+        m_expiryDeadlines.pop_front();
     const auto found = m_sessions.find(gone.session);
     if (reason == makeText<Phrase::ResponseDropped>().english) {
         const std::string client = found == m_sessions.end() ? std::string() : found->second.client;
@@ -184,11 +193,12 @@ void FaultAudit::onDisconnected(VirtualTime time, const trace::ClientDisconnecte
     }
     if (found == m_sessions.end() || found->second.connection != gone.connection) return;
     Session& session = found->second;
+    if (reason != makeText<Phrase::ClientClosed>().english && !session.isClosing) onActivity(time);
     const bool isCutOff = m_cuts[session.client].contains(session.server);
     session = {
         .client = session.client,
-        .isAbandoned = reason == makeText<Phrase::ClientClosed>().english && !session.isBeingDropped && !isCutOff};
-    if (reason != makeText<Phrase::ClientClosed>().english) onActivity(time);
+        .isAbandoned = reason == makeText<Phrase::ClientClosed>().english && !session.isBeingDropped && !isCutOff,
+        .isClosing = session.isClosing};
     checkCuts();
 }
 
@@ -211,6 +221,15 @@ void FaultAudit::onReaction(const std::string& client, VirtualTime time) {
 }
 
 // --- Results
+
+bool FaultAudit::hasUnnoticedExpiry(VirtualTime now) const {
+    return !m_expiryDeadlines.empty() && now < m_expiryDeadlines.back();
+}
+
+VirtualTime FaultAudit::timeBeforeTeardown(VirtualTime now) const {
+    const bool isRecent = m_teardownTime <= now && now - m_teardownTime < MaxTeardownDuration;
+    return isRecent ? m_teardownTime - VirtualTime{1} : now;
+}
 
 VirtualTime FaultAudit::settleTime() const {
     if (m_connectTime.isNever()) return {};

@@ -6,6 +6,7 @@
 // - An expiry must also have ended the session, and a very brief fault must coincide with some activity of the program.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -50,6 +51,10 @@ public:
     /// Returns the time by which the program has had its chance to fail: a moment after it has reacted to the last
     /// fault, or else a session timeout after that fault.
     VirtualTime settleTime() const;
+    /// Returns true while a client is expected to reconnect and to learn that its session has expired.
+    bool hasUnnoticedExpiry(VirtualTime now) const;
+    /// A test often closes its clients before it reports a failure. Returns the moment before that, or else `now`.
+    VirtualTime timeBeforeTeardown(VirtualTime now) const;
     const std::map<SessionId, Session>& sessions() const { return m_sessions; }
     /// Returns the latest faults, oldest first.
     const std::vector<InjectedFault>& faults() const { return m_faults; }
@@ -93,7 +98,9 @@ private:
     VirtualTime m_firstRequestTime = VirtualTime::never();
     VirtualTime m_reactionTime = VirtualTime::never();
     VirtualTime m_exitTime = VirtualTime::never();
+    VirtualTime m_teardownTime = VirtualTime::never();  ///< Since this time, the program has only closed sessions.
     VirtualTime m_longestTimeout;
+    std::deque<VirtualTime> m_expiryDeadlines;  ///< When to stop waiting for each client to notice its expiry.
 };
 
 }  // namespace qs::app

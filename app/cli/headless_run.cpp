@@ -285,7 +285,7 @@ void HeadlessRun::onAllStepsEnded() {
 
 void HeadlessRun::respondToQuery(StatementReader::Query query, const std::string& argument) {
     if (query == StatementReader::Query::Fail) {
-        if (!m_failure) m_failure = {now(), argument};
+        if (!m_failure) m_failure = {m_audit->timeBeforeTeardown(now()), argument};
         return m_statements->respondToQuery(true, {});
     }
     if (query == StatementReader::Query::Audit) {
@@ -301,7 +301,9 @@ void HeadlessRun::respondToQuery(StatementReader::Query query, const std::string
                                 {u"id"_s, QString::fromStdString(toString(id))},
                                 {u"server"_s, idOrNull(session.server)}};
     }
-    m_statements->respondToQuery(true, names.join(u' '), {{u"sessions"_s, sessions}});
+    m_statements->respondToQuery(
+        true, names.join(u' '),
+        {{u"sessions"_s, sessions}, {u"hasUnnoticedExpiry"_s, m_audit->hasUnnoticedExpiry(now())}});
 }
 
 void HeadlessRun::onProgramExited() {
@@ -371,6 +373,11 @@ void HeadlessRun::conclude() {
     if (m_program.hasProcesses() && !m_program.isRunning())
         printDiagnostic(u"warning: stopping the program's background processes, whose exit codes are not checked"_s);
     m_program.terminate();
+    if (const int number = QuitSignals::lastSignalNumber(); number != 0 && !verdict && m_options.isTest()) {
+        m_result.reset();
+        m_exitCode = 128 + number;
+        return QCoreApplication::exit();
+    }
     if (!verdict) verdict = findProblem();  // The program can also report a failure while it shuts down.
     if (m_scenario) {
         if (!m_result) m_result = {*m_scenario, {}};

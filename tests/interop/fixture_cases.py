@@ -2,6 +2,7 @@
 
 import signal
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -36,6 +37,19 @@ def test_expires_all_sessions(zookeeper, zk, other):
     zookeeper.expire_sessions()
     assert ids.isdisjoint(session.id for session in zookeeper.sessions)
     zookeeper.wait_for_client(2)
+
+
+def test_expiry_waits_for_slow_client(zookeeper, zk):
+    """kazoo reconnects only after its listeners have returned."""
+    zk.add_listener(lambda state: time.sleep(1) if state == "SUSPENDED" else None)
+    start = time.monotonic()
+    zookeeper.expire_sessions()
+    assert time.monotonic() - start >= 1
+
+
+def test_rejects_invalid_path(zookeeper, zk):
+    with pytest.raises(QuorumscopeError, match="(?i)path"):
+        zookeeper.wait_for_no_znode("/services/")
 
 
 def test_expires_one_session(zookeeper, zk, other):

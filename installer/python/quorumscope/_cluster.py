@@ -102,11 +102,15 @@ class ZooKeeperCluster:
                 for entry in self._request("sessions")["sessions"]]
 
     def expire_sessions(self, session: int | None = None) -> None:
-        """Expires sessions, which deletes their ephemeral znodes. A client finds out when it reconnects."""
+        """Expires sessions, which deletes their ephemeral znodes.
+
+        Waits for up to 5 seconds until the clients have reconnected and found out, unless they are isolated."""
         self.wait_for_leader()
         for client in self._clients(session):
             self._request(f"expire client {client}")
         self.wait_for_leader()  # This step also waits until the sessions have ended.
+        while self._request("sessions")["hasUnnoticedExpiry"]:
+            self._request("wait 10ms")
 
     def drop_connections(self, session: int | None = None) -> None:
         """Resets the connections of the connected clients. Their sessions survive."""
@@ -215,7 +219,7 @@ class ZooKeeperCluster:
         self._request("audit")
 
     def mark_failed(self, message: str) -> None:
-        """Makes close() keep a recording, which opens at this moment and shows the first lines of the message."""
+        """Makes close() keep a recording, which shows the first lines of the message."""
         lines = [line[:MAX_FAILURE_LINE_LENGTH] for line in message.splitlines()[:MAX_FAILURE_LINES]]
         self._request("fail " + quote("\n".join(lines)))
         self._has_failed = True

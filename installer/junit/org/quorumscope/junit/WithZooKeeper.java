@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Provides a new {@link ZooKeeperCluster} for each test, as a parameter of the test method and of its
  * {@code @BeforeEach} and {@code @AfterEach} methods. An annotation on a method replaces the one on its class.
+ * If none of these methods takes the parameter, no cluster is started.
  *
  * <p>The test fails if no client connects, a fault reaches nobody, or the servers violate an invariant. A failed test
  * keeps a recording in {@code quorumscope-failures}, or in the directory that the configuration parameter

@@ -59,11 +59,17 @@ public final class ZooKeeperCluster {
         return process.request("sessions").children.stream().map(Session::new).collect(toList());
     }
 
-    /** Expires sessions, which deletes their ephemeral znodes. A client finds out when it reconnects. */
+    /**
+     * Expires sessions, which deletes their ephemeral znodes. Waits for up to 5 seconds until the clients have reconnected
+     * and found out, unless they are isolated.
+     */
     public void expireSessions(long... sessionIds) {
         waitForLeader();
         inject("expire client %s", sessions(), "open", sessionIds);
         waitForLeader(); // This step also waits until the sessions have ended.
+        while (Boolean.parseBoolean(process.request("sessions").get("hasUnnoticedExpiry"))) {
+            process.request("wait 10ms");
+        }
     }
 
     /** Resets the connections of the connected clients. Their sessions survive. */
