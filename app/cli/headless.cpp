@@ -3,6 +3,7 @@
 #include <unistd.h>
 #include <QCoreApplication>
 #include <QDir>
+#include <QStorageInfo>
 #include <QTemporaryDir>
 #include <algorithm>
 
@@ -127,12 +128,23 @@ void printEndsOfLogs(const ServerSet& servers) {
     }
 }
 
+/// Returns the parent directory of a temporary cluster. The test of a program prefers memory, because its data need not
+/// survive a reboot, and a busy disk takes most of the start-up time.
+QString temporaryRoot(const CommandLineOptions& options) {
+    constexpr qint64 MinFreeBytes = qint64{2} << 30U;
+    const QString memory = QStringLiteral("/dev/shm");
+    const bool usesMemory = programUnderTest(options).root != 0 && qEnvironmentVariableIsEmpty("TMPDIR") &&
+                            QFileInfo(memory).isWritable() && QStorageInfo(memory).bytesAvailable() >= MinFreeBytes;
+    return usesMemory ? memory : QDir::tempPath();
+}
+
 /// Runs one ensemble. If `play` is set, plays that scenario and stores its outcome in `result`.
 int runOnce(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
             std::optional<scenario::ScenarioResult>& result) {
     std::optional<QTemporaryDir> directory;
-    if (options.usesTemporaryCluster && !directory.emplace().isValid())
-        return exitCodeOf(fileError(QDir::tempPath(), directory->errorString()));
+    const QString root = temporaryRoot(options);
+    if (options.usesTemporaryCluster && !directory.emplace(root + QStringLiteral("/quorumscope-XXXXXX")).isValid())
+        return exitCodeOf(fileError(root, directory->errorString()));
     const QString path = directory ? directory->path() : QString();
     std::optional<CleanupProcess> cleanup;
     if (directory || !options.program.isEmpty()) cleanup.emplace(path);
