@@ -5832,6 +5832,10 @@ is running</source>
         <source>Sessions (ephemeral znodes and watches inferred)</source>
         <translation>会话（临时节点和 Watch 由推断得出）</translation>
     </message>
+    <message>
+        <source>No session is open at this point in the recording.</source>
+        <translation>录制文件的这一时刻没有打开的会话。</translation>
+    </message>
 </context>
 <context>
     <name>DeleteDialog</name>
@@ -15349,6 +15353,10 @@ token (czxid) %4</source>
         <source>run, %1 min</source>
         <translation>运行记录，%1 分钟</translation>
     </message>
+    <message>
+        <source>recording</source>
+        <translation>录制文件</translation>
+    </message>
 </context>
 <context>
     <name>StartEntryModel</name>
@@ -18107,16 +18115,8 @@ token (czxid) %4</source>
 <context>
     <name>VerdictBar</name>
     <message>
-        <source>Go to last fault</source>
-        <translation>转到最后一个故障</translation>
-    </message>
-    <message>
         <source>Go to failure</source>
         <translation>转到失败时刻</translation>
-    </message>
-    <message>
-        <source>Failed at %1: %2</source>
-        <translation>测试于 %1 失败：%2</translation>
     </message>
     <message>
         <source>%1 at %2</source>
@@ -18134,6 +18134,10 @@ token (czxid) %4</source>
     <message>
         <source>Faults: %1</source>
         <translation>故障：%1</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>失败：%1</translation>
     </message>
 </context>
 <context>
@@ -19038,7 +19042,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1：%2</translation>
+        <translation>%1%2</translation>
     </message>
     <message>
         <source>Node %1: znode does not exist</source>

@@ -73,6 +73,7 @@ void LiveCommandSink::forwardFollowUps(const std::function<void()>& work) {
 
 QString LiveCommandSink::historyReason() const {
     if (m_index.isLive()) return {};
+    if (m_live.capabilities().isReadOnly) return m_sink.disabledReason(command::HealAll{});
     if (m_live.branches().mode() == BranchState::Mode::Unavailable)
         return tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first.");
     if (m_live.branches().isFull()) return tr("This run has too many branches. Delete one to start another.");

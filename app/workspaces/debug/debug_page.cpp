@@ -4,6 +4,7 @@
 #include <QResizeEvent>
 #include <QSplitter>
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "app/ui/style/fonts.h"
@@ -88,6 +89,7 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
     onFontChange(this, [this] {
         applyStyle();
         m_address->refresh();
+        m_verdict->refresh();
         layoutFaultColumn();
         layoutColumns();
     });
@@ -98,9 +100,11 @@ QWidget* DebugPage::createSessionPane() {
         m_title->setText(tr("Sessions (ephemeral znodes and watches inferred)"));
     m_title->setContentsMargins(16, 0, 16, 0);
     applyStyle();
-    m_sessions->setWideMode(
-        tr("No sessions yet. Connect your program to the address above. Each session appears here with its ephemeral "
-           "znodes and watches."));
+    m_sessions->setWideMode(m_context.live.capabilities().isReadOnly
+                                ? tr("No session is open at this point in the recording.")
+                                : tr("No sessions yet. Connect your program to the address above. Each session appears "
+                                     "here with its ephemeral "
+                                     "znodes and watches."));
     return makeSurface({m_title, {m_sessions, 1}, m_lock});
 }
 
@@ -141,7 +145,9 @@ void DebugPage::layoutFaultColumn() {
 
 void DebugPage::layoutColumns() {
     const int left = std::clamp(width() / 4, scaled(MinDataWidth), scaled(DataWidth));
-    const int right = std::clamp(width() / 4, scaled(MinFaultColumnWidth), scaled(FaultColumnWidth));
+    const int right = m_context.live.capabilities().isReadOnly
+                          ? width() / 6
+                          : std::clamp(width() / 4, scaled(MinFaultColumnWidth), scaled(FaultColumnWidth));
     m_columns->setSizes({left, width() - left - right, right});
 }
 
@@ -167,24 +173,24 @@ void DebugPage::refresh() {
     if (idleMs > DebugRefreshMs) m_refreshTimer.start(idleMs);
 }
 
-/// Selects the newest connected program if no client is selected, or if the selected one has ended. A client counts as
-/// ended if it stays away for a while, although no fault blocks it and another program is connected.
+/// Selects the first connected program if no client is selected, and the newest if the selected one has ended. A client
+/// counts as ended if it stays away for a while, although no fault blocks it and another program is connected.
 void DebugPage::followPrograms() {
     constexpr VirtualTime ReconnectTime = VirtualTime::ofMs(3000);
     Run& run = m_context.run;
     const std::string selected = run.viewState.selectedClient();
     const ClusterState& state = run.index.liveState();
     const std::vector<PlacedClient> clients = clientsAt(state, run.clients.requests);
-    const PlacedClient* newest = nullptr;
+    std::map<ConnectionId, std::string> programs;
     for (const PlacedClient& client : clients)
-        if (client.isExternal && !client.name.empty() && (!newest || newest->connection < client.connection))
-            newest = &client;
+        if (client.isExternal && !client.name.empty()) programs[client.connection] = client.name;
     const bool mayReturn = std::ranges::count(clients, selected, &PlacedClient::name) > 0 ||
                            state.faults().ofClient(selected).isActive() ||
                            run.clients.requests.hasClientStarted(selected) || !state.leader() || !run.index.isLive();
     if (std::exchange(m_followedClient, selected) != selected || mayReturn) m_absentSince = run.index.now();
-    if (newest && (selected.empty() || run.index.now() > m_absentSince + ReconnectTime))
-        run.viewState.selectClient(newest->name);
+    if (programs.empty()) return;
+    if (selected.empty()) return run.viewState.selectClient(programs.begin()->second);
+    if (run.index.now() > m_absentSince + ReconnectTime) run.viewState.selectClient(programs.rbegin()->second);
 }
 
 }  // namespace qs::app

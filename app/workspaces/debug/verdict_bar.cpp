@@ -19,17 +19,14 @@ VerdictBar::VerdictBar(Run& run, QWidget* parent)
     : QWidget(parent),
       m_run(run),
       m_message(named(new WrappedLabel(this), u"verdictMessage"_s)),
-      m_faults(named(new WrappedLabel(this), u"verdictFaults"_s)),
-      m_goToFault(makeToolButton(u"goToFault"_s, tr("Go to last fault"), {}, this)) {
+      m_faults(named(new WrappedLabel(this), u"verdictFaults"_s)) {
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
     QToolButton* goToFailure = makeToolButton(u"goToFailure"_s, tr("Go to failure"), {}, this);
-    connect(m_goToFault, &QToolButton::clicked, this,
-            [this] { m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->faults.back().time}); });
     connect(goToFailure, &QToolButton::clicked, this,
             [this] { m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time}); });
     auto* texts = new QWidget(this);
     vbox(texts, NoMargins, {m_message, m_faults})->setSpacing(2);
-    hbox(this, {16, 6, 8, 6}, {{texts, 1}, m_goToFault, goToFailure});
+    hbox(this, {16, 6, 8, 6}, {{texts, 1}, goToFailure});
     hide();
 }
 
@@ -40,12 +37,10 @@ void VerdictBar::refresh() {
     setVisible(extent.verdict.has_value());
     setEnabled(extent.verdict.has_value());
     if (!extent.verdict) return;
-    const auto& [time, message, faults] = *extent.verdict;
-    const QString text = QString::fromStdString(message);
+    const auto& faults = extent.verdict->faults;
+    const QString text = QString::fromStdString(extent.verdict->message);
     m_message->setFont(uiFont(FontSize::Body, true));
-    m_message->setWrappedText(
-        tr("Failed at %1: %2")
-            .arg(timeText(time, extent.startUnixMs), abbreviated(text.simplified(), MaxMessageLength)));
+    m_message->setWrappedText(tr("Failed: %1").arg(abbreviated(text.simplified(), MaxMessageLength)));
     m_message->setToolTip(text);
     QStringList shown;
     for (const auto& each : std::span(faults).last(std::min(faults.size(), MaxShownFaults)))
@@ -54,7 +49,6 @@ void VerdictBar::refresh() {
     m_faults->setWrappedText(faults.empty()                   ? tr("No fault was injected.")
                              : faults.size() > MaxShownFaults ? tr("Latest faults: %1").arg(shown.join(u"; "))
                                                               : tr("Faults: %1").arg(shown.join(u"; ")));
-    m_goToFault->setEnabled(!faults.empty());
 }
 
 void VerdictBar::paintEvent(QPaintEvent*) {

@@ -5,8 +5,6 @@
 
 #include "app/model/run/view_context.h"
 
-class QToolButton;
-
 namespace qs::app {
 
 class WrappedLabel;
@@ -25,7 +23,6 @@ private:
     Run& m_run;
     WrappedLabel* m_message;
     WrappedLabel* m_faults;
-    QToolButton* m_goToFault;
 };
 
 }  // namespace qs::app
