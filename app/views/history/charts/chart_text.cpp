@@ -21,38 +21,31 @@ ChartDescriptor ChartText::descriptor(ChartKind kind) {
                     .title = tr("Write latency"),
                     .unit = tr("ms"),
                     .description = tr("Virtual time that a node takes to respond to a write after receiving it. p50 is "
-                                      "the median, and p99 "
-                                      "is the 99th percentile."),
+                                      "the median, and p99 is the 99th percentile."),
                     .placeholder = tr("No writes completed in this time range.")};
         case ChartKind::Lag:
-            return {
-                .id = u"lag"_s,
-                .title = tr("Commit lag"),
-                .unit = tr("transactions behind"),
-                .description = tr(
-                    "Transactions that a leader has committed but this node has not applied. For a crashed node, these "
-                    "are "
-                    "the transactions missed so far. After a node starts, all transactions count as unapplied until it "
-                    "syncs with the leader."),
-                .placeholder = tr("No node lagged in this time range."),
-                .hasIntegerValues = true};
+            return {.id = u"lag"_s,
+                    .title = tr("Commit lag"),
+                    .unit = tr("transactions behind"),
+                    .description = tr("Transactions that a leader has committed but this node has not applied. For a "
+                                      "crashed node, these are the transactions missed so far. After a node starts, "
+                                      "all transactions count as unapplied until it syncs with the leader."),
+                    .placeholder = tr("No node lagged in this time range."),
+                    .hasIntegerValues = true};
         case ChartKind::Elections:
-            return {
-                .id = u"elections"_s,
-                .title = tr("Elections"),
-                .unit = tr("leaders established"),
-                .description = tr(
-                    "Number of leaders that have taken over since the run started. Each one is marked with a vertical "
-                    "line."),
-                .placeholder = tr("No leader has taken over yet."),
-                .hasIntegerValues = true};
+            return {.id = u"elections"_s,
+                    .title = tr("Elections"),
+                    .unit = tr("leaders established"),
+                    .description = tr("Number of leaders that have taken over since the run started. Each one is "
+                                      "marked with a vertical line."),
+                    .placeholder = tr("No leader has taken over yet."),
+                    .hasIntegerValues = true};
         case ChartKind::Queues:
             return {.id = u"queues"_s,
                     .title = tr("Queues"),
                     .unit = tr("messages in flight"),
                     .description = tr("Messages in flight to each node (excluding heartbeats) and uncommitted "
-                                      "proposals. Shows the maximum "
-                                      "for each interval."),
+                                      "proposals. Shows the maximum for each interval."),
                     .placeholder = tr("Only heartbeats were sent in this time range."),
                     .hasIntegerValues = true};
         case ChartKind::Availability:
@@ -62,9 +55,8 @@ ChartDescriptor ChartText::descriptor(ChartKind kind) {
         .id = u"availability"_s,
         .title = tr("Availability"),
         .unit = tr("by node"),
-        .description = tr(
-            "Periods when each node was serving client requests. A node without a leader does not serve requests. Even "
-            "while a node is serving, a write commits only if a quorum acknowledges it."),
+        .description = tr("Periods when each node was serving client requests. A node without a leader does not serve "
+                          "requests. Even while a node is serving, a write commits only if a quorum acknowledges it."),
         .placeholder = tr("The run has not started."),
         .hasLanes = true};
 }
