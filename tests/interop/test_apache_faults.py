@@ -23,7 +23,7 @@ class Faults(ApacheCase):
         """Starts a scenario, and returns its process once its first trigger is armed."""
         scenario = pathlib.Path(self.home, "test.scenario")
         scenario.write_text(text)
-        run = self.enterContext(subprocess.Popen([PROGRAM, "run", scenario, "--cluster", "real"], text=True,
+        run = self.enterContext(subprocess.Popen([PROGRAM, "run", scenario, "--cluster", "real", "--verbose"], text=True,
                                                  env=self.cluster.environment, stdout=subprocess.PIPE))
         self.addCleanup(run.kill)
         self.assertIn("serving", run.stdout.readline())
@@ -98,9 +98,10 @@ class Faults(ApacheCase):
         for first_log in pathlib.Path(self.cluster.directory).rglob("log.100000001"):
             first_log.unlink()
         self.cluster.ok("start")
-        done = play("expect leader\nverify\n")
+        self.assertEqual(play("expect leader\nverify Z-03\n").returncode, 0)  # The checks start from the snapshots.
+        done = play("expect leader\nverify Z-11\n")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("no invariant is observable", done.stdout + done.stderr)
+        self.assertIn("Z-11 is not observable", done.stdout + done.stderr)
 
     def test_link_faults_freeze_and_wipe(self):
         self.create("--observers", 1)
