@@ -97,6 +97,12 @@ class Rules:
     def test_old_session_is_no_recovery(self):
         self.fails("/service does not exist", AGAIN % 3, "--terminate", *python(BROKEN_SERVICE))
 
+    def test_old_write_is_no_recovery(self):
+        steps = REGISTERED + "%s\nexpect committed path=/service within %ds\n"
+        self.passes(steps % ("expire client program", 100), "--terminate", *python(SERVICE))
+        self.fails("/service was not committed", steps % ("expire client program", 3), "--terminate", *python(BROKEN_SERVICE))
+        self.fails("/service was not committed", steps % ("delay client program 10ms", 1), "--terminate", *python(SERVICE))
+
     def test_program_that_never_connects(self):
         for steps in "expect leader\n", "wait client program within 3600s\n":
             self.fails("the program never connected", steps, "--", "true")

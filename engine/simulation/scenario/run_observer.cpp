@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/path_pattern.h"
 
 namespace qs::scenario {
@@ -10,8 +11,23 @@ namespace qs::scenario {
 void RunObserver::recordCommitted(trace::TxnRef txn, const trace::Tables& tables) {
     const tree::TxnPtr& known = tables.txn(txn);
     if (!known) return;
-    for (const std::string_view path : tree::pathsOf(known->body))
-        if (!m_committed.contains(path)) m_committed.emplace(path);
+    const bool undoesWrites = m_hasProgram && isOneOf<tree::CloseSessionTxn>(known->body);
+    for (const std::string_view path : tree::pathsOf(known->body)) {
+        if (undoesWrites) {
+            m_committed.erase(std::string(path));
+        } else if (!m_committed.contains(path)) {
+            m_committed.emplace(path);
+        }
+    }
+}
+
+void RunObserver::observeCommand(const std::string& text) {
+    if (text.starts_with("name conn ") && command::isProgramName(text.substr(text.rfind(' ') + 1))) m_hasProgram = true;
+    if (m_checkedPaths.empty() || text.starts_with("conn ")) return;  // Requests are frequent, and can be large.
+    const auto parsed = command::parse(text);
+    if (!parsed || !command::injectsFault(*parsed)) return;
+    for (const std::string& pattern : std::exchange(m_checkedPaths, {}))
+        std::erase_if(m_committed, [&](const std::string& path) { return tree::matchesPattern(path, pattern); });
 }
 
 void RunObserver::observe(const std::vector<trace::Record>& records, const trace::Tables& tables) {
@@ -21,7 +37,11 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
     while (m_proposed.size() > MaxProposals)
         m_proposed.erase(m_proposed.begin());
     constexpr std::size_t MaxPaths = 1'000'000;  // A run that reads statements from a pipe can last indefinitely.
-    if (m_committed.size() + m_fired.size() > MaxPaths) forgetPastWrites();
+    if (m_committed.size() + m_fired.size() > MaxPaths) {
+        m_committed.clear();
+        m_fired.clear();
+        m_checkedPaths.clear();
+    }
     for (const trace::Record& r : records) {
         for (const trace::TxnRef txn : m_order.advance(r, tables))
             recordCommitted(txn, tables);
@@ -29,6 +49,8 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
             // Record the transaction explicitly, because after a fault outside the fault model it may not extend the
             // committed history.
             recordCommitted(decided->txn, tables);
+        } else if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
+            observeCommand(tables.text(issued->text));
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed.insert_or_assign(proposed->zxid, proposed->txn);
         } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {

@@ -37,6 +37,7 @@ public:
 
     /// Makes hasCommittedPath() and firedWatchCount() ignore everything that has happened so far.
     void forgetPastWrites() {
+        m_hasProgram = false;
         m_committed.clear();
         m_fired.clear();
     }
@@ -44,6 +45,11 @@ public:
     /// Returns true if a committed transaction affects a znode that matches the pattern (see tree::matchesPattern()).
     /// This includes transactions that a new leader committed by establishing its epoch.
     bool hasCommittedPath(std::string_view pattern) const;
+    /// An earlier write must not pass for the recovery of a program under test. hasCommittedPath() therefore forgets
+    /// the checked paths at the next fault, and ephemeral znodes when their session ends.
+    void onPathChecked(const std::string& pattern) {
+        if (m_hasProgram) m_checkedPaths.insert(pattern);
+    }
     /// Returns the number of watch events for the path that servers have sent so far.
     int firedWatchCount(const std::string& path) const { return valueOrDefault(m_fired, path); }
     /// Returns the mode of the node's last sync, or nullopt if it has not synced since its last crash.
@@ -79,7 +85,10 @@ private:
         return it == map.end() ? Value{} : it->second;
     }
     void recordCommitted(trace::TxnRef txn, const trace::Tables& tables);
+    void observeCommand(const std::string& text);
 
+    bool m_hasProgram = false;
+    std::set<std::string> m_checkedPaths;  ///< The patterns that steps have checked since the last fault.
     invariants::CommittedOrder m_order;
     std::set<std::string, std::less<>> m_committed;  ///< The paths affected by committed transactions.
     std::map<std::string, int> m_fired;

@@ -55,7 +55,8 @@ bool StepEvaluator::awaitsExpiry(const StepAction& action, const EnsembleProbe& 
     if (m_expiries.empty()) return false;
     const auto* znode = std::get_if<ExpectZnode>(&action);
     const auto* leader = std::get_if<ExpectLeader>(&action);
-    if (!(znode && znode->mustExist) && !(leader && !leader->expectsNoLeader) && !isOneOf<WaitForClient>(action))
+    if (!(znode && znode->mustExist) && !(leader && !leader->expectsNoLeader) &&
+        !isOneOf<WaitForClient, ExpectCommitted>(action))
         return false;
     for (const auto& [client, expiry] : m_expiries) {
         if (!expiry.session) return true;
@@ -348,6 +349,8 @@ private:
 Result<bool> StepEvaluator::isDone(const StepAction& action, const EnsembleProbe& probe,
                                    const std::vector<trace::CheckerStatus>& checks) {
     if (awaitsExpiry(action, probe)) return false;
+    if (const auto* committed = std::get_if<ExpectCommitted>(&action)) m_observer.onPathChecked(committed->path);
+    if (const auto* znode = std::get_if<ExpectZnode>(&action)) m_observer.onPathChecked(znode->path);
     return std::visit(Evaluation(*this, probe, checks), action);
 }
 
