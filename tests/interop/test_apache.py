@@ -22,6 +22,9 @@ class Inference(ApacheCase):
             return all(own.values()) and self.inferred() == {id: (ROLES[m], zxid) for id, (m, zxid) in own.items()}
         require(agrees, "the inferred state matches srvr")
 
+    def running(self):
+        return [each["id"] for each in self.cluster.servers() if "pid" in each]
+
     def test_election_write_crash_diff_and_partition(self):
         self.create()
         window = Window(self, self.cluster.environment, "cluster", "open", "real")
@@ -69,7 +72,9 @@ class Inference(ApacheCase):
         proxy = next(pid for pid, name in self.processes().items() if name != "java")
         os.kill(proxy, signal.SIGKILL)
         require(lambda: len(self.processes()) == 4, "the server has exited with its proxy")
-        self.execute("freeze %d" % next(iter(self.inferred())))
+        # A process loses its command line before its parent learns of the exit.
+        require(lambda: len(self.running()) == 2, "the daemon has noticed the exit")
+        self.execute("freeze %d" % self.running()[0])
         os.kill(self.cluster.daemon(), signal.SIGKILL)
         require(lambda: not self.processes(), "no server or proxy is left")
         self.cluster.ok("remove")
