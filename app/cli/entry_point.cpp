@@ -10,6 +10,7 @@
 #include "app/cli/daemon_main.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
+#include "app/cli/reaper.h"
 #include "app/cli/znode_commands.h"
 #include "app/common/language_manager.h"
 #include "engine/base/io/standard_streams.h"
@@ -82,6 +83,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingComman
 }  // namespace
 
 int runCommandLine(int argc, char** argv, DrawingCommand draw) {
+    if (argc > 3 && argv[1] == ReaperOption) return runReaper(QByteArray(argv[2]).toInt(), argv + 3);
     io::prepareStandardStreams();
     escapeQtMessages();
     setApplicationInfo();

@@ -64,6 +64,7 @@ void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables
         const trace::TxnDefinition* txn = tables.find(applied->txn);
         if (!txn || !isOneOf<tree::CloseSessionTxn>(txn->entry.txn->body)) return;
         const auto ended = m_sessions.extract(txn->entry.txn->session);
+        if (ended) m_lastUseTime = record.at;
         if (!ended || ended.mapped().isClosing) return;
         std::erase_if(m_pending, [&](const PendingFault& each) { return each.session == ended.key(); });
         onActivity(record.at);
@@ -194,6 +195,7 @@ void FaultAudit::onDisconnected(VirtualTime time, const trace::ClientDisconnecte
     if (found == m_sessions.end() || found->second.connection != gone.connection) return;
     Session& session = found->second;
     if (reason != makeText<Phrase::ClientClosed>().english && !session.isClosing) onActivity(time);
+    m_lastUseTime = time;
     const bool isCutOff = m_cuts[session.client].contains(session.server);
     session = {
         .client = session.client,
@@ -221,6 +223,11 @@ void FaultAudit::onReaction(const std::string& client, VirtualTime time) {
 }
 
 // --- Results
+
+bool FaultAudit::isUsingCluster(VirtualTime now) const {
+    return now < m_lastUseTime + MaxReconnectTime ||
+           std::ranges::any_of(m_sessions, [](const auto& each) { return !each.second.isAbandoned; });
+}
 
 bool FaultAudit::hasUnnoticedExpiry(VirtualTime now) const {
     return !m_expiryDeadlines.empty() && now < m_expiryDeadlines.back();

@@ -51,6 +51,8 @@ public:
     /// Returns the time by which the program has had its chance to fail: a moment after it has reacted to the last
     /// fault, or else a session timeout after that fault.
     VirtualTime settleTime() const;
+    /// Returns true if the program has a session in use, or has had one a moment ago.
+    bool isUsingCluster(VirtualTime now) const;
     /// Returns true while a client is expected to reconnect and to learn that its session has expired.
     bool hasUnnoticedExpiry(VirtualTime now) const;
     /// A test often closes its clients before it reports a failure. Returns the moment before that, or else `now`.
@@ -99,6 +101,7 @@ private:
     VirtualTime m_reactionTime = VirtualTime::never();
     VirtualTime m_exitTime = VirtualTime::never();
     VirtualTime m_teardownTime = VirtualTime::never();  ///< Since this time, the program has only closed sessions.
+    VirtualTime m_lastUseTime;                          ///< When a session or a connection of the program last ended.
     VirtualTime m_longestTimeout;
     std::deque<VirtualTime> m_expiryDeadlines;  ///< When to stop waiting for each client to notice its expiry.
 };

@@ -278,7 +278,7 @@ void HeadlessRun::onAllStepsEnded() {
         advance();
     });
     QTimer::singleShot(LongWaitMs, this, [this] {
-        if (m_program.isRunning() && !m_options.terminatesProgram && !m_options.printsJson)
+        if (isProgramActive() && !m_options.terminatesProgram && !m_options.printsJson)
             printDiagnostic(u"waiting for the program to exit; for a service that never exits, use --terminate"_s);
     });
 }
@@ -315,6 +315,11 @@ void HeadlessRun::onProgramExited() {
     });
 }
 
+/// A background process that does not use the cluster, such as the daemon of a build tool, may never exit.
+bool HeadlessRun::isProgramActive() const {
+    return m_program.isRunning() || (m_program.hasProcesses() && m_audit->isUsingCluster(m_traceEnd));
+}
+
 // --- Ending
 
 void HeadlessRun::advance() {
@@ -323,7 +328,7 @@ void HeadlessRun::advance() {
     const bool willNeverConnect = m_traceEnd >= m_audit->exitTime() && m_audit->connectTime().isNever();
     const bool hasFailed = !m_program.failure().empty() || willNeverConnect ||
                            (m_haveStepsEnded && (m_failure || hasUnexpectedViolation()));
-    const bool awaitsExit = m_program.isRunning() && !m_options.terminatesProgram;
+    const bool awaitsExit = isProgramActive() && !m_options.terminatesProgram;
     const bool awaitsReaction =
         m_program.hasProcesses() && m_uncheckedFault.empty() && m_traceEnd < m_audit->settleTime();
     if (!hasFailed && (!m_haveStepsEnded || awaitsExit || awaitsReaction)) return;
@@ -370,8 +375,6 @@ void HeadlessRun::conclude() {
             verdict->message +=
                 fmt::format(" (the program had already exited at {})", m_audit->exitTime() - m_startTime);
     }
-    if (m_program.hasProcesses() && !m_program.isRunning())
-        printDiagnostic(u"warning: stopping the program's background processes, whose exit codes are not checked"_s);
     m_program.terminate();
     if (const int number = QuitSignals::lastSignalNumber(); number != 0 && !verdict && m_options.isTest()) {
         m_result.reset();

@@ -68,6 +68,7 @@ private:
     void onAllStepsEnded();
     void respondToQuery(StatementReader::Query query, const std::string& argument);
     void onProgramExited();
+    bool isProgramActive() const;
     void onSignal();
 
     /// Ends the run if it has failed, or has nothing left to wait for.

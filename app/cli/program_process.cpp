@@ -1,5 +1,7 @@
 #include "app/cli/program_process.h"
 
+#include <fcntl.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <QCoreApplication>
@@ -7,10 +9,11 @@
 #include <QThread>
 #include <algorithm>
 #include <csignal>
+#include <cstring>
 
 #include "app/cli/diagnostic.h"
+#include "app/cli/reaper.h"
 #include "engine/base/format.h"
-#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -18,7 +21,6 @@ namespace {
 
 constexpr int ProgramExitTimeoutMs = 5'000;
 constexpr int ExitPollMs = 5;
-constexpr int ChildPollMs = 100;
 
 /// Signals parents before their children, so that a wrapper does not report the death of its child as an error. Returns
 /// false if no process has received the signal.
@@ -38,70 +40,116 @@ void killProcesses(const ProgramUnderTest& program) {
         QThread::msleep(ExitPollMs);
 }
 
-ProgramProcess::ProgramProcess() : m_tree{.run = processKeyOf(::getpid())} {
-    connect(&m_process, &QProcess::finished, this, &ProgramProcess::onFinished);
-    connect(&m_childTimer, &QTimer::timeout, this, [this] {
-        if (!m_tree.processes().empty()) return;
-        m_childTimer.stop();
-        emit exited();
+ProgramProcess::ProgramProcess() {
+    connect(&m_reports, &QSocketNotifier::activated, this, &ProgramProcess::readReports);
+    connect(&m_reaper, &QProcess::finished, this, [this] {
+        readReports();
+        if (isRunning()) return onExit(m_firstPid, SIGKILL);  // Somebody has killed the reaper.
+        if (!m_isTerminating) emit exited();
     });
+}
+
+ProgramProcess::~ProgramProcess() {
+    kill();
+    m_reports.setEnabled(false);
+    if (m_reports.isValid()) ::close(static_cast<int>(m_reports.socket()));
 }
 
 Result<void> ProgramProcess::start(const Options& options) {
+    m_name = options.arguments.first().toStdString();
+    const auto failure = [this](const std::string& reason) { return Error{"cannot start " + m_name, reason}; };
+    int ends[2] = {-1, -1};
+    if (::pipe(ends) != 0) return failure(std::strerror(errno));
+    for (const int end : ends)
+        ::fcntl(end, F_SETFD, FD_CLOEXEC);
+    m_reports.setSocket(ends[0]);
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("ZOOKEEPER_HOSTS"), options.hosts);
-    environment.insert(QLatin1String(RunEnvVar), QString::number(m_tree.run));
-    m_process.setProcessEnvironment(environment);
-    m_process.setProcessChannelMode(QProcess::ForwardedChannels);
-    m_process.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
-    m_process.setChildProcessModifier([options, parent = ::getpid()] {
-        if (platform::HasLocalClusters) platform::exitWithParent(parent);
+    environment.insert(QLatin1String(RunEnvVar), QString::number(processKeyOf(::getpid())));
+    m_reaper.setProcessEnvironment(environment);
+    m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
+    m_reaper.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
+    m_reaper.setChildProcessModifier([options, reports = ends[1]] {
+        ::fcntl(reports, F_SETFD, 0);
         if (options.hasOwnSession) ::setsid();
         if (!options.writesOutput) ::dup2(STDERR_FILENO, STDOUT_FILENO);
     });
-    m_process.start(options.arguments.first(), options.arguments.mid(1));
-    m_tree.root = processKeyOf(m_process.processId());
-    m_process.closeWriteChannel();
-    if (m_process.waitForStarted()) return {};
-    return Error{"cannot start " + m_process.program().toStdString(), m_process.errorString().toStdString()};
+    m_reaper.start(QCoreApplication::applicationFilePath(),
+                   QStringList{QString::fromUtf8(ReaperOption), QString::number(ends[1])} + options.arguments);
+    ::close(ends[1]);
+    m_tree.run = m_tree.root = processKeyOf(m_reaper.processId());
+    m_reaper.closeWriteChannel();
+    if (!m_reaper.waitForStarted()) return failure(m_reaper.errorString().toStdString());
+    ReaperReport started{0, ECHILD};
+    while (::read(ends[0], &started, sizeof started) < 0 && errno == EINTR) {
+    }
+    ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
+    if (started.status != 0) {
+        kill();
+        return failure(std::strerror(started.status));
+    }
+    m_firstPid = started.pid;
+    m_reports.setEnabled(true);
+    return {};
 }
 
-/// For a process that a signal has killed, `code` is the number of that signal.
-void ProgramProcess::onFinished(int code, QProcess::ExitStatus status) {
-    const bool wasKilled = status == QProcess::CrashExit;
-    const bool isExpected = m_isTerminating && (code == SIGTERM || code == (wasKilled ? SIGKILL : 128 + SIGTERM));
-    if ((wasKilled || code != 0) && !isExpected)
-        m_failure = fmt::format("the program {} {} {}{}", m_process.program().toStdString(),
+void ProgramProcess::readReports() {
+    for (ReaperReport report; m_reports.isEnabled(); onExit(report.pid, report.status)) {
+        const auto count = ::read(static_cast<int>(m_reports.socket()), &report, sizeof report);
+        if (count <= 0) return m_reports.setEnabled(count < 0);
+    }
+}
+
+void ProgramProcess::onExit(int pid, int status) {
+    const bool isFirst = pid == m_firstPid;
+    const bool wasKilled = WIFSIGNALED(status);
+    const int code = wasKilled ? WTERMSIG(status) : WEXITSTATUS(status);
+    const bool wasStopped = code == SIGTERM || code == (wasKilled ? SIGKILL : 128 + SIGTERM);
+    // A program often stops its helpers just before it exits. After terminate(), helpers fail for lack of their parent.
+    const bool isExpected =
+        isFirst ? m_isTerminating && wasStopped : m_isTerminating || wasStopped || (wasKilled && code == SIGPIPE);
+    if (code != 0 && !isExpected && m_failure.empty())
+        m_failure = fmt::format("{}the program {} {} {}{}", isFirst ? "" : "a background process of ", m_name,
                                 wasKilled ? "was killed by signal" : "exited with code", code,
                                 m_isTerminating ? " after SIGTERM" : "");
-    if (m_isTerminating) return;
-    if (!m_tree.processes().empty()) m_childTimer.start(ChildPollMs);
-    emit exited();
+    if (isFirst) m_firstPid = 0;
+    if (!m_isTerminating) emit exited();
 }
 
 void ProgramProcess::terminate() {
     if (!hasProcesses()) return;
     m_isTerminating = true;
-    m_childTimer.stop();
-    std::vector<qint64> processes = m_tree.processes();
-    std::erase(processes, m_tree.root);
     // The servers need this thread to consume their trace, and the program may still use them.
     const auto waitWhile = [](int timeoutMs, const auto& condition) {
         for (const QDeadlineTimer deadline(timeoutMs); condition() && !deadline.hasExpired();
              QThread::msleep(ExitPollMs))
             QCoreApplication::processEvents();
     };
-    const auto isAnyRunning = [&] { return isRunning() || std::ranges::any_of(processes, isProcessRunning); };
     // A service stops its own workers, but a wrapper such as mvn or a shell does not.
-    m_process.terminate();
+    if (isRunning()) ::kill(m_firstPid, SIGTERM);
     waitWhile(ProgramExitTimeoutMs, [this] { return isRunning(); });
-    if (sendSignal(processes, SIGTERM)) waitWhile(ProgramExitTimeoutMs, isAnyRunning);
-    if (isAnyRunning())
+    sendSignal(descendants(), SIGTERM);
+    waitWhile(isRunning() && descendants().size() == 1 ? 0 : ProgramExitTimeoutMs, [this] { return hasProcesses(); });
+    if (hasProcesses())
         printDiagnostic(QStringLiteral("warning: killing the program, which has not exited after SIGTERM"));
-    killProcesses(m_tree);
-    sendSignal(processes, SIGKILL);  // One that has lost both its parent and its environment cannot be found again.
-    m_process.kill();
-    m_process.waitForFinished();
+    kill();
+}
+
+std::vector<qint64> ProgramProcess::descendants() const {
+    std::vector<qint64> out = m_tree.root == 0 ? std::vector<qint64>() : m_tree.processes();
+    std::erase(out, m_tree.root);
+    return out;
+}
+
+/// The reaper dies last, so that no process can escape by losing its parent.
+void ProgramProcess::kill() {
+    m_isTerminating = true;
+    if (isRunning()) ::kill(m_firstPid, SIGKILL);
+    const QDeadlineTimer deadline(ProgramExitTimeoutMs);
+    while (hasProcesses() && sendSignal(descendants(), SIGKILL) && !deadline.hasExpired())
+        m_reaper.waitForFinished(ExitPollMs);
+    m_reaper.kill();
+    m_reaper.waitForFinished();
 }
 
 }  // namespace qs::app

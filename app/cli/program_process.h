@@ -2,7 +2,7 @@
 #pragma once
 
 #include <QProcess>
-#include <QTimer>
+#include <QSocketNotifier>
 
 #include "app/backend/net/peer_program.h"
 #include "engine/base/result.h"
@@ -24,30 +24,39 @@ public:
     };
 
     ProgramProcess();
+    /// Kills the processes that are still running.
+    ~ProgramProcess() override;
 
+    /// Requires: this is the first call.
     Result<void> start(const Options& options);
     /// Returns true while the process that start() has started is running.
-    bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
+    bool isRunning() const { return m_firstPid != 0; }
     /// Returns true while any of the program's processes is running.
-    bool hasProcesses() const { return isRunning() || m_childTimer.isActive(); }
+    bool hasProcesses() const { return m_reaper.state() != QProcess::NotRunning; }
     /// Sends SIGTERM to the first process and then to the others, and kills them after five seconds each. Processes
     /// events while it waits, but does not emit exited().
     void terminate();
-    /// Returns how the program failed, or an empty string. The usual reactions to terminate() are not failures.
+    /// Returns how the first process or one that outlived it has failed, or an empty string. The usual reactions to
+    /// terminate() are not failures.
     const std::string& failure() const { return m_failure; }
 
 signals:
-    /// Emitted when isRunning() or hasProcesses() becomes false.
+    /// Emitted when the first process or a later one has exited, and when hasProcesses() becomes false.
     void exited();
 
 private:
-    void onFinished(int code, QProcess::ExitStatus status);
+    void readReports();
+    void onExit(int pid, int status);
+    std::vector<qint64> descendants() const;
+    void kill();
 
-    ProgramUnderTest m_tree;
+    ProgramUnderTest m_tree;  ///< The reaper and its descendants.
+    std::string m_name;
     std::string m_failure;
+    int m_firstPid = 0;  ///< 0 unless the first process is running.
     bool m_isTerminating = false;
-    QTimer m_childTimer;  ///< Runs while only the program's children are left.
-    QProcess m_process;
+    QSocketNotifier m_reports{QSocketNotifier::Read};
+    QProcess m_reaper;
 };
 
 }  // namespace qs::app

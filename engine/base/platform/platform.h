@@ -32,6 +32,9 @@ Result<MappedFile> mapFile(const std::string& path);
 /// `parentPid`. Safe to call between fork() and exec(). Requires: HasLocalClusters.
 void exitWithParent(std::int64_t parentPid);
 
+/// Makes the calling process the new parent of its descendants whose own parent exits, where the system supports that.
+void adoptOrphans();
+
 /// Returns the flag for socket() and socketpair() that closes the socket on exec(), or 0 if there is no such flag.
 int closeOnExecSocketFlag();
 

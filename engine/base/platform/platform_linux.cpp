@@ -37,6 +37,10 @@ void exitWithParent(std::int64_t parentPid) {
     if (::getppid() != parentPid) ::_exit(1);  // The parent died before prctl().
 }
 
+void adoptOrphans() {
+    ::prctl(PR_SET_CHILD_SUBREAPER, 1);
+}
+
 int closeOnExecSocketFlag() {
     return SOCK_CLOEXEC;
 }

@@ -23,6 +23,8 @@ void exitWithParent(std::int64_t) {
     std::_Exit(1);
 }
 
+void adoptOrphans() {}
+
 int closeOnExecSocketFlag() {
     return 0;
 }
