@@ -14,8 +14,8 @@ namespace {
 constexpr std::ptrdiff_t MaxListedFaults = 1000;
 /// An earlier response may have been on its way when the fault was injected.
 constexpr VirtualTime MinReactionDelay = VirtualTime::ofMs(200);
-/// A shorter fault counts only if the program was active. The trace has no pings, so a longer one always counts.
-constexpr VirtualTime MinFaultDuration = VirtualTime::ofMs(250);
+/// The trace has no pings. An idle client sends at least this many per session timeout.
+constexpr int PingsPerTimeout = 3;
 constexpr VirtualTime TimeToFail = VirtualTime::ofMs(1000);
 /// The Java client waits for up to two seconds before it reconnects.
 constexpr VirtualTime MaxReconnectTime = VirtualTime::ofMs(5000);
@@ -254,6 +254,7 @@ std::optional<trace::Verdict> FaultAudit::problem(VirtualTime now) const {
     };
     for (const InjectedFault& fault : m_faults)
         if (fault.time > m_exitTime) return missed(fault, "the program had already exited");
+    const std::int64_t pingIntervalMs = m_longestTimeout.ms() / PingsPerTimeout;
     for (const PendingFault& each : m_pending) {
         const VirtualTime duration = std::min({each.endTime, m_exitTime, now}) - each.fault.time;
         switch (each.need) {
@@ -269,8 +270,11 @@ std::optional<trace::Verdict> FaultAudit::problem(VirtualTime now) const {
                 return missed(each.fault, each.fault.time < m_connectTime ? "it was over before the program connected"
                                                                           : "the program had already disconnected");
             case Need::Activity:
-                if (duration >= MinFaultDuration) break;
-                return missed(each.fault, fmt::format("it lasted only {} ms, and no request arrived", duration.ms()));
+                if (duration.ms() >= pingIntervalMs) break;
+                return missed(
+                    each.fault,
+                    fmt::format("it lasted only {} ms, and no request arrived; an idle client can be silent for {} ms",
+                                duration.ms(), pingIntervalMs));
         }
     }
     return std::nullopt;

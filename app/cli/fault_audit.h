@@ -3,7 +3,8 @@
 // - `drop response` must have dropped a response. This also applies to a run without a program.
 // - A cut of a client must include the client's server, or be active while the client looks for a server.
 // - Any other fault needs a session that the program is still using, or must last until the program connects.
-// - An expiry must also have ended the session, and a very brief fault must coincide with some activity of the program.
+// - An expiry must also have ended the session, and a lasting fault must coincide with a request, a lost connection
+//   or a ping.
 #pragma once
 
 #include <deque>
