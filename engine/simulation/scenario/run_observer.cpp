@@ -11,7 +11,8 @@ namespace qs::scenario {
 void RunObserver::recordCommitted(trace::TxnRef txn, const trace::Tables& tables) {
     const tree::TxnPtr& known = tables.txn(txn);
     if (!known) return;
-    const bool undoesWrites = m_hasProgram && isOneOf<tree::CloseSessionTxn>(known->body);
+    const bool undoesWrites = m_program.hasConnected() && isOneOf<tree::CloseSessionTxn>(known->body);
+    if (undoesWrites) m_program.onSessionEnded(known->session);
     for (const std::string_view path : tree::pathsOf(known->body)) {
         if (undoesWrites) {
             m_committed.erase(std::string(path));
@@ -22,7 +23,6 @@ void RunObserver::recordCommitted(trace::TxnRef txn, const trace::Tables& tables
 }
 
 void RunObserver::observeCommand(const std::string& text) {
-    if (text.starts_with("name conn ") && command::isProgramName(text.substr(text.rfind(' ') + 1))) m_hasProgram = true;
     if (m_checkedPaths.empty() || text.starts_with("conn ")) return;  // Requests are frequent, and can be large.
     const auto parsed = command::parse(text);
     if (!parsed || !command::injectsFault(*parsed)) return;
@@ -43,6 +43,7 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
         m_checkedPaths.clear();
     }
     for (const trace::Record& r : records) {
+        m_program.observe(r, tables);
         for (const trace::TxnRef txn : m_order.advance(r, tables))
             recordCommitted(txn, tables);
         if (const auto* decided = trace::as<trace::Committed>(r)) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/invariants/committed_order.h"
+#include "engine/simulation/scenario/program_sessions.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/trace/record/checkpoint.h"
 
@@ -37,7 +38,7 @@ public:
 
     /// Makes hasCommittedPath() and firedWatchCount() ignore everything that has happened so far.
     void forgetPastWrites() {
-        m_hasProgram = false;
+        m_program = {};
         m_committed.clear();
         m_fired.clear();
     }
@@ -48,8 +49,9 @@ public:
     /// An earlier write must not pass for the recovery of a program under test. hasCommittedPath() therefore forgets
     /// the checked paths at the next fault, and ephemeral znodes when their session ends.
     void onPathChecked(const std::string& pattern) {
-        if (m_hasProgram) m_checkedPaths.insert(pattern);
+        if (m_program.hasConnected()) m_checkedPaths.insert(pattern);
     }
+    const ProgramSessions& program() const { return m_program; }
     /// Returns the number of watch events for the path that servers have sent so far.
     int firedWatchCount(const std::string& path) const { return valueOrDefault(m_fired, path); }
     /// Returns the mode of the node's last sync, or nullopt if it has not synced since its last crash.
@@ -87,7 +89,7 @@ private:
     void recordCommitted(trace::TxnRef txn, const trace::Tables& tables);
     void observeCommand(const std::string& text);
 
-    bool m_hasProgram = false;
+    ProgramSessions m_program;
     std::set<std::string> m_checkedPaths;  ///< The patterns that steps have checked since the last fault.
     invariants::CommittedOrder m_order;
     std::set<std::string, std::less<>> m_committed;  ///< The paths affected by committed transactions.

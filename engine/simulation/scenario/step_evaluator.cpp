@@ -35,30 +35,16 @@ std::string responseText(const client::ResponseWithClientName& a) {
 void StepEvaluator::observe(const std::vector<trace::Record>& records, const trace::Tables& tables) {
     m_observer.observe(records, tables);
     m_latestRecords = records;
-    for (const trace::Record& r : records) {
-        if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
-            const std::string& text = tables.text(issued->text);
-            const bool isExpiry = text.starts_with("expire client ");
-            if (!isExpiry && !text.starts_with("name conn ")) continue;
-            const std::string client = text.substr(text.rfind(' ') + 1);
-            if (isExpiry && command::isProgramName(client)) m_expiries[client].commandSeq = r.seq;
-            if (!isExpiry) m_expiries.erase(client);
-        } else if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
-            for (auto& [client, expiry] : m_expiries)
-                if (r.cause == expiry.commandSeq) expiry.session = expired->session;
-        }
-    }
 }
 
 /// Otherwise, the old session and its ephemeral znodes would pass for the program's recovery.
 bool StepEvaluator::awaitsExpiry(const StepAction& action, const EnsembleProbe& probe) const {
-    if (m_expiries.empty()) return false;
     const auto* znode = std::get_if<ExpectZnode>(&action);
     const auto* leader = std::get_if<ExpectLeader>(&action);
     if (!(znode && znode->mustExist) && !(leader && !leader->expectsNoLeader) &&
         !isOneOf<WaitForClient, ExpectCommitted>(action))
         return false;
-    for (const auto& [client, expiry] : m_expiries) {
+    for (const auto& [client, expiry] : m_observer.program().expiries()) {
         if (!expiry.session) return true;
         for (const NodeId node : nodesOf("all", probe)) {
             const tree::Tree* tree = probe.treeOf(node);
@@ -269,7 +255,8 @@ public:
             if (!tree || !m_probe.serving(n)) return false;
             const tree::Znode* znode = tree->find(s.path);
             if (!s.mustExist) return znode == nullptr;
-            return znode && (!s.data || (znode->data ? *znode->data : "") == *s.data);
+            return znode && !m_evaluator.m_observer.program().isDeserted(znode->owner) &&
+                   (!s.data || (znode->data ? *znode->data : "") == *s.data);
         });
     }
 
@@ -388,11 +375,15 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
         [](const ExpectRole& s) {
             return fmt::format("node {} is not {}", s.nodeSelector, keywordFor(RoleKeywords, s.role));
         },
-        [](const ExpectZnode& s) {
+        [&](const ExpectZnode& s) {
             const std::string nodes = s.nodeSelector == "leader" ? "the leader"
                                       : s.nodeSelector == "all"  ? "some node"
                                                                  : "node " + s.nodeSelector;
             if (!s.mustExist) return fmt::format("{} still exists on {}, or the node is not serving", s.path, nodes);
+            const tree::Tree* tree = probe.leader() ? probe.treeOf(probe.leader()) : nullptr;
+            const tree::Znode* znode = tree ? tree->find(s.path) : nullptr;
+            if (znode && m_observer.program().isDeserted(znode->owner))
+                return fmt::format("{} exists, but the client that owns it is not connected", s.path);
             if (s.data) return fmt::format("{} does not have the data \"{}\" on {}", s.path, *s.data, nodes);
             return fmt::format("{} does not exist on {}", s.path, nodes);
         },

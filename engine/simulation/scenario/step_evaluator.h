@@ -19,10 +19,7 @@ public:
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
     /// Records what later steps need to know about an executed command.
     void onCommand(const command::Command& done);
-    void forgetPastWrites() {
-        m_observer.forgetPastWrites();
-        m_expiries.clear();
-    }
+    void forgetPastWrites() { m_observer.forgetPastWrites(); }
     /// See RunObserver::restore().
     void restore(const trace::Checkpoint& checkpoint, const trace::Tables& tables) {
         m_latestRecords.clear();
@@ -58,12 +55,6 @@ private:
     bool awaitsExpiry(const StepAction& action, const EnsembleProbe& probe) const;
 
     RunObserver m_observer;
-    /// An `expire` command for the program under test.
-    struct Expiry {
-        std::uint64_t commandSeq = 0;
-        SessionId session;  ///< Null until the leader has acted on the command.
-    };
-    std::map<std::string, Expiry> m_expiries;  ///< By client name, until that client opens a new session.
     command::NodeBindings m_names;
     std::vector<trace::Record> m_latestRecords;  ///< The records of the last event or command, for `on` steps.
     /// The nodes that the next `on` step's selector matched just before the last event or command.
