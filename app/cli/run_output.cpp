@@ -6,12 +6,12 @@
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QRegularExpression>
 #include <cerrno>
 #include <cstring>
 
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
+#include "app/common/plain_text.h"
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
 
@@ -36,11 +36,6 @@ int writeAll(const QByteArray& bytes) {
         ::poll(&output, 1, -1);
     }
     return 0;
-}
-
-QString quotedForShell(QString word) {
-    static const QRegularExpression special(uR"([^\w./-])"_s);
-    return word.contains(special) ? u"'%1'"_s.arg(word.replace(u'\'', uR"('\'')"_s)) : word;
 }
 
 }  // namespace
@@ -77,7 +72,7 @@ void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scen
                                  {u"recording"_s, isKept ? QJsonValue(QFileInfo(outcome.recording).absoluteFilePath())
                                                          : QJsonValue()}});
     }
-    const QString hint = u"To see what happened, run: quorumscope "_s + quotedForShell(outcome.recording);
+    const QString hint = u"To see what happened, run: quorumscope "_s + shellCommand({outcome.recording});
     if (!result) {  // Standard output has exactly one line for each statement.
         if (!outcome.verdict.message.empty()) printError(outcome.verdict.message);
         if (isKept) printDiagnostic(hint);

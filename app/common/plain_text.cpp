@@ -60,4 +60,11 @@ QString toWrappableText(const QString& text, qsizetype maxLength) {
     return out;
 }
 
+QString shellCommand(QStringList words) {
+    static const QRegularExpression plain(QStringLiteral(R"(\A[\w./:=,@+-]+\z)"));
+    for (QString& word : words)
+        if (!word.contains(plain)) word = u'\'' + QString(word).replace(u'\'', QStringLiteral(R"('\'')")) + u'\'';
+    return words.join(u' ');
+}
+
 }  // namespace qs::app

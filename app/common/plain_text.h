@@ -2,7 +2,7 @@
 // and can contain characters that Qt would interpret.
 #pragma once
 
-#include <QString>
+#include <QStringList>
 
 namespace qs::app {
 
@@ -25,5 +25,8 @@ QString percentDecoded(const QString& name);
 /// Returns `text` prepared for word wrapping. Shortens the text to `maxLength` code units and inserts zero-width spaces
 /// into long words. Each line break counts toward `maxLength` as a full line of characters. The function is idempotent.
 QString toWrappableText(const QString& text, qsizetype maxLength);
+
+/// Joins the words of a command, and quotes those that a POSIX shell would interpret.
+QString shellCommand(QStringList words);
 
 }  // namespace qs::app

@@ -3,12 +3,12 @@
 #include <QCoreApplication>
 #include <QLocale>
 #include <QProcess>
-#include <QRegularExpression>
 #include <QSettings>
 
 #include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/command_error.h"
 #include "app/backend/daemon/daemon_backend.h"
+#include "app/common/plain_text.h"
 
 namespace qs::app {
 
@@ -56,13 +56,10 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
 }
 
 QString clusterCommandLine(const QStringList& arguments) {
-    static const QRegularExpression plain(uR"(^[\w./:=,@+-]+$)"_s);
     QStringList words = arguments;
     takeSecrets(words);
     if (const qsizetype owner = words.indexOf(u"--owner"); owner >= 0) words.remove(owner, 2);
-    for (QString& word : words)
-        if (!word.contains(plain)) word = u'\'' + QString(word).replace(u'\'', u"'\\''"_s) + u'\'';
-    return u"quorumscope cluster "_s + words.join(u' ');
+    return u"quorumscope cluster "_s + shellCommand(words);
 }
 
 bool keepsClustersRunning() {
