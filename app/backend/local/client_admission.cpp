@@ -11,21 +11,23 @@ void ClientAdmission::update(const trace::Batch& batch) {
         if (!m_names.isConnected(resumed))
             assignName(resumed, m_names.programs().chooseName(findProgram(resumed), m_statusOf));
     for (WaitingClient& client : std::exchange(m_waiting, {}))
-        if (!tryToAdmit(client) && !client.deadline.hasExpired()) m_waiting.push_back(std::move(client));
+        if ((batch.endTime < client.since || !tryToAdmit(client)) && !client.deadline.hasExpired())
+            m_waiting.push_back(std::move(client));
 }
 
-/// The name depends on the sessions that are open, so the trace must first have reached the client's connection.
+/// The name depends on the sessions that are open, so the trace must have reached the client's request.
 bool ClientAdmission::tryToAdmit(WaitingClient& client) {
     const ConnectionId connection = m_trace.collector().mergedConnection(client.server, client.connection);
+    if (!client.lost) client.lost = m_injector.onGateReached(client.server, client.connection);
     if (!connection) return false;
-    if (m_names.hasConnection(connection) && !client.isNamed) {
+    if (m_names.isOpening(connection) && !client.isNamed) {
         if (!client.program) client.program = findProgram(connection);
         const std::string name = m_names.programs().chooseName(*client.program, m_statusOf);
         if (m_statusOf(name).fault.unreachableNodes.contains(client.server)) return false;
         assignName(connection, name);
         client.isNamed = true;
     }
-    return m_servers.admit(client.server, client.connection);
+    return m_servers.admit(client.server, {client.connection, *client.lost});
 }
 
 PeerProgram ClientAdmission::findProgram(ConnectionId connection) {

@@ -1,9 +1,10 @@
 // Names the external clients of a local cluster. A server holds each request for a new session until this class has
 // identified the process (control::RequireAdmission). The name therefore exists before the client's first request, and
-// an isolated client cannot escape by opening a new session.
+// an isolated client cannot escape by opening a new session. Other held requests are left to the FaultInjector.
 #pragma once
 
 #include "app/backend/local/external_client_names.h"
+#include "app/backend/local/fault_injector.h"
 #include "app/backend/local/server_supervisor.h"
 
 namespace qs::app {
@@ -12,11 +13,17 @@ class ClientAdmission {
 public:
     /// The referenced objects must outlive this one.
     ClientAdmission(ServerSupervisor& servers, LocalTraceSource& traceSource, ExternalClientNames& names,
-                    ProgramNames::NameStatusLookup statusOf)
-        : m_servers(servers), m_trace(traceSource), m_names(names), m_statusOf(std::move(statusOf)) {}
+                    FaultInjector& injector, ProgramNames::NameStatusLookup statusOf)
+        : m_servers(servers),
+          m_trace(traceSource),
+          m_names(names),
+          m_injector(injector),
+          m_statusOf(std::move(statusOf)) {}
 
     /// Adds a waiting client. `connection` is the server's own ID for it.
-    void add(NodeId server, ConnectionId connection) { m_waiting.push_back({server, connection}); }
+    void add(NodeId server, ConnectionId connection) {
+        m_waiting.push_back({server, connection, monotonicNow() - m_trace.origin()});
+    }
     /// Processes the next trace records, and admits the clients that no longer have to wait.
     void update(const trace::Batch& batch);
 
@@ -24,6 +31,8 @@ private:
     struct WaitingClient {
         NodeId server;
         ConnectionId connection;
+        VirtualTime since;                        ///< In the clock of the trace.
+        std::optional<LostMessage> lost = {};     ///< Unset until the FaultInjector has decided.
         std::optional<PeerProgram> program = {};  ///< Unset until the process has been looked up.
         bool isNamed = false;
         /// By then, the server has closed the connection or has died.
@@ -37,6 +46,7 @@ private:
     ServerSupervisor& m_servers;
     LocalTraceSource& m_trace;
     ExternalClientNames& m_names;
+    FaultInjector& m_injector;
     const ProgramNames::NameStatusLookup m_statusOf;
     qint64 m_lastProcess = 0;
     std::vector<WaitingClient> m_waiting;  ///< Oldest first.

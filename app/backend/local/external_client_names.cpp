@@ -17,7 +17,7 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
         } else if (trace::as<trace::NodeKilled>(r)) {
             std::erase_if(m_connections, [&](const auto& each) { return each.second.node == r.node; });
         } else if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
-            m_open.insert(opened->session);
+            m_open[opened->session] = VirtualTime::ofMs(opened->timeoutMs);
             const auto connection = m_connections.find(opened->connection);
             if (connection == m_connections.end()) continue;
             connection->second.session = opened->session;

@@ -43,6 +43,16 @@ public:
     SessionId sessionOf(const std::string& name) const;
     /// Returns the node that the client is connected to, or a null ID if it is disconnected.
     NodeId nodeOf(const std::string& name) const;
+    /// Returns the name of the connection's client. Requires: isConnected(connection).
+    const std::string& nameOf(ConnectionId connection) const {
+        return m_names.at(m_connections.at(connection).session);
+    }
+    /// Returns true if the connection is open and has no session yet.
+    bool isOpening(ConnectionId connection) const {
+        return hasConnection(connection) && !m_connections.at(connection).session;
+    }
+    /// Requires: contains(name).
+    VirtualTime sessionTimeoutOf(const std::string& name) const { return m_open.at(sessionOf(name)); }
     /// Returns the number of external connections.
     std::size_t connectionCount() const { return m_connections.size(); }
 
@@ -58,7 +68,8 @@ private:
     std::map<ConnectionId, Connection> m_connections;  ///< open external connections
     std::map<SessionId, std::string> m_names;          ///< names of open sessions
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
-    std::set<SessionId> m_open;  ///< sessions that a client has opened or resumed and that have not ended
+    /// The timeouts of the sessions that a client has opened or resumed and that have not ended.
+    std::map<SessionId, VirtualTime> m_open;
     std::set<SessionId> m_programSessions;
     ProgramNames m_programs;
 };

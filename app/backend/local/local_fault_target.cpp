@@ -34,7 +34,8 @@ LocalFaultTarget::LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& 
     : m_servers(servers),
       m_trace(traceSource),
       m_clients(clients),
-      m_admission(servers, traceSource, m_external, [this](const std::string& name) {
+      m_injector(servers, traceSource, m_external, std::bind_front(&LocalFaultTarget::execute, this)),
+      m_admission(servers, traceSource, m_external, m_injector, [this](const std::string& name) {
           const executor::ClientInfo info = client(name);
           return command::ClientNameStatus{info.startCommand != nullptr, info.isExternal || m_external.isPending(name),
                                            info.fault};
@@ -54,6 +55,8 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     const bool needsSessions = isOneOf<command::ExpireSession>(command) || !command::faultedClientOf(command).empty();
     needsSessions ? m_servers.catchUp() : m_servers.readReports();
     m_servers.detectStopSignals();
+    const auto* inject = std::get_if<command::Inject>(&command);
+    if (inject && !client(inject->client).startCommand) return m_injector.start(*inject, source);
     Result<Text> response = executor::CommandExecutor(*this, command, source).execute();
     m_trace.setCause(0);
     return response;
@@ -99,6 +102,8 @@ QStringList LocalFaultTarget::activeFaults() const {
         for (const Fault& fault : faults.all())
             if (fault.type().scope == scope && fault.kind != FaultKind::Frozen)
                 out << QString::fromStdString(command::format(command::injectionOf(fault)));
+    if (const command::Inject* armed = m_injector.armedCommand())
+        out << QString::fromStdString(command::format(*armed));
     return out;
 }
 
@@ -167,7 +172,7 @@ Result<void> LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
 bool LocalFaultTarget::healOtherFaults() {
-    bool any = !m_clientFaults.empty();
+    bool any = m_injector.cancel() || !m_clientFaults.empty();
     for (const Fault& fault : std::vector(m_faults.all())) {
         if (fault.to) setFault({fault.kind, false, fault.from, fault.to});
         any = any || fault.to;

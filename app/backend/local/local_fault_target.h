@@ -23,6 +23,7 @@ public:
     ExternalClientNames& externalNames() { return m_external; }
     /// Takes the next step of the pending membership changes.
     void advanceMembership();
+    FaultInjector& injector() { return m_injector; }
     ClientAdmission& admission() { return m_admission; }
     /// Names and admits external clients, and applies client faults to new sessions.
     void trackClients(const trace::Batch& batch);
@@ -83,6 +84,7 @@ private:
     LocalTraceSource& m_trace;
     LocalClients& m_clients;
     ExternalClientNames m_external;
+    FaultInjector m_injector;
     ClientAdmission m_admission;
     trace::ActiveFaults m_faults;  ///< The faults of nodes and links.
     std::map<std::string, SessionFault> m_clientFaults;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/format.h"
+#include "engine/base/overload.h"
 
 namespace qs::app {
 
@@ -61,6 +62,7 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
     const bool isBystander = !run.scope.isTest && isTestRunning();
     Result<Text> response =
         m_target.execute(scoped.command, isBystander ? trace::CommandSource::User : trace::CommandSource::Scenario);
+    if (response && isOneOf<command::Inject>(scoped.command)) run.hasInjected = true;
     for (const std::string& name : m_clients.names())
         if (!clientsBefore.contains(name)) run.builtInClients.insert(name);
     const std::set<std::string> own = std::exchange(run.recoveries, {});
@@ -90,6 +92,7 @@ void RunScopes::advance() {
 
 /// The run's ephemeral znodes must disappear, or they would satisfy the expectations of the next run.
 bool RunScopes::cleanUp(Run& run) {
+    if (run.hasInjected && m_target.injector().cancel()) return false;
     ExternalClientNames& names = m_target.externalNames();
     const bool hasProgram = run.scope.program.root != 0;
     std::set<SessionId>& sessions = run.sessionsToExpire;
@@ -103,7 +106,7 @@ bool RunScopes::cleanUp(Run& run) {
     const auto isRejoining = [this](NodeId server) {
         return m_servers.membership().allMembers().contains(server) && m_servers.process(server).isAlive();
     };
-    const bool hasRecovered = run.recoveries.empty() ||
+    const bool hasRecovered = (run.recoveries.empty() && !run.hasInjected) ||
                               std::ranges::none_of(run.servingAtStart.without(servingServers()).nodes(), isRejoining);
     if ((!sessions.empty() || !hasRecovered) && !run.cleanupDeadline->hasExpired()) return false;
     if (!hasProgram) return true;

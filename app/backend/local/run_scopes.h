@@ -36,6 +36,7 @@ private:
         std::set<SessionId> sessionsToExpire = {};
         std::optional<QDeadlineTimer> cleanupDeadline = {};  ///< Set once the run has ended.
         QDeadlineTimer nextExpiry = {};
+        bool hasInjected = false;  ///< The run has used the FaultInjector.
     };
 
     NodeSet servingServers() const;

@@ -250,6 +250,7 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
     if (!m_trigger.events.empty()) faults.emplace_back(m_trigger);
     if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
     faults.emplace_back(control::RequireAdmission{});
+    faults.emplace_back(control::HoldRequests{m_heldRequests});
     s.ports.release();
     m_trace.onServerStarting(server);
     const Result<void> started = s.process->start(faults);
@@ -342,10 +343,16 @@ void ServerSupervisor::resume(NodeId server) {
     found->second.process->sendCommand(control::Resume{});
 }
 
-bool ServerSupervisor::admit(NodeId server, ConnectionId connection) {
+void ServerSupervisor::holdRequests(const RequestPattern& pattern) {
+    m_heldRequests = pattern;
+    for (const auto& [server, s] : m_servers)
+        send(server, control::HoldRequests{pattern});
+}
+
+bool ServerSupervisor::admit(NodeId server, const control::AdmitClient& admission) {
     if (!m_servers.contains(server) || !process(server).isAlive()) return true;
     const std::uint64_t before = process(server).sentCommandCount();
-    return m_servers.at(server).process->sendCommand(control::AdmitClient{connection}) > before;
+    return m_servers.at(server).process->sendCommand(admission) > before;
 }
 
 void ServerSupervisor::catchUp() {

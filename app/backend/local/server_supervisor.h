@@ -69,7 +69,9 @@ public:
     void setTrigger(const control::SetTrigger& trigger);
     void resume(NodeId server);
     /// Returns false if the server is too busy to receive the command, so that the caller must try again.
-    bool admit(NodeId server, ConnectionId connection);
+    bool admit(NodeId server, const control::AdmitClient& admission);
+    /// Also applies to servers that start later.
+    void holdRequests(const RequestPattern& pattern);
     /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
     void applyBackpressure();
     /// Handles the trace records and status reports that the servers have sent so far.
@@ -123,6 +125,7 @@ private:
     LocalTraceSource& m_trace;
     ResponseQueue& m_responses;
     control::SetTrigger m_trigger;
+    RequestPattern m_heldRequests;
     NodeId m_leader;
     bool m_hasServed = false;
     bool m_tracesReads = false;

@@ -24,8 +24,9 @@ Text localUnsupportedReason(const command::Command& given, const trace::Coverage
         return reset->afterBytes == 0 ? Text() : makeText<Phrase::LocalClientResetIsImmediate>();
     if (const auto* disk = std::get_if<DiskFault>(&given))
         return disk->kind == DiskFault::Kind::Wipe ? Text() : Text(noDiskFault, {});
-    const bool isSupported = isOneOf<Kill, Stop, Restart, AddServer, RemoveServer, DropResponse, HealAll, StartClient,
-                                     ClientRequest, ExpireSession, NameClient, RunRecipe, ClientAction>(given);
+    const bool isSupported =
+        isOneOf<Kill, Stop, Restart, AddServer, RemoveServer, DropResponse, Inject, HealAll, StartClient, ClientRequest,
+                ExpireSession, NameClient, RunRecipe, ClientAction>(given);
     return isSupported ? Text() : makeText<Phrase::LocalUnsupported>();
 }
 

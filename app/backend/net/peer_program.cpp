@@ -136,6 +136,10 @@ bool isProcessRunning(qint64 process) {
     return processKeyOf(pidOf(process)) == process;
 }
 
+bool isCheckCommand(qint64 process) {
+    return readProcFile(pidOf(process), "environ").split('\0').contains(QByteArray(CheckEnvVar) + "=1");
+}
+
 bool ProgramUnderTest::contains(qint64 process) const {
     if (process == 0) return hasPrivatePorts;
     const QByteArray marker = QByteArray(RunEnvVar) + '=' + QByteArray::number(run);

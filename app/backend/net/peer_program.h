@@ -15,6 +15,11 @@ inline constexpr std::size_t MaxConnectionsForLookup = 16;
 /// that have lost their parent.
 inline constexpr const char* RunEnvVar = "QUORUMSCOPE_RUN";
 
+/// The commands of --ready and --check have this environment variable. Their sessions are not under test.
+inline constexpr const char* CheckEnvVar = "QUORUMSCOPE_CHECK";
+/// `process` is a process key.
+bool isCheckCommand(qint64 process);
+
 /// The processes whose sessions are named `program`. Both numbers are process keys (PeerProgram::processKey).
 struct ProgramUnderTest {
     qint64 root = 0;  ///< This process and its descendants belong to the program. 0 if there is no program.

@@ -50,9 +50,10 @@ void ClientRelay::applyFault() {
     readRequests();
 }
 
-void ClientRelay::admit(ConnectionId connection) {
-    if (connection != m_id || m_stage != Stage::Held || isClosed()) return;
-    m_stage = Stage::New;
+void ClientRelay::admit(const control::AdmitClient& admission) {
+    if (admission.connection != m_id || isClosed()) return;
+    if (m_stage == Stage::Held) m_stage = Stage::New;
+    if (const auto payload = m_gate.release(admission.lost)) passRequest(*payload);
     readRequests();
 }
 
@@ -63,6 +64,7 @@ void ClientRelay::drop(Text reason) {
 
 void ClientRelay::onClosed(Side by) {
     if (!m_isTraced) return;
+    if (m_gate.isShut()) m_closeReason = m_gate.closeReason();
     const Text usual = by == Remote ? makeText<Phrase::ClientClosed>() : makeText<Phrase::ServerClosed>();
     record(trace::ClientDisconnected{m_id, m_hasSession ? m_session : SessionId{}, {}},
            m_closeReason.empty() ? usual : m_closeReason);
@@ -106,19 +108,26 @@ void ClientRelay::readRequests() {
             forwardFrame(Remote, *m_requests.next());
         }
     }
-    while (const auto payload = m_requests.next()) {
-        forwardFrame(Remote, *payload);
-        const auto frame = codec::decodeRequest(*payload);
-        if (!frame) return becomeOpaque(frame.error().message());
-        onRequest(*frame);
+    while (!m_gate.blocksRequests()) {
+        const auto payload = m_requests.next();
+        if (!payload) break;
+        m_gate.hold(*payload, m_settings.heldRequests) ? m_settings.requestAdmission(m_id) : passRequest(*payload);
     }
     if (m_requests.isBroken()) becomeOpaque("invalid frame length");
+}
+
+void ClientRelay::passRequest(const std::string& payload) {
+    if (!m_gate.isShut()) forwardFrame(Remote, payload);
+    const auto frame = codec::decodeRequest(payload);
+    frame ? onRequest(*frame) : becomeOpaque(frame.error().message());
+    if (m_gate.isShut()) m_settings.requestAdmission(m_id);
 }
 
 void ClientRelay::readResponses() {
     while (const auto payload = m_responses.next()) {
         const auto error = onResponse(*payload).failure();
         if (isClosed()) return;
+        if (m_gate.isShut()) continue;
         forwardFrame(Server, *payload);
         if (error) return becomeOpaque(error->message());
     }
@@ -150,6 +159,7 @@ void ClientRelay::onRequest(const codec::DecodedRequest& frame) {
         return;
     m_context.recorder.setCause({});
     record(trace::ClientCall{m_id, m_session, frame.xid, frame.opcode, {}}, replica::tracedPathOf(request));
+    if (m_gate.isShut()) return;
     Call& call = m_calls.emplace_back(Call{frame.xid, frame.opcode, m_context.recorder.lastRecord(),
                                            std::string(codec::pathOf(request)), watchSetBy(request)});
     if (const auto* removal = std::get_if<codec::RemoveWatchesRequest>(&request);
@@ -198,9 +208,11 @@ Result<void> ClientRelay::onResponse(const std::string& payload) {
         const auto event = codec::decodeWatcherEvent(payload);
         if (!event) return event.error();
         m_context.replica.onWatchEvent(*event);
-        record(trace::WatchFired{m_id, m_session, event->type, {}}, event->path);
+        if (m_gate.shutsAtEvent(event->path)) m_settings.requestAdmission(m_id);
+        if (!m_gate.isShut()) record(trace::WatchFired{m_id, m_session, event->type, {}}, event->path);
         return {};
     }
+    if (m_gate.shutsAtResponse(header->xid)) m_settings.requestAdmission(m_id);
     const auto found = std::ranges::find(m_calls, header->xid, &Call::xid);
     if (found == m_calls.end()) return {};
     const Call call = std::move(*found);
@@ -217,6 +229,7 @@ void ClientRelay::onReturn(const Call& call, const codec::ReplyHeader& header, s
     const bool isWrite = codec::isWriteOpcode(call.opcode);
     if (header.zxid != Zxid{UINT64_MAX}) m_context.replica.onResponse(header.zxid);
     if (!isWrite) m_context.recorder.setCause(call.cause);
+    if (m_gate.isShut()) return;
     if (isWrite && isOk && m_dropsResponse) return drop(makeText<Phrase::ResponseDropped>());
     if (call.addedWatch && (isOk || (header.error == ErrorCode::NoNode && call.addedWatch == WatchKind::ExistsWatch)))
         record(trace::WatchSet{m_id, m_session, *call.addedWatch, {}}, call.path);

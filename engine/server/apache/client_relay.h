@@ -7,6 +7,7 @@
 
 #include "engine/server/apache/relay.h"
 #include "engine/server/control/control_command.h"
+#include "engine/server/replica/request_gate.h"
 
 namespace qs::apache {
 
@@ -14,6 +15,7 @@ namespace qs::apache {
 struct ClientSettings {
     trace::TraceLevel traceLevel = trace::TraceLevel::Protocol;
     std::map<SessionId, control::SetClientFault> faults;
+    RequestPattern heldRequests;
     std::function<void(ConnectionId)> requestAdmission;  ///< Empty unless control::RequireAdmission is in effect.
 };
 
@@ -25,8 +27,8 @@ public:
 
     /// Returns the session that the client has or asks to resume, or a null ID.
     SessionId session() const { return m_session; }
-    /// Forwards the connect request if this is that connection, and it waits for admission.
-    void admit(ConnectionId connection);
+    /// Forwards the request that waits for admission, if this is that connection.
+    void admit(const control::AdmitClient& admission);
     /// Applies the session's current fault.
     void applyFault();
     /// Whether the relay can be deleted. A cut link holds back the end of a connection too.
@@ -57,6 +59,7 @@ private:
     void onBytes(Side from, std::string_view bytes) override;
     void onClosed(Side by) override;
     void readRequests();
+    void passRequest(const std::string& payload);
     void readResponses();
     void forwardFrame(Side from, const std::string& payload);
     /// Forwards all further bytes without decoding them. `problem` is empty for a four-letter word.
@@ -74,6 +77,7 @@ private:
     Stage m_stage = Stage::New;
     codec::FrameReader m_requests;
     codec::FrameReader m_responses{codec::MaxReplyFrameBytes};
+    replica::RequestGate m_gate;
     std::deque<Call> m_calls;
     SessionId m_session;
     Zxid m_lastZxidSeen;

@@ -80,9 +80,10 @@ void Proxy::execute(const control::ControlCommand& command) {
                 m_supervisor.requestAdmission(connection);
             };
         },
+        [&](const control::HoldRequests& c) { m_clientSettings.heldRequests = c.pattern; },
         [&](const control::AdmitClient& c) {
             for (const auto& client : m_clients)
-                client->admit(c.connection);
+                client->admit(c);
         },
         [](const control::SetDiskFault&) {},  // The supervisor refuses disk faults.
         [&](const control::SetReadTracing& c) {

@@ -94,19 +94,30 @@ ControlCommand read(CommandReader& reader) {
                           reader.either("before", "after") == "after"};
     if (verb == "resume") return Resume{};
     if (verb == "require-admission") return RequireAdmission{};
-    if (verb == "admit") return AdmitClient{{static_cast<std::uint32_t>(reader.number("a connection", 0, UINT32_MAX))}};
+    if (verb == "hold") return HoldRequests{{reader.optionalWord(), reader.hexBytes()}};
+    if (verb == "admit")
+        return AdmitClient{
+            {static_cast<std::uint32_t>(reader.number("a connection", 0, UINT32_MAX))},
+            static_cast<LostMessage>(reader.number("a lost message", 0, static_cast<int>(LostMessage::Event)))};
     if (verb == "reconfig")
         return Reconfigure{static_cast<std::uint64_t>(reader.number("a version", 0, INT64_MAX)), reader.word()};
     reader.fail("a control command", verb);
     return {};
 }
 
+std::string word(const std::string& text) {
+    return text.empty() ? "-" : text;
+}
+
+std::string hexWord(const std::string& bytes) {
+    std::string out;
+    for (const char byte : bytes)
+        out += fmt::format("{:02x}", static_cast<std::uint8_t>(byte));
+    return word(out);
+}
+
 std::string triggerLine(const SetTrigger& trigger) {
-    const auto word = [](const std::string& text) { return text.empty() ? "-" : text; };
-    std::string path;
-    for (const char byte : trigger.path)
-        path += fmt::format("{:02x}", static_cast<std::uint8_t>(byte));
-    return fmt::format("trigger {} {} {} {}", word(trigger.events), word(trigger.messageKind), word(path),
+    return fmt::format("trigger {} {} {} {}", word(trigger.events), word(trigger.messageKind), hexWord(trigger.path),
                        trigger.sendsToPeersFirst ? "after" : "before");
 }
 
@@ -133,7 +144,12 @@ std::string toLine(const ControlCommand& command) {
                           [](const SetReadTracing& o) { return std::string(o.isOn ? "trace full" : "trace protocol"); },
                           [](const SetTrigger& o) { return triggerLine(o); },
                           [](const RequireAdmission&) { return std::string("require-admission"); },
-                          [](const AdmitClient& o) { return fmt::format("admit {}", o.connection.value); },
+                          [](const HoldRequests& o) {
+                              return fmt::format("hold {} {}", word(o.pattern.operation), hexWord(o.pattern.path));
+                          },
+                          [](const AdmitClient& o) {
+                              return fmt::format("admit {} {}", o.connection.value, static_cast<int>(o.lost));
+                          },
                           [](const Resume&) { return std::string("resume"); },
                           [](const Reconfigure& o) { return fmt::format("reconfig {} {}", o.fromVersion, o.members); },
                       },

@@ -4,7 +4,8 @@
 //         | "expire" SESSION | "drop" SESSION | "client" SESSION ("open" | "cut") MICROSECONDS
 //         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR) | "trace" ("protocol" | "full")
 //         | "trigger" (EVENTS | "-") (KIND | "-") (HEX_PATH | "-") ("before" | "after") | "resume"
-//         | "reconfig" VERSION MEMBERS | "drop-response" SESSION | "require-admission" | "admit" CONNECTION
+//         | "reconfig" VERSION MEMBERS | "drop-response" SESSION | "require-admission" | "admit" CONNECTION LOST
+//         | "hold" (OPERATION | "-") (HEX_PATH | "-")
 // "in" is the direction from peer SID to the replica. To cut one direction, send the command to both ends.
 #pragma once
 
@@ -12,6 +13,7 @@
 #include <string_view>
 #include <variant>
 
+#include "engine/base/request_fault.h"
 #include "engine/base/result.h"
 #include "engine/trace/record/record.h"
 
@@ -94,13 +96,19 @@ struct Reconfigure {
 struct RequireAdmission {
     bool operator==(const RequireAdmission&) const = default;
 };
+/// Makes the matching requests wait for AdmitClient too. See replica::RequestGate.
+struct HoldRequests {
+    RequestPattern pattern;
+    bool operator==(const HoldRequests&) const = default;
+};
 struct AdmitClient {
     ConnectionId connection;
+    LostMessage lost = LostMessage::None;
     bool operator==(const AdmitClient&) const = default;
 };
 using ControlCommand =
     std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault, SetDiskFault, SetReadTracing,
-                 SetTrigger, Resume, Reconfigure, DropResponse, RequireAdmission, AdmitClient>;
+                 SetTrigger, Resume, Reconfigure, DropResponse, RequireAdmission, HoldRequests, AdmitClient>;
 
 /// Environment variable with the commands that a replica applies at startup, separated by ';'.
 inline constexpr const char* CommandsEnvVar = "QUORUMSCOPE_ORDERS";

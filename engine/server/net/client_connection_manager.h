@@ -45,6 +45,7 @@ public:
     void setFault(const control::SetClientFault& command);
     /// See control::RequireAdmission.
     void requireAdmission() { m_requiresAdmission = true; }
+    void requestAdmission(ConnectionId connection) { m_admissionRequests.push_back(connection); }
     /// Returns the connections that have started to wait for admit() since the last call.
     std::vector<ConnectionId> takeAdmissionRequests() { return std::exchange(m_admissionRequests, {}); }
     void admit(ConnectionId connection);

@@ -138,7 +138,11 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    [&](const control::DropResponse& o) { feed(replica::DropResponse{o.session}); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
                    [&](const control::RequireAdmission&) { m_clients.requireAdmission(); },
-                   [&](const control::AdmitClient& o) { m_clients.admit(o.connection); },
+                   [&](const control::HoldRequests& o) { m_replica.holdRequests(o.pattern); },
+                   [&](const control::AdmitClient& o) {
+                       m_clients.admit(o.connection);
+                       feed(replica::AdmitRequest{o.connection, o.lost});
+                   },
                    [&](const control::SetDiskFault& o) { disk().setFault(o.kind, o.factor); },
                    [&](const control::SetReadTracing& o) { m_replica.setTracesAllReads(o.isOn); },
                    [&](const control::SetTrigger& o) {
@@ -198,6 +202,8 @@ void Server::feed(const replica::Input& input) {
         std::exchange(m_effects, {});  // moved out, because executing the effects may call feed() again
     m_replica.step(input, at, effects);
     m_clients.scheduleClientSlices(m_replica.yieldedConnections());
+    for (const ConnectionId connection : m_replica.gatedConnections())
+        m_clients.requestAdmission(connection);
     for (replica::Effect& effect : effects)
         execute(effect);
     effects.clear();

@@ -79,6 +79,7 @@ void ClientConnections::remove(ConnectionId id, Text reason, StepContext& ctx) {
     const ClientConnection* c = find(id);
     if (!c) return;
     const SessionId session = c->session;
+    if (c->gate.isShut()) reason = c->gate.closeReason();
     m_outstanding -= c->queue.size();
     for (const PendingRequest& request : c->queue)
         m_outstandingBytes -= request.outstandingBytes;
@@ -138,15 +139,28 @@ void ClientConnections::receive(ConnectionId id, const std::string& bytes, StepC
 void ClientConnections::readFrames(ConnectionId id, StepContext& ctx) {
     while (ClientConnection* c = find(id)) {
         if (c->stage == Stage::Opening || c->stage == Stage::Revalidating || mustYield(*c, ctx.budget)) return;
+        if (c->gate.blocksRequests()) return;
         std::optional<std::string> payload = c->frameReader.next();
         if (c->frameReader.isBroken()) return close(id, makeText<Phrase::InvalidFrameLength>(), ctx);
         if (!payload) return;
+        if (c->stage == Stage::Established && c->gate.hold(*payload, m_heldPattern)) return m_gated.push_back(id);
         if (ctx.writePath.mustDelay(*c, *payload, ctx.budget)) {
             ctx.writePath.delay(id, std::move(*payload));
             return park(*c);
         }
         if (!onFrame(*c, *payload, ctx)) return;
     }
+}
+
+void ClientConnections::admit(const AdmitRequest& admission, StepContext& ctx) {
+    ClientConnection* c = find(admission.connection);
+    const std::optional<std::string> payload = c ? c->gate.release(admission.lost) : std::nullopt;
+    if (payload && onFrame(*c, *payload, ctx)) readFrames(admission.connection, ctx);
+}
+
+bool ClientConnections::passesEvent(ClientConnection& c, std::string_view path) {
+    if (c.gate.shutsAtEvent(path)) m_gated.push_back(c.id);
+    return !c.gate.isShut();
 }
 
 bool ClientConnections::onFrame(ClientConnection& c, const std::string& payload, StepContext& ctx) {
@@ -173,6 +187,7 @@ void ClientConnections::enqueue(ClientConnection& c, codec::DecodedRequest&& fra
     if (isTraced) {
         ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}}, tracedPathOf(frame.request));
     }
+    if (c.gate.isShut()) return m_gated.push_back(id);
     // An auth request takes effect on arrival, because later writes are forwarded before the auth reply is sent. If
     // authentication fails, the request's scheme is cleared so that ReadPath later rejects it.
     const auto* auth = std::get_if<codec::AuthRequest>(&frame.request);
@@ -230,6 +245,8 @@ void ClientConnections::replyToFirstRequest(ClientConnection& c, StepContext& ct
     c.queuedReadWork -= r.estimatedWorkUnits;
     --m_outstanding;
     m_outstandingBytes -= r.outstandingBytes;
+    if (c.gate.shutsAtResponse(r.frame.xid)) m_gated.push_back(id);
+    if (c.gate.isShut()) return;
     const std::size_t size = r.sentReplyBytes + r.reply.size() - codec::LengthPrefixBytes;
     ctx.statistics.responseSizes.add(size);
     send(c, std::move(r.reply), ctx);

@@ -6,6 +6,7 @@
 #include <list>
 #include <map>
 
+#include "engine/server/replica/request_gate.h"
 #include "engine/server/replica/step_context.h"
 
 namespace qs::replica {
@@ -48,6 +49,7 @@ struct ClientConnection {
     std::string address;
     std::uint16_t port = 0;
     codec::FrameReader frameReader;
+    RequestGate gate;
     tree::Identities identities;
     std::int64_t openedAtMs = 0;  ///< wall clock in ms since 1970
     VirtualTime lastReceivedAt;
@@ -80,7 +82,10 @@ struct ClientConnection {
 
 class ClientConnections {
 public:
-    void beginStep() { m_yielded.clear(); }
+    void beginStep() {
+        m_yielded.clear();
+        m_gated.clear();
+    }
     void open(const ClientOpened& opened, StepContext& ctx);
     void receive(ConnectionId id, const std::string& bytes, StepContext& ctx);
     /// Closes the connection if it exists. Its session stays alive.
@@ -111,6 +116,12 @@ public:
     /// this step.
     const std::vector<ConnectionId>& yieldedConnections() const { return m_yielded; }
 
+    void holdRequests(const RequestPattern& pattern) { m_heldPattern = pattern; }
+    void admit(const AdmitRequest& admission, StepContext& ctx);
+    /// Returns false if the connection's gate keeps the watch event from being sent.
+    bool passesEvent(ClientConnection& c, std::string_view path);
+    const std::vector<ConnectionId>& gatedConnections() const { return m_gated; }
+
     /// Returns the connection, or null if it is closed.
     const ClientConnection* find(ConnectionId id) const;
     ClientConnection* find(ConnectionId id);
@@ -125,6 +136,8 @@ private:
 
     std::map<ConnectionId, ClientConnection> m_connections;
     std::vector<ConnectionId> m_yielded;
+    RequestPattern m_heldPattern;
+    std::vector<ConnectionId> m_gated;
     std::size_t m_outstanding = 0;       ///< number of requests in all queues
     std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of PendingRequest::outstandingBytes over all queues
 };

@@ -54,6 +54,7 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
             [&](const DropResponse& m) {
                 if (ClientConnection* c = m_connections.find(connectionOf(m.session))) c->dropsNextResponse = true;
             },
+            [&](const AdmitRequest& m) { m_connections.admit(m, ctx); },
             [&](const Reconfigure& m) {
                 if (auto* zab = std::get_if<ZabReplication>(&m_replication)) zab->reconfigure(m, ctx);
             },

@@ -66,6 +66,10 @@ public:
     bool awaitsLeader(ConnectionId connection) const;
     /// Returns the connections that were paused in the last step and need another time slice (ClientSlice).
     const std::vector<ConnectionId>& yieldedConnections() const { return m_connections.yieldedConnections(); }
+    /// Makes the matching requests wait for an AdmitRequest.
+    void holdRequests(const RequestPattern& pattern) { m_connections.holdRequests(pattern); }
+    /// Returns the connections whose RequestGate has held a request or has shut in the last step.
+    const std::vector<ConnectionId>& gatedConnections() const { return m_connections.gatedConnections(); }
     /// Returns true if the connection is waiting for deferred work to complete its long read or admit its write. A
     /// ClientSlice for it has no effect until yieldedConnections() lists it again.
     bool awaitsDeferredWork(ConnectionId connection) const;

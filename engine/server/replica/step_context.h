@@ -4,6 +4,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/base/request_fault.h"
 #include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/replica/replica_config.h"
 #include "engine/server/replica/statistics.h"
@@ -29,6 +30,11 @@ struct ExpireSession {
 struct DropResponse {
     SessionId session;
 };
+/// Releases the request that the connection's RequestGate holds, if there is one.
+struct AdmitRequest {
+    ConnectionId connection;
+    LostMessage lost = LostMessage::None;
+};
 /// Makes a ZAB leader propose a new configuration. The replica ignores this input unless it is the leader, its active
 /// configuration has the version `fromVersion`, and all new members and a quorum of the new voters are synchronized.
 /// The driver therefore repeats it until the configuration changes.
@@ -38,7 +44,7 @@ struct Reconfigure {
 };
 template <class... Consensus>
 using InputWith = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession,
-                               Reconfigure, DropResponse, typename Consensus::Input...>;
+                               Reconfigure, DropResponse, AdmitRequest, typename Consensus::Input...>;
 /// A replica accepts the inputs of its own protocol only.
 using Input = registry::WithConsensusModules<InputWith>;
 

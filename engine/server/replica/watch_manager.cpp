@@ -74,6 +74,7 @@ void WatchManager::restoreOne(ClientConnection& c, tree::WatchKind kind, const s
     const tree::Znode* node = ctx.replication.tree().find(path);
     if (node && !ctx.accessControl.permits(c, node->acl, tree::AclPermission::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
         return;
+    if (!ctx.connections.passesEvent(c, path)) return;
     const codec::WatcherEvent event{*missed, path};
     std::string frame = codec::encodeWatcherEvent(event);
     recordEvent(c, event, frame.size(), ctx);
@@ -190,6 +191,7 @@ void WatchManager::deliver(const tree::TriggeredEvent& firing, StepContext& ctx)
         if (!isOpen && !ctx.accessControl.permits(c, firing.acl, tree::AclPermission::Read, ctx) &&
             !QS_MUTANT(EventsIgnoreAcl))
             continue;
+        if (!ctx.connections.passesEvent(c, event.path)) continue;
         recordEvent(c, event, frame.size(), ctx);
         if (m_pending->batched) {
             m_pending->batches[id].events.push_back(static_cast<std::uint32_t>(m_pending->frames.size() - 1));

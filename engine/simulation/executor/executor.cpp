@@ -322,6 +322,10 @@ Response CommandExecutor::run(const command::DropResponse& c) {
     return makeText<Phrase::WillDropResponse>(c.client);
 }
 
+Response CommandExecutor::run(const command::Inject&) {
+    return reject(makeText<Phrase::InjectNeedsExternalClient>());
+}
+
 Response CommandExecutor::run(const command::NameClient& c) {
     if (!m_target.isOpen(c.connection)) return reject(makeText<Phrase::NoSuchConnection>());
     if (m_target.isNameTaken(c.name, m_source)) return reject(makeText<Phrase::ClientNameInUse>(c.name));

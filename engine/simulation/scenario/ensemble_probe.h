@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/base/paxos_rules.h"
+#include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/tables.h"
@@ -32,6 +33,10 @@ public:
     virtual const PaxosRules& paxosRules() const = 0;
     /// Describes the state of every node, for failure messages.
     virtual std::string status() const = 0;
+    /// Returns whether the condition holds now, or an error if it never will.
+    virtual Result<bool> holds(const ExpectProgram&) const {
+        return Error{{}, "this step requires `quorumscope run` with a local cluster"};
+    }
 };
 
 /// The probe for a simulated ensemble.

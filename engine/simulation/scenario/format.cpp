@@ -101,6 +101,12 @@ std::string text(const StepAction& action, const std::string& indent) {
                 return std::string(s.mustExist ? "expect present" : "expect absent") + path(s.path) + data(s.data) +
                        " on " + s.nodeSelector + within(s.timeout);
             },
+            [](const ExpectProgram& s) {
+                const bool isFinal = s.condition == ExpectProgram::Condition::Final;
+                return "expect " + keywordFor(ProgramKeywords, s.condition) +
+                       (isFinal ? path(s.path) + data(s.data) + option("count", std::to_string(s.count))
+                                : within(s.timeout));
+            },
             [](const ExpectSync& s) {
                 return "expect sync " + s.nodeSelector + " " + keywordFor(SyncKeywords, s.mode) + within(s.timeout);
             },

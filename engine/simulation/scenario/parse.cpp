@@ -343,6 +343,8 @@ private:
             return expectPaxos(in, what.text);
         if (what.text == "present" || what.text == "absent") return expectZnode(in, what.text == "present");
         if (what.text == "response") return expectResponse(in);
+        for (const auto& [keyword, condition] : ProgramKeywords)
+            if (what.text == keyword) return expectProgram(in, condition);
         // The read order is well defined, because a braced initializer is evaluated from left to right.
         if (what.text == "committed") return add(in, ExpectCommitted{in.readValue("path"), within(in)});
         if (what.text == "responses")
@@ -366,8 +368,22 @@ private:
         } else {
             in.failExpected(what,
                             "leader, no leader, committed, response, responses, role, present, absent, sync, fired, "
-                            "converged, epoch, voters, chosen, nothing chosen, learned, ballots or violation");
+                            "converged, epoch, voters, injected, exit, ready, check, final, chosen, nothing chosen, "
+                            "learned, ballots or violation");
         }
+    }
+
+    void expectProgram(LineReader& in, ExpectProgram::Condition condition) {
+        if (condition != ExpectProgram::Condition::Final) return add(in, ExpectProgram{condition, within(in)});
+        const Token path = in.peekToken();
+        ExpectProgram e{condition, {}, in.readValue("path")};
+        if (const char* problem = tree::validatePath(e.path)) return in.fail(path, problem);
+        if (in.nextHasKey("data")) e.data = in.readValue("data");
+        const Token token = in.peekToken();
+        const auto count = parseNumber(in.readValue("count"));
+        if (!count) return in.failExpected(token, "count=N");
+        e.count = *count;
+        add(in, e);
     }
 
     void expectPaxos(LineReader& in, const std::string& what) {

@@ -143,7 +143,7 @@ struct ExpectRole {
     bool operator==(const ExpectRole&) const = default;
 };
 /// `expect present path=/x data=v on A` and `expect absent path=/x on A` wait until node A is serving a tree with or
-/// without this znode.
+/// without this znode. The path can have wildcards (matchesPathGlob()).
 struct ExpectZnode {
     bool mustExist = true;
     std::string path;
@@ -151,6 +151,22 @@ struct ExpectZnode {
     std::string nodeSelector;
     VirtualTime timeout;
     bool operator==(const ExpectZnode&) const = default;
+};
+/// A condition on the program under test, which only `quorumscope run` can evaluate.
+struct ExpectProgram {
+    enum class Condition : std::uint8_t {
+        Injected,  ///< Every `inject` command has fired.
+        Exit,      ///< The program has exited.
+        Ready,     ///< The command of --ready succeeds.
+        Check,     ///< The command of --check succeeds.
+        Final,     ///< The program has left exactly `count` znodes that match `path` and `data`. This does not wait.
+    };
+    Condition condition = Condition::Injected;
+    VirtualTime timeout = {};
+    std::string path = {};                 ///< See matchesPathGlob().
+    std::optional<std::string> data = {};  ///< See matchesGlob().
+    std::uint64_t count = 0;
+    bool operator==(const ExpectProgram&) const = default;
 };
 /// Waits until a leader syncs the node in this mode. Only the latest sync since the node's last crash counts.
 struct ExpectSync {
@@ -227,7 +243,8 @@ using StepAction =
     std::variant<DelayStep, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion, AssignTask,
                  ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses,
                  ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
-                 ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient, ExpectVoterCount>;
+                 ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient, ExpectVoterCount,
+                 ExpectProgram>;
 
 struct ScenarioStep {
     int line = 0;          ///< The 1-based line number, or 0 for a generated step.

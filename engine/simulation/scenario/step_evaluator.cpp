@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <concepts>
 
+#include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -28,6 +29,17 @@ concept ActionStep = OneOf<S, DelayStep, RunCommand, HandleEvents, SetCommandSou
 
 std::string responseText(const client::ResponseWithClientName& a) {
     return fmt::format("client {} received {} for request {}", a.client, resultName(a), a.requestNumber);
+}
+
+/// Returns true if a znode matches the pattern and satisfies the predicate.
+template <class Predicate>
+bool hasZnode(const tree::Tree& tree, const std::string& pattern, Predicate accepts) {
+    if (literalPrefixOf(pattern) == pattern) return tree.find(pattern) && accepts(*tree.find(pattern));
+    bool isFound = false;
+    tree.forEach([&](std::string_view path, const tree::Znode& znode) {
+        isFound = isFound || (matchesPathGlob(path, pattern) && accepts(znode));
+    });
+    return isFound;
 }
 
 }  // namespace
@@ -84,6 +96,7 @@ public:
         : m_evaluator(evaluator), m_probe(probe), m_checks(checks) {}
 
     Result<bool> operator()(const WaitForClient& s) { return m_probe.hasClient(s.client); }
+    Result<bool> operator()(const ExpectProgram& s) { return m_probe.holds(s); }
     Result<bool> operator()(const ActionStep auto&) {
         QS_CHECK(false);
         return true;
@@ -253,10 +266,11 @@ public:
         return holdsForAll(s.nodeSelector, [&](NodeId n) {
             const tree::Tree* tree = m_probe.treeOf(n);  // Null for a Paxos node, which has no znode tree.
             if (!tree || !m_probe.serving(n)) return false;
-            const tree::Znode* znode = tree->find(s.path);
-            if (!s.mustExist) return znode == nullptr;
-            return znode && !m_evaluator.m_observer.program().isDeserted(znode->owner) &&
-                   (!s.data || (znode->data ? *znode->data : "") == *s.data);
+            if (!s.mustExist) return !hasZnode(*tree, s.path, [](const tree::Znode&) { return true; });
+            return hasZnode(*tree, s.path, [&](const tree::Znode& znode) {
+                return !m_evaluator.m_observer.program().isDeserted(znode.owner) &&
+                       (!s.data || (znode.data ? *znode.data : "") == *s.data);
+            });
         });
     }
 
@@ -381,8 +395,10 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
                                                                  : "node " + s.nodeSelector;
             if (!s.mustExist) return fmt::format("{} still exists on {}, or the node is not serving", s.path, nodes);
             const tree::Tree* tree = probe.leader() ? probe.treeOf(probe.leader()) : nullptr;
-            const tree::Znode* znode = tree ? tree->find(s.path) : nullptr;
-            if (znode && m_observer.program().isDeserted(znode->owner))
+            const auto isDeserted = [&](const tree::Znode& znode) {
+                return m_observer.program().isDeserted(znode.owner);
+            };
+            if (tree && hasZnode(*tree, s.path, isDeserted))
                 return fmt::format("{} exists, but the client that owns it is not connected", s.path);
             if (s.data) return fmt::format("{} does not have the data \"{}\" on {}", s.path, *s.data, nodes);
             return fmt::format("{} does not exist on {}", s.path, nodes);
@@ -406,6 +422,12 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
         [&](const ExpectBallotCount&) {
             return fmt::format("the number of ballots started is only {}", m_observer.ballotCount());
         },
+        [](const ExpectProgram& s) {
+            return std::string(
+                enumName(s.condition, {"the fault has not been injected", "the program is still running",
+                                       "the --ready command has not succeeded", "the --check command has not succeeded",
+                                       "the final data differs"}));
+        },
         [](const WaitForClient& s) { return fmt::format("client {} is not connected", s.client); },
         [](const ExpectViolation& s) { return s.checkId + " was not violated"; },
     };
@@ -420,7 +442,8 @@ std::string StepEvaluator::timeoutMessage(const StepAction& action, const Ensemb
     // While every voter is serving, the state of the servers does not explain what a client has failed to do.
     const bool isHealthy =
         std::ranges::all_of(probe.voters().nodes(), [&](NodeId node) { return probe.serving(node); });
-    if (!isHealthy || !isOneOf<ExpectZnode, WaitForClient>(action)) parts.push_back("current state: " + probe.status());
+    if (!isHealthy || !isOneOf<ExpectZnode, WaitForClient, ExpectProgram>(action))
+        parts.push_back("current state: " + probe.status());
     return fmt::format("{}", fmt::join(parts, "; "));
 }
 

@@ -92,6 +92,7 @@ bool clears(const Command& command, FaultKind kind) {
 std::string faultedClientOf(const Command& command) {
     if (const auto* reset = std::get_if<ResetClient>(&command)) return reset->client;
     if (const auto* drop = std::get_if<DropResponse>(&command)) return drop->client;
+    if (const auto* inject = std::get_if<Inject>(&command)) return inject->client;
     if (const auto* expire = std::get_if<ExpireSession>(&command)) return expire->client;
     const auto* set = std::get_if<SetFault>(&command);
     return set && set->fault.type().scope == FaultScope::Client ? set->fault.text : std::string();
@@ -100,8 +101,8 @@ std::string faultedClientOf(const Command& command) {
 bool injectsFault(const Command& command) {
     if (const auto* set = std::get_if<SetFault>(&command)) return set->fault.on;
     if (const auto* disk = std::get_if<DiskFault>(&command)) return disk->kind != DiskFault::Kind::Sync;
-    return isOneOf<Kill, Stop, PowerOff, RemoveServer, Drop, Duplicate, Reset, ResetClient, DropResponse,
-                   ExpireSession>(command);
+    return isOneOf<Kill, Stop, PowerOff, RemoveServer, Drop, Duplicate, Reset, ResetClient, DropResponse, ExpireSession,
+                   Inject>(command);
 }
 
 }  // namespace qs::command

@@ -26,6 +26,8 @@
 //                         `after N`, wait until N more messages have arrived in that direction
 //   reset client NAME [after N]
 //                         reset the client's connection, optionally after N more bytes; `drop client NAME` is an alias
+//   inject FAULT client NAME [on OPERATION PATH [occurrence=N]]
+//                         inject one of the faults of engine/base/request_fault.h
 //
 // Disks
 //   disk NODES sync       complete a sync that `disk NODES hold` has blocked
@@ -106,6 +108,7 @@
 #include "engine/base/fault.h"
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
+#include "engine/base/request_fault.h"
 #include "engine/base/result.h"
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
@@ -282,6 +285,15 @@ struct DropResponse {
     std::string client;
     bool operator==(const DropResponse&) const = default;
 };
+/// Injects a fault when an external client sends a certain request. The trace has this command a second time, from
+/// CommandSource::ExternalClient, at the moment of the fault.
+struct Inject {
+    RequestFault fault = RequestFault::RequestLost;
+    std::string client;
+    RequestPattern request = {};   ///< If it has no operation, the fault is injected immediately.
+    std::uint32_t occurrence = 1;  ///< Counts the client's matching requests from 1.
+    bool operator==(const Inject&) const = default;
+};
 /// Makes the leader expire a session as if it had timed out.
 struct ExpireSession {
     std::string client;  ///< The client that owns the session, or empty to use `session`.
@@ -394,10 +406,11 @@ struct ClientAction {
     bool operator==(const ClientAction&) const = default;
 };
 
-using CommandVariant = std::variant<Kill, Restart, SetFault, HealAll, OpenClientConnection, SendClientBytes,
-                                    CloseClientConnection, StartClient, ClientRequest, DiskFault, ReleaseAll, Deliver,
-                                    Drop, Reset, ResetClient, ExpireSession, PowerOff, FireTimer, Duplicate, NameClient,
-                                    Propose, RunRecipe, ClientAction, Stop, AddServer, RemoveServer, DropResponse>;
+using CommandVariant =
+    std::variant<Kill, Restart, SetFault, HealAll, OpenClientConnection, SendClientBytes, CloseClientConnection,
+                 StartClient, ClientRequest, DiskFault, ReleaseAll, Deliver, Drop, Reset, ResetClient, ExpireSession,
+                 PowerOff, FireTimer, Duplicate, NameClient, Propose, RunRecipe, ClientAction, Stop, AddServer,
+                 RemoveServer, DropResponse, Inject>;
 
 template <class T, class Variant>
 inline constexpr bool IsAlternative = false;

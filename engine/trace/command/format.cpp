@@ -202,6 +202,12 @@ std::string format(const Command& command) {
             [](const Reset& c) { return "reset " + linkText(c) + afterText(c.afterMessages); },
             [](const ResetClient& c) { return "reset client " + c.client + afterText(c.afterBytes); },
             [](const DropResponse& c) { return "drop response client " + c.client; },
+            [](const Inject& c) {
+                std::string out = fmt::format("inject {} client {}", qs::toString(c.fault), c.client);
+                if (!c.request.operation.empty())
+                    out += " on " + c.request.operation + ' ' + quoteIfNeeded(c.request.path);
+                return c.occurrence == 1 ? out : fmt::format("{} occurrence={}", out, c.occurrence);
+            },
             [](const ExpireSession& c) {
                 return "expire " + (c.client.empty() ? "session " + qs::toString(c.session) : "client " + c.client);
             },

@@ -63,6 +63,7 @@ Command Parser::dispatch(const Token& verb) {
     if (word == "deliver" || word == "drop" || word == "duplicate") return messageAction(word);
     if (word == "reset") return reset();
     if (word == "expire") return expire();
+    if (word == "inject") return inject();
     if (word == "conn") return connection();
     if (word == "disk") return disk();
     if (word == "fire") return fire();

@@ -1,6 +1,8 @@
 // Parses commands for messages and connections.
 #include "engine/trace/command/parser.h"
 
+#include "engine/base/enum_names.h"
+
 namespace qs::command {
 
 namespace {
@@ -105,6 +107,29 @@ Command Parser::expire() {
     const auto session = parseSessionId(id.text);
     if (!session) fail(id, Phrase::ExpectSessionId);
     return ExpireSession{{}, session.value_or(SessionId{})};
+}
+
+Command Parser::inject() {
+    constexpr std::string_view OccurrenceKey = "occurrence=";
+    const Token name = keyword(Phrase::ExpectRequestFault);
+    const auto kind = parseEnum<RequestFault>(name.text);
+    if (!kind) fail(name, Phrase::ExpectRequestFault);
+    if (const Token word = keyword("client"); word.text != "client") fail(word, "client");
+    Inject out{kind.value_or(RequestFault::RequestLost), clientName()};
+    if (atEnd() && !needsRequest(out.fault)) return out;
+    if (const Token word = keyword("on OPERATION PATH"); word.text != "on") fail(word, "on OPERATION PATH");
+    const Token operation = keyword(Phrase::ExpectSelectableOperation);
+    if (std::ranges::count(SelectableOperations, operation.text) == 0)
+        fail(operation, Phrase::ExpectSelectableOperation);
+    const Token path = next(Phrase::ExpectPath);
+    if (!path.text.starts_with('/') || path.text.size() > RequestPattern::MaxPathBytes) fail(path, Phrase::ExpectPath);
+    out.request = {operation.text, path.text};
+    if (atEnd()) return out;
+    const Token option = next("occurrence=N");
+    if (!option.text.starts_with(OccurrenceKey) || !number(option.text.substr(OccurrenceKey.size()), out.occurrence) ||
+        out.occurrence == 0)
+        fail(option, "occurrence=N");
+    return out;
 }
 
 }  // namespace qs::command

@@ -48,6 +48,7 @@ private:
     Command messageAction(std::string_view verb);
     Command reset();
     Command expire();
+    Command inject();
     std::string clientName();
     MessageSelector messages(std::string_view verb);
     VirtualTime duration();

@@ -27,7 +27,7 @@ struct Row {
 
 constexpr Row Table[] = {
     {Zab, KeywordKind::CommandVerb, "add-server remove-server"},
-    {Zab | Multi, KeywordKind::CommandVerb, "reset recipe lock holder expire response"},
+    {Zab | Multi, KeywordKind::CommandVerb, "reset recipe lock holder expire response inject"},
     {Zab | Multi | Store, KeywordKind::CommandVerb, "client conn name skew"},
     {Paxos, KeywordKind::CommandVerb, "propose"},
     {Zab | Multi, KeywordKind::NodeRoleSelector, "observers"},
@@ -110,7 +110,7 @@ public:
                 [](const Propose&) { return "propose"; }, [](const Reset&) { return "reset"; },
                 [](const ExpireSession&) { return "expire"; }, [](const AddServer&) { return "add-server"; },
                 [](const RemoveServer&) { return "remove-server"; }, [](const RunRecipe&) { return "recipe"; },
-                [](const DropResponse&) { return "response"; },
+                [](const DropResponse&) { return "response"; }, [](const Inject&) { return "inject"; },
                 [](const ClientAction& c) {
                     return c.kind == ClientAction::Kind::Release ? "lock" : c.client.empty() ? "holder" : "client";
                 },

@@ -30,4 +30,12 @@ std::string summarizeOperations(std::string_view operations) {
     return out + "...";
 }
 
+RequestPattern describeRequest(std::int32_t opcode, std::string_view text) {
+    std::string operation = opcodeName(opcode);
+    for (const char* basic : {"create", "getChildren"})
+        if (operation.starts_with(basic)) operation = basic;
+    if (hasOperations(opcode)) text = text.substr(0, text.find('\n')).substr(text.find(' ') + 1);
+    return {operation, text.empty() ? "/" : std::string(text)};
+}
+
 }  // namespace qs::trace

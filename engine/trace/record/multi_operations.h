@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "engine/base/request_fault.h"
+
 namespace qs::trace {
 
 /// Returns true for the opcodes of multi and multiRead.
@@ -14,5 +16,7 @@ bool hasOperations(std::int32_t opcode);
 void appendOperation(std::string& operations, std::int32_t opcode, std::string_view path);
 /// Returns the first few operations on one line, as in "create /a; setData /b; ...".
 std::string summarizeOperations(std::string_view operations);
+/// Describes the request of a ClientCall, whose path is `text`.
+RequestPattern describeRequest(std::int32_t opcode, std::string_view text);
 
 }  // namespace qs::trace

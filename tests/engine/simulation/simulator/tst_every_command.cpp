@@ -213,10 +213,12 @@ private slots:
         QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }
 
-    /// Naming a client has no effect beyond the command record. Proposing is tested separately.
+    /// Naming a client has no effect beyond the command record. Proposing is tested separately, and `inject` requires a
+    /// local cluster.
     void coversEveryCommand() {
         std::set<std::size_t> kinds{command::Command(command::NameClient{}).index(),
-                                    command::Command(command::Propose{}).index()};
+                                    command::Command(command::Propose{}).index(),
+                                    command::Command(command::Inject{}).index()};
         for (const auto& [before, words] : Commands)
             kinds.insert(command::parse(words).value().index());
         QCOMPARE(kinds.size(), std::variant_size_v<command::CommandVariant>);

@@ -1,0 +1,59 @@
+#include "engine/base/request_fault.h"
+
+#include <algorithm>
+
+#include "engine/base/enum_names.h"
+
+namespace qs {
+
+std::string_view toString(RequestFault fault) {
+    return enumName(fault,
+                    {"request-lost", "response-lost", "disconnect", "session-expired", "leader-crash", "outage"});
+}
+
+bool needsRequest(RequestFault fault) {
+    return fault == RequestFault::RequestLost || fault == RequestFault::ResponseLost;
+}
+
+VirtualTime outageDuration(VirtualTime sessionTimeout) {
+    return {sessionTimeout.us * 7 / 5};
+}
+
+LostMessage lostMessageOf(RequestFault fault) {
+    if (fault == RequestFault::RequestLost || fault == RequestFault::Outage) return LostMessage::Request;
+    return fault == RequestFault::Disconnect ? LostMessage::Event : LostMessage::Response;
+}
+
+/// After a mismatch, only the latest * needs to take more text.
+bool matchesGlob(std::string_view text, std::string_view pattern) {
+    std::string_view textAtStar;
+    std::string_view patternAfterStar;
+    while (!text.empty()) {
+        const std::size_t digits =
+            pattern.starts_with('#') ? std::min(text.find_first_not_of("0123456789"), text.size()) : 0;
+        if (pattern.starts_with('*')) {
+            pattern = patternAfterStar = pattern.substr(1);
+            textAtStar = text;
+        } else if (digits > 0 || pattern.starts_with(text.front())) {
+            pattern.remove_prefix(1);
+            text.remove_prefix(std::max<std::size_t>(digits, 1));
+        } else if (!textAtStar.empty()) {
+            pattern = patternAfterStar;
+            text = textAtStar = textAtStar.substr(1);
+        } else {
+            return false;
+        }
+    }
+    return pattern.find_first_not_of('*') == std::string_view::npos;
+}
+
+bool matchesPathGlob(std::string_view path, std::string_view pattern) {
+    if (path == "/") return pattern == path;
+    return matchesGlob(path, pattern) && std::ranges::count(path, '/') == std::ranges::count(pattern, '/');
+}
+
+std::string_view literalPrefixOf(std::string_view pattern) {
+    return pattern.substr(0, pattern.find_first_of("*#"));
+}
+
+}  // namespace qs
