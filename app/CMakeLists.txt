@@ -69,6 +69,9 @@ endif()
 qs_module(remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common backend/net
           backend/remote model/znodes)
 
+qs_module(fault_test USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
+          engine/invariants engine/simulation/scenario common)
+
 set(precompiled qt_widgets)
 qs_module(views/common USES engine/base engine/trace/* ui/style model/*)
 qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
@@ -97,7 +100,7 @@ set(precompiled qt_core)
 qs_module(cli USES engine/base engine/base/* engine/trace/* engine/client/session engine/server/control
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
           backend/local backend/cluster backend/daemon backend/recording backend/data_directory backend model/store
-          model/state model/clients model/znodes engine/zookeeper/tree engine/zookeeper/codec remote)
+          model/state model/clients model/znodes engine/zookeeper/tree engine/zookeeper/codec remote fault_test)
 
 qt_add_executable(quorumscope cli/main.cpp)
 target_link_libraries(quorumscope PRIVATE app_cli qs_allocator)

@@ -9,6 +9,7 @@
 #include "app/cli/cluster_commands.h"
 #include "app/cli/daemon_main.h"
 #include "app/cli/diagnostic.h"
+#include "app/cli/fault_test_command.h"
 #include "app/cli/headless.h"
 #include "app/cli/reaper.h"
 #include "app/cli/znode_commands.h"
@@ -45,6 +46,7 @@ int runInTerminal(int argc, char** argv, const CommandLineOptions& options, Juni
     const QCoreApplication application(argc, argv);
     if (options.subcommand == Subcommand::Run) return runHeadless(options, junit);
     const LanguageManager language(options.language.isEmpty() ? u"en"_s : options.language);
+    if (options.subcommand == Subcommand::FaultTest) return runFaultTest(options, junit);
     return options.subcommand == Subcommand::Znode ? runZnodeCommand(options.znode, options.printsJson)
                                                    : runClusterCommand(options);
 }
@@ -71,7 +73,8 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingComman
     if (!options) return failWith(bad->message.toStdString());
     resetSignals();
     const bool isTerminal =
-        options->subcommand == Subcommand::Run || options->subcommand == Subcommand::Znode ||
+        options->subcommand == Subcommand::Run || options->subcommand == Subcommand::FaultTest ||
+        options->subcommand == Subcommand::Znode ||
         (options->subcommand == Subcommand::Cluster && options->clusterAction != ClusterAction::Open);
     const bool needsScenario = isTerminal || !options->worksheetPath.isEmpty() || !options->screenshotPath.isEmpty();
     if (needsScenario && isRecordedTrace(options->scenarioPath))

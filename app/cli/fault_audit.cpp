@@ -98,7 +98,16 @@ void FaultAudit::onCommand(const trace::Record& record, trace::CommandSource sou
         m_otherPrograms.insert(named->name);
     }
     const bool isOwn = !m_options.sharedSince || source == trace::CommandSource::Scenario;
-    if (isOwn && command::injectsFault(*parsed)) onFault(record, *parsed, text);
+    if (!isOneOf<command::Inject>(*parsed)) {
+        if (isOwn && command::injectsFault(*parsed)) onFault(record, *parsed, text);
+    } else if (source == trace::CommandSource::ExternalClient) {
+        const auto hasFired = [&text](const PendingFault& each) {
+            return each.need == Need::Trigger && each.fault.command == text;
+        };
+        if (std::erase_if(m_pending, hasFired) > 0) onFault(record, *parsed, text);
+    } else if (isOwn) {
+        m_pending.push_back({{record.at, text}, record.seq, Need::Trigger, {}});
+    }
 }
 
 void FaultAudit::onFault(const trace::Record& record, const command::Command& command, const std::string& text) {
@@ -224,6 +233,19 @@ void FaultAudit::onReaction(const std::string& client, VirtualTime time) {
 
 // --- Results
 
+bool FaultAudit::hasInjected(VirtualTime time) const {
+    constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
+    const auto isWaiting = [](const PendingFault& each) {
+        return each.need == Need::Trigger || each.need == Need::EndedSession;
+    };
+    return !m_faults.empty() && time >= m_faults.back().time + MaxEffectDelay &&
+           std::ranges::none_of(m_pending, isWaiting);
+}
+
+bool FaultAudit::isArmed() const {
+    return std::ranges::count(m_pending, Need::Trigger, &PendingFault::need) > 0;
+}
+
 bool FaultAudit::isUsingCluster(VirtualTime now) const {
     return now < m_lastUseTime + MaxReconnectTime ||
            std::ranges::any_of(m_sessions, [](const auto& each) { return !each.second.isAbandoned; });
@@ -240,9 +262,9 @@ VirtualTime FaultAudit::timeBeforeTeardown(VirtualTime now) const {
 
 VirtualTime FaultAudit::settleTime() const {
     if (m_connectTime.isNever()) return {};
-    const bool isArmed = std::ranges::count(m_pending, Need::DroppedResponse, &PendingFault::need) > 0;
+    const bool awaitsWrite = std::ranges::count(m_pending, Need::DroppedResponse, &PendingFault::need) > 0;
     if (m_faults.empty()) return m_connectTime + TimeToFail;
-    return (m_reactionTime.isNever() || isArmed ? m_faults.back().time + m_longestTimeout : m_reactionTime) +
+    return (m_reactionTime.isNever() || awaitsWrite ? m_faults.back().time + m_longestTimeout : m_reactionTime) +
            TimeToFail;
 }
 
@@ -260,6 +282,8 @@ std::optional<trace::Verdict> FaultAudit::problem(VirtualTime now) const {
         switch (each.need) {
             case Need::OwnTarget:
                 return missed(each.fault, "that client is another program; this run's program is called \"program\"");
+            case Need::Trigger:
+                return missed(each.fault, "it never fired, because that request or its watch event did not occur");
             case Need::DroppedResponse:
                 return missed(each.fault, "it never fired, because no later write succeeded on that connection");
             case Need::CutConnection:

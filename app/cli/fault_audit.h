@@ -1,6 +1,7 @@
 // Decides from the trace whether a run has tested anything. The program must have connected, and each fault must have
 // reached it:
-// - `drop response` must have dropped a response. This also applies to a run without a program.
+// - `drop response` must have dropped a response, and `inject` must have fired. This also applies to a run without a
+// program.
 // - A cut of a client must include the client's server, or be active while the client looks for a server.
 // - Any other fault needs a session that the program is still using, or must last until the program connects.
 // - An expiry must also have ended the session, and a lasting fault must coincide with a request, a lost connection
@@ -54,6 +55,10 @@ public:
     VirtualTime settleTime() const;
     /// Returns true if the program has a session in use, or has had one a moment ago.
     bool isUsingCluster(VirtualTime now) const;
+    /// Returns true if a fault has taken effect by `time`, and no `inject` command is still waiting.
+    bool hasInjected(VirtualTime time) const;
+    /// Returns true while an `inject` command is waiting.
+    bool isArmed() const;
     /// Returns true while a client is expected to reconnect and to learn that its session has expired.
     bool hasUnnoticedExpiry(VirtualTime now) const;
     /// A test often closes its clients before it reports a failure. Returns the moment before that, or else `now`.
@@ -63,7 +68,7 @@ public:
     const std::vector<InjectedFault>& faults() const { return m_faults; }
 
 private:
-    enum class Need { OwnTarget, DroppedResponse, CutConnection, EndedSession, Contact, Activity };
+    enum class Need { OwnTarget, Trigger, DroppedResponse, CutConnection, EndedSession, Contact, Activity };
     /// One thing that must still happen before a fault counts as having reached the program.
     struct PendingFault {
         InjectedFault fault;

@@ -128,16 +128,6 @@ void printEndsOfLogs(const ServerSet& servers) {
     }
 }
 
-/// Returns the parent directory of a temporary cluster. The test of a program prefers memory, because its data need not
-/// survive a reboot, and a busy disk takes most of the start-up time.
-QString temporaryRoot(const CommandLineOptions& options) {
-    constexpr qint64 MinFreeBytes = qint64{2} << 30U;
-    const QString memory = QStringLiteral("/dev/shm");
-    const bool usesMemory = programUnderTest(options).root != 0 && qEnvironmentVariableIsEmpty("TMPDIR") &&
-                            QFileInfo(memory).isWritable() && QStorageInfo(memory).bytesAvailable() >= MinFreeBytes;
-    return usesMemory ? memory : QDir::tempPath();
-}
-
 /// Runs one ensemble. If `play` is set, plays that scenario and stores its outcome in `result`.
 int runOnce(const CommandLineOptions& options, const std::optional<scenario::Scenario>& play,
             std::optional<scenario::ScenarioResult>& result) {
@@ -178,6 +168,17 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
                "--branch";
     if (branches.size() > 1 && !options.clusterName.isEmpty())
         return file + ": a named cluster cannot play several branches, because its data persists between them";
+    using enum scenario::ExpectProgram::Condition;
+    for (const auto& [condition, name, command] : {std::tuple(Ready, "ready", options.faultTest.readyCommand),
+                                                   {Check, "check", options.faultTest.checkCommand}}) {
+        bool isUsed = false;
+        for (const scenario::Scenario& branch : branches)
+            for (const scenario::ScenarioStep& step : branch.steps)
+                if (const auto* expect = std::get_if<scenario::ExpectProgram>(&step.action))
+                    isUsed = isUsed || expect->condition == condition;
+        if (isUsed == command.isEmpty())
+            return fmt::format("{0}: the option --{1} and the step \"expect {1}\" require each other", file, name);
+    }
     if (options.clusterName.isEmpty() && !options.usesTemporaryCluster) return {};
     trace::Coverage coverage = options.apacheHome.isEmpty() ? trace::Coverage() : trace::ProxyCoverage;
     if (!options.clusterName.isEmpty()) {
@@ -191,6 +192,15 @@ std::string checkBranches(const CommandLineOptions& options, const std::vector<s
 }
 
 }  // namespace
+
+QString temporaryRoot(const CommandLineOptions& options) {
+    constexpr qint64 MinFreeBytes = qint64{2} << 30U;
+    if (!qEnvironmentVariableIsEmpty(TemporaryRootEnvVar)) return qEnvironmentVariable(TemporaryRootEnvVar);
+    const QString memory = QStringLiteral("/dev/shm");
+    const bool usesMemory = programUnderTest(options).root != 0 && qEnvironmentVariableIsEmpty("TMPDIR") &&
+                            QFileInfo(memory).isWritable() && QStorageInfo(memory).bytesAvailable() >= MinFreeBytes;
+    return usesMemory ? memory : QDir::tempPath();
+}
 
 SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quint16 clientPort) {
     const bool hasWindow = options.subcommand != Subcommand::Run;

@@ -16,4 +16,10 @@ SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quin
 /// Requires a QCoreApplication whose event loop is not running, and exclusive use of standard input and output.
 int runHeadless(const CommandLineOptions& options, JunitFile& junit);
 
+/// Overrides temporaryRoot(), so that a fault test can delete the clusters of its runs even if it has to kill them.
+inline constexpr const char* TemporaryRootEnvVar = "QUORUMSCOPE_TMPDIR";
+/// Returns the parent directory of a temporary cluster. The test of a program prefers memory, because its data need not
+/// survive a reboot, and a busy disk takes most of the start-up time.
+QString temporaryRoot(const CommandLineOptions& options);
+
 }  // namespace qs::app

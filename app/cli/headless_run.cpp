@@ -11,6 +11,7 @@
 #include "app/backend/net/listen_address.h"
 #include "app/backend/recording/recording_files.h"
 #include "app/cli/diagnostic.h"
+#include "app/fault_test/program_history.h"
 #include "engine/base/format.h"
 
 namespace qs::app {
@@ -79,6 +80,7 @@ HeadlessRun::HeadlessRun(const CommandLineOptions& options, const AnyBackendOpti
       m_dispatcher(m_backend) {
     if (!m_capabilities.canPlayScenarios)
         m_localRunner = std::make_unique<LocalScenarioRunner>(settingsOf(kind), m_backend, m_dispatcher,
+                                                              std::bind_front(&HeadlessRun::probeProgram, this),
                                                               std::bind_front(&HeadlessRun::onStepsEnded, this));
     if (const auto* named = std::get_if<DaemonBackendOptions>(&kind)) {
         for (const auto& [id, server] : named->servers.servers)
@@ -230,13 +232,15 @@ void HeadlessRun::begin() {
 }
 
 void HeadlessRun::announce() {
-    const QString hosts = connectString(m_endpoints, advertisedHost(m_listenAddress));
-    if (!hosts.isEmpty()) m_output.printServing(hosts);
+    m_hosts = connectString(m_endpoints, advertisedHost(m_listenAddress));
+    if (!m_hosts.isEmpty()) m_output.printServing(m_hosts);
     // A scenario continues after a write error, because its exit code still reports the result.
     if (m_statements && m_output.hasFailed()) return abort(ExitBadInput);
     if (m_options.program.isEmpty() || m_failure) return;
-    const auto started =
-        m_program.start({m_options.program, hosts, !m_statements, !m_options.printsJson, m_options.terminatesProgram});
+    const auto output =
+        m_options.printsJson ? ProgramProcess::Output::StandardError : ProgramProcess::Output::StandardOutput;
+    const auto started = m_program.start(
+        {m_options.program, {{"ZOOKEEPER_HOSTS", m_hosts}}, !m_statements, output, m_options.terminatesProgram});
     if (!started.ok()) abort(exitCodeOf(started));
 }
 
@@ -258,6 +262,31 @@ void HeadlessRun::trackUncheckedFault(const scenario::StepAction& action) {
     const auto* step = std::get_if<scenario::RunCommand>(&action);
     const auto command = step && m_options.terminatesProgram ? command::parse(step->text, m_nodeNames) : Error{};
     if (command && command::injectsFault(*command)) m_uncheckedFault = step->text;
+}
+
+Result<bool> HeadlessRun::probeProgram(const scenario::ExpectProgram& step, VirtualTime time) {
+    using enum scenario::ExpectProgram::Condition;
+    const bool hasOnlyHelpers = m_program.hasProcesses() && !isProgramActive() && !m_audit->connectTime().isNever();
+    const bool hasExited = time >= m_audit->exitTime() || hasOnlyHelpers;
+    switch (step.condition) {
+        case Injected:
+            if (hasExited && m_audit->isArmed()) return Error{{}, "the fault was never injected"};
+            return m_audit->hasInjected(time);
+        case Exit:
+            if (m_options.program.isEmpty()) return Error{{}, "this step requires a program after --"};
+            return m_isExitExpected = hasExited;
+        case Ready:
+            return m_ready.poll(m_hosts, hasExited);
+        case Check:
+            return m_check.poll(m_hosts, hasExited);
+        case Final:
+            break;
+    }
+    if (m_capabilities.runsInBackground) return Error{{}, "this step requires a temporary cluster"};
+    const auto history = readProgramHistory(*m_recording);
+    QS_TRY(history);
+    QS_TRY(checkZnodeCount(history->data, {step.path, step.data, step.count}));
+    return true;
 }
 
 void HeadlessRun::onStepsEnded(const scenario::ScenarioReport& report) {
@@ -369,9 +398,15 @@ void HeadlessRun::conclude() {
     m_stage = Stage::Leaving;
     const bool isViolated = hasUnexpectedViolation();
     std::optional<trace::Verdict> verdict = findProblem();
+    RunOutcome outcome;
+    outcome.hasProgramFailed =
+        !m_program.failure().empty() || (m_options.terminatesProgram && !m_program.hasProcesses());
+    if (m_result && m_result->report.failure && m_result->report.completedStepCount < m_scenario->steps.size())
+        outcome.failedStep =
+            scenario::withoutPassword(scenario::format(m_scenario->steps[m_result->report.completedStepCount].action));
     if (m_failure && !isViolated && m_program.failure().empty()) {
         verdict = m_failure;
-        if (m_audit->exitTime() <= m_failure->time)
+        if (m_audit->exitTime() <= m_failure->time && !m_isExitExpected)
             verdict->message +=
                 fmt::format(" (the program had already exited at {})", m_audit->exitTime() - m_startTime);
     }
@@ -400,18 +435,19 @@ void HeadlessRun::conclude() {
     const int ofStatements = m_statements && m_options.ownerPid == 0 ? m_statements->exitCode() : 0;
     // A user at a terminal has already seen the error.
     if (ofStatements != 0 && !m_options.isTest() && !m_options.printsJson) verdict.reset();
-    report(isViolated ? ExitViolation : std::max(ofStatements, verdict ? ExitRefused : 0),
-           verdict.value_or(trace::Verdict()));
+    outcome.exitCode = isViolated ? ExitViolation : std::max(ofStatements, verdict ? ExitRefused : 0);
+    outcome.verdict = verdict.value_or(trace::Verdict());
+    report(outcome);
     if (!m_capabilities.runsInBackground) return QCoreApplication::exit();
     m_waitTime.start();
     repeatCall(&RunControl::endRun, m_scope.program.run, [] { QCoreApplication::exit(); });
 }
 
-void HeadlessRun::report(int exitCode, trace::Verdict verdict) {
-    verdict.faults = m_audit->faults();
-    RunOutcome outcome{exitCode, verdict};
+void HeadlessRun::report(RunOutcome outcome) {
+    outcome.verdict.faults = m_audit->faults();
+    const int exitCode = outcome.exitCode;
     const bool keepsRecording = exitCode != 0 && m_options.isTest();
-    if (keepsRecording) m_recording->setVerdict(verdict);
+    if (keepsRecording) m_recording->setVerdict(outcome.verdict);
     const bool hasTraceFile = m_trace != nullptr;
     closeTrace();
     if (keepsRecording && hasTraceFile && m_options.failureTraceFile.isEmpty()) {
@@ -434,7 +470,7 @@ void HeadlessRun::onSignal() {
     const bool keepsRecording =
         m_stage == Stage::Playing && m_recording && number == SIGTERM && !m_options.program.isEmpty();
     abort(m_options.isTest() ? 128 + number : m_statements->exitCode());
-    if (keepsRecording) report(m_exitCode, {m_traceEnd, "the run was stopped by SIGTERM"});
+    if (keepsRecording) report({m_exitCode, {m_traceEnd, "the run was stopped by SIGTERM"}});
 }
 
 void HeadlessRun::failEnsemble(const std::string& message) {

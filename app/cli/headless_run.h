@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "app/backend/any_backend_options.h"
+#include "app/cli/check_command.h"
 #include "app/cli/fault_audit.h"
 #include "app/cli/local_scenario_runner.h"
 #include "app/cli/program_process.h"
@@ -64,6 +65,7 @@ private:
 
     void playSteps(const scenario::Scenario& steps);
     void trackUncheckedFault(const scenario::StepAction& action);
+    Result<bool> probeProgram(const scenario::ExpectProgram& step, VirtualTime time);
     void onStepsEnded(const scenario::ScenarioReport& report);
     void onAllStepsEnded();
     void respondToQuery(StatementReader::Query query, const std::string& argument);
@@ -78,7 +80,7 @@ private:
     std::optional<trace::Verdict> findProblem() const;
     bool hasUnexpectedViolation() const;
     /// Keeps the recording of a failed run, and prints the outcome.
-    void report(int exitCode, trace::Verdict verdict);
+    void report(RunOutcome outcome);
     void failEnsemble(const std::string& message);
     /// Ends the run without a result.
     void abort(int exitCode);
@@ -118,6 +120,9 @@ private:
     std::unique_ptr<LocalScenarioRunner> m_localRunner;  ///< Null if the simulator plays the steps itself.
     std::unique_ptr<StatementReader> m_statements;       ///< Null if there is a scenario.
     ProgramProcess m_program;
+    CheckCommand m_ready{"--ready", m_options.faultTest.readyCommand};
+    CheckCommand m_check{"--check", m_options.faultTest.checkCommand};
+    QString m_hosts;
     QuitSignals m_quit;
     QTimer m_ownerTimer;
     QElapsedTimer m_waitTime;  ///< Valid until a long wait of repeatCall() has been explained.
@@ -128,6 +133,7 @@ private:
     std::optional<trace::Verdict> m_violation;  ///< The first violation of an invariant.
     std::string m_uncheckedFault;               ///< With --terminate, the last fault if no waiting step follows it.
     command::NodeBindings m_nodeNames;          ///< The names that the steps bind. Their values are arbitrary.
+    bool m_isExitExpected = false;              ///< An `expect exit` step has completed.
     bool m_haveStepsEnded = false;
     bool m_hasEnsembleFailed = false;
     int m_exitCode = 0;

@@ -28,13 +28,18 @@ bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
     return next != steps.end() && isOneOf<RunCommand>(next->action);
 }
 
-/// Returns true if the step at `index` waits for a client, and the next one drops a response. The client's first write
+template <class Command>
+bool isCommand(const scenario::StepList& steps, std::size_t index) {
+    const auto* step = index < steps.size() ? std::get_if<scenario::RunCommand>(&steps[index].action) : nullptr;
+    const auto command = step ? command::parse(step->text) : Error{};
+    return command && isOneOf<Command>(*command);
+}
+
+/// Returns true if the step at `index` waits for a client, and the next one arms a fault. The client's first request
 /// would otherwise be over before the command takes effect.
-bool dropsFirstResponse(const scenario::StepList& steps, std::size_t index) {
-    if (!isOneOf<scenario::WaitForClient>(steps[index].action) || index + 1 == steps.size()) return false;
-    const auto* next = std::get_if<scenario::RunCommand>(&steps[index + 1].action);
-    const auto command = next ? command::parse(next->text) : Error{};
-    return command && isOneOf<command::DropResponse>(*command);
+bool mayHitFirstRequest(const scenario::StepList& steps, std::size_t index) {
+    return isOneOf<scenario::WaitForClient>(steps[index].action) &&
+           (isCommand<command::DropResponse>(steps, index + 1) || isCommand<command::Inject>(steps, index + 1));
 }
 
 /// Returns the types of the records that can complete the step (see scenario::StepEvaluator). A server cannot pause
@@ -153,6 +158,9 @@ public:
         }
         return out;
     }
+    Result<bool> holds(const scenario::ExpectProgram& step) const override {
+        return m_runner.m_probeProgram(step, m_runner.m_now);
+    }
     const PaxosRules& paxosRules() const override { return m_runner.m_settings.paxosRules; }
     std::string status() const override {
         std::string out;
@@ -167,8 +175,13 @@ private:
 };
 
 LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend,
-                                         CommandDispatcher& dispatcher, FinishedCallback onFinished)
-    : m_settings(settings), m_backend(backend), m_dispatcher(dispatcher), m_onFinished(std::move(onFinished)) {}
+                                         CommandDispatcher& dispatcher, ProgramProbe probeProgram,
+                                         FinishedCallback onFinished)
+    : m_settings(settings),
+      m_backend(backend),
+      m_dispatcher(dispatcher),
+      m_probeProgram(std::move(probeProgram)),
+      m_onFinished(std::move(onFinished)) {}
 
 Result<void> LocalScenarioRunner::validate(const scenario::Scenario& scenario, const trace::Coverage& coverage) {
     using namespace scenario;
@@ -209,6 +222,7 @@ void LocalScenarioRunner::play(scenario::Scenario steps, std::function<void()> o
     m_scenario = std::move(steps);
     m_onStarted = std::move(onStarted);
     m_next = 0;
+    m_timesDone = 0;
     m_started = false;
     m_isPlaying = true;
     m_effectsUpTo = present() + MaxEffectDelay;
@@ -345,7 +359,7 @@ control::SetTrigger LocalScenarioRunner::nextTrigger() const {
         if (delay && dueTime(*delay, i == m_next && m_started ? m_stepStart : m_now) > m_now + TriggerLead) break;
         const auto* on = std::get_if<scenario::WaitForEvent>(&action);
         if (on && *recordTypesOf(*on) != '\0' && precedesCommand(m_scenario.steps, i)) return triggerFor(*on);
-        if (dropsFirstResponse(m_scenario.steps, i)) return {"SessionOpened", {}, {}};
+        if (mayHitFirstRequest(m_scenario.steps, i)) return {"SessionOpened", {}, {}};
     }
     return {};
 }
@@ -392,6 +406,10 @@ void LocalScenarioRunner::runSteps() {
     };
     if (m_onStarted) {
         if (isArming()) return;
+        if (m_next == 0 && isCommand<command::Inject>(m_scenario.steps, 0)) {
+            if (attempt(m_scenario.steps[0].action) == Progress::Waiting) return;
+            ++m_next;
+        }
         m_evaluator.observe({}, m_model->tables);  // An earlier event must not complete an `on` step.
         std::exchange(m_onStarted, {})();
     }

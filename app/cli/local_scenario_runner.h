@@ -23,10 +23,12 @@ namespace qs::app {
 class LocalScenarioRunner {
 public:
     using FinishedCallback = std::function<void(const scenario::ScenarioReport&)>;
+    /// Evaluates a condition at a time of the trace. See scenario::EnsembleProbe::holds().
+    using ProgramProbe = std::function<Result<bool>(const scenario::ExpectProgram&, VirtualTime)>;
     /// `onFinished` is called once for each play(), when the last step completes or a step fails. `backend` and
     /// `dispatcher` must outlive this object.
     LocalScenarioRunner(const trace::EnsembleSettings& settings, BackendHandle& backend, CommandDispatcher& dispatcher,
-                        FinishedCallback onFinished);
+                        ProgramProbe probeProgram, FinishedCallback onFinished);
 
     /// Fails if a local cluster cannot play the scenario.
     static Result<void> validate(const scenario::Scenario& scenario, const trace::Coverage& coverage);
@@ -35,7 +37,7 @@ public:
     /// external clients. If the run has a program, they see no other external client.
     void ignoreEarlierHistory(VirtualTime start, bool hasProgram);
     /// Plays steps that validate() accepts. Calls `onStarted` just before the first step, once the runner has caught up
-    /// with the cluster and armed the first trigger.
+    /// with the cluster and armed the first trigger. A leading `inject` command counts as such a trigger.
     void play(scenario::Scenario steps, std::function<void()> onStarted);
     /// Stops playing, without a call of `onFinished`.
     void cancel();
@@ -92,6 +94,7 @@ private:
     const trace::EnsembleSettings m_settings;
     BackendHandle& m_backend;
     CommandDispatcher& m_dispatcher;
+    const ProgramProbe m_probeProgram;
     const FinishedCallback m_onFinished;
     scenario::StepEvaluator m_evaluator;
     std::optional<Model> m_model;  ///< Unset before the first follow().

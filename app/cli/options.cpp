@@ -10,6 +10,7 @@
 #include "app/backend/net/port_block.h"
 #include "app/common/save_file.h"
 #include "engine/base/cli/command_line.h"
+#include "engine/base/enum_names.h"
 #include "engine/base/platform/platform.h"
 #include "engine/client/session/connect_string.h"
 #include "engine/server/control/apache_installation.h"
@@ -48,6 +49,15 @@ OptionValue anyText(QString& out) {
 
 OptionValue fileName(QString& out) {
     return storedBy([&out](const QString& text) { return !(out = text).isEmpty(); }, u"a file name"_s);
+}
+
+OptionValue shellText(QString& out) {
+    return storedBy([&out](const QString& text) { return !(out = text.trimmed()).isEmpty(); }, u"a shell command"_s);
+}
+
+OptionValue znodePatterns(std::vector<std::string>& out) {
+    return {[&out](const std::string& text) { return tree::validatePath(out.emplace_back(text)) == nullptr; },
+            "a path such as /services/*"};
 }
 
 OptionValue appendedTo(QStringList& out) {
@@ -117,10 +127,12 @@ private:
         return integer(m_options.ownerPid, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()});
     }
     void addEnsembleOptions(cli::Command app, bool includesSimulator);
-    void addSettingOptions(cli::Command app);
+    void addSettingOptions(cli::Command app, bool includesTimes = true);
     void addAppearanceOptions(cli::Command app, bool includesTheme);
     void addWindowOptions();
     void addRun();
+    void addFaultTest();
+    void addFaultTestLimits(cli::Command app);
     void addExport();
     void addLifecycleActions();
     void addOtherActions();
@@ -143,6 +155,7 @@ private:
                             std::string("Examples:\n"
                                         "  quorumscope --servers 5\n"
                                         "  quorumscope cluster create demo --start\n"
+                                        "  quorumscope fault-test -- ./my-program\n"
                                         "  quorumscope run test.scenario -- ./my-program") +
                                 ExitCodesHelp};
     const cli::Command m_app = m_line.root();
@@ -169,6 +182,7 @@ ArgumentParser::ArgumentParser() {
     addOtherActions();
     addZnodeActions();
     addRun();
+    addFaultTest();
     addExport();
     const cli::Command connect = addCommand("connect", "Inspect a running ZooKeeper ensemble in a window",
                                             "  quorumscope connect zk1:2181,zk2:2181/app");
@@ -248,7 +262,7 @@ void ArgumentParser::addEnsembleOptions(cli::Command app, bool includesSimulator
         storedBy(speed, u"a number from 0.001 to 1000"_s));
 }
 
-void ArgumentParser::addSettingOptions(cli::Command app) {
+void ArgumentParser::addSettingOptions(cli::Command app, bool includesTimes) {
     const auto home = [this](const QString& text) {
         m_options.apacheHome = text.isEmpty() ? QString::fromStdString(control::defaultApacheHome()) : text;
         return true;
@@ -262,6 +276,7 @@ void ArgumentParser::addSettingOptions(cli::Command app) {
                   appendedTo(m_options.settings))
         .repeatable()
         .group("Ensemble");
+    if (!includesTimes) return;
     app.addFlag("--production-times", "Use production timeouts: ticks of 2 s, and sessions of 4 to 40 s",
                 m_options.usesProductionTimeouts)
         .group("Ensemble");
@@ -334,12 +349,112 @@ void ArgumentParser::addRun() {
     run.addFlag("--terminate",
                 "Stop the program with SIGTERM once the scenario has ended and the program has had time to react",
                 m_options.terminatesProgram);
+    run.addOption("--ready", "COMMAND", "The shell command of the step \"expect ready\"",
+                  shellText(m_options.faultTest.readyCommand));
+    run.addOption("--check", "COMMAND", "The shell command of the step \"expect check\"",
+                  shellText(m_options.faultTest.checkCommand));
     run.addOption("--owner", "PID", "Test the running process PID instead of starting a program, and end when it exits",
                   ownerPid());
     run.addFlag("--verbose", "Also print the connect string and the status of every invariant", m_options.isVerbose);
     run.addFlag("--json", "Print one JSON object per line", m_options.printsJson);
     addEnsembleOptions(run, true);
     addSettingOptions(run);
+}
+
+void ArgumentParser::addFaultTest() {
+    const cli::Command app =
+        addCommand("fault-test", "Try every fault at every request of a program, and report what breaks it",
+                   "  quorumscope fault-test -- ./my-program\n"
+                   "  quorumscope fault-test --faults response-lost --junit result.xml -- ./my-program\n\n"
+                   "The program after \"--\" must connect to the servers in ZOOKEEPER_HOSTS. It runs once\n"
+                   "for each pair of a request and a fault, each time on a new cluster. A run fails if\n"
+                   "the program leaves other data than without faults, hangs, or exits with an error.\n"
+                   "For a service that never exits, use --ready or --znode.\n\n"
+                   "In a PATTERN, * matches any text, and # matches a number.\n\n"
+                   "Exit codes:\n"
+                   "  0  There are no findings\n"
+                   "  1  There are findings\n"
+                   "  2  The test could not run\n"
+                   "  3  An invariant was violated");
+    FaultTestOptions& out = m_options.faultTest;
+    const auto judging = [app](const auto&... arguments) {
+        return app.addOption(arguments...).group("What counts as a failure");
+    };
+    judging("--check", "COMMAND",
+            "A shell command that must succeed after the program has exited, or after a service has had the fault",
+            shellText(out.checkCommand));
+    judging("--ready", "COMMAND", "Test a service, which is ready when this shell command succeeds",
+            shellText(out.readyCommand));
+    judging("--znode", "PATTERN", "Test a service, which is ready when this znode exists; may be repeated",
+            znodePatterns(out.requiredZnodes))
+        .repeatable();
+    judging("--ignore", "PATTERN", "Do not compare these znodes and their descendants; may be repeated",
+            znodePatterns(out.ignoredZnodes))
+        .repeatable();
+    const cli::Option accepted =
+        judging("--accepted", "FILE", "The findings in FILE do not fail the test", fileName(out.acceptedFile));
+    app.addFlag("--accept", "Add all findings to the file of --accepted", out.acceptsFindings)
+        .needs(accepted)
+        .group("What counts as a failure");
+    app.addFlag("--allow-errors", "A program that exits with an error does not fail the test", out.allowsErrors)
+        .group("What counts as a failure");
+    addFaultTestLimits(app);
+    app.addOption(
+        "--output", "DIR",
+        "Keep the scenarios, recordings and output of failed runs in DIR (default: in ./quorumscope-failures)",
+        fileName(out.outputDirectory));
+    app.addOption("--junit", "OUT", "Write the results as JUnit XML", fileName(m_options.junitReportPath));
+    app.addFlag("--json", "Print one JSON object per line", m_options.printsJson);
+    const auto sessionTimeout = [&out](const QString& text) {
+        out.sessionTimeout = parseDuration(text).value_or(VirtualTime());
+        return out.sessionTimeout.ms() >= 1000 && out.sessionTimeout.ms() <= 120'000;
+    };
+    app.addOption("--session-timeout", "TIME", "The longest session timeout that the servers grant (default: 4s)",
+                  storedBy(sessionTimeout, u"a time from 1s to 120s"_s))
+        .group("Ensemble");
+    addSettingOptions(app, false);
+    // The window and the pytest plugin use these options.
+    app.addOption("--language", "LANGUAGE", "", oneOf(m_options.language, {u"en"_s, u"zh_CN"_s})).group("");
+    app.addOption("--owner", "PID", "", ownerPid()).group("");
+    app.addFlag("--pytest", "", out.usesFixture).group("");
+}
+
+void ArgumentParser::addFaultTestLimits(cli::Command app) {
+    FaultTestOptions& out = m_options.faultTest;
+    const auto faults = [&out](const QString& text) {
+        return std::ranges::all_of(text.split(u','), [&out](const QString& name) {
+            const auto fault = parseEnum<RequestFault>(name.toStdString());
+            if (fault) out.faults.insert(*fault);
+            return fault.has_value();
+        });
+    };
+    const auto shard = [&out](const QString& text) {
+        out.shard = text.section(u'/', 0, 0).toUInt();
+        out.shardCount = text.section(u'/', 1).toUInt();
+        return out.shard >= 1 && out.shard <= out.shardCount;
+    };
+    const auto timeout = [&out](const QString& text) {
+        out.timeout = parseDuration(text);
+        return out.timeout && out.timeout->ms() > 0 && out.timeout->ms() <= 86'400'000;
+    };
+    const auto add = [app](const auto&... arguments) { return app.addOption(arguments...).group("Limits"); };
+    add("--only", "PATTERN",
+        "Test only these requests, such as setData, '/lock/*' or 'delete /lock/*'; may be repeated",
+        cli::appendedTo(out.only))
+        .repeatable();
+    add("--faults", "LIST",
+        "Inject only these faults: request-lost, response-lost, disconnect, session-expired, leader-crash, outage",
+        storedBy(faults, u"a list of faults, such as request-lost,response-lost"_s));
+    add("--max-runs", "N", "Try at most N pairs of a request and a fault (default: 1000)",
+        cli::integer(out.maxRuns, 1, 100'000));
+    add("--shard", "I/N", "Do the Ith of N parts of the work", storedBy(shard, u"a part such as 1/4"_s));
+    add("--jobs", "N", "Do at most N runs at a time (default: four per core, because most runs wait)",
+        cli::integer(out.jobs, 1, 64));
+    add("--timeout", "TIME",
+        "How long the program may take (default: 60s without faults; after a fault, derived from those runs)",
+        storedBy(timeout, u"a time such as 90s"_s));
+    app.addFlag("--housekeeping", "Also test closeSession and the requests for /zookeeper", out.includesHousekeeping)
+        .group("Limits");
 }
 
 void ArgumentParser::addExport() {
@@ -555,9 +670,10 @@ void ArgumentParser::addZnodeActions() {
     load.addFlag("--overwrite", "Replace the data of existing znodes instead of skipping them", out.overwrites);
 }
 
-/// Removes the arguments that CLI11 must not interpret: the program of `run` and the command of `cluster exec`.
+/// Removes the arguments that CLI11 must not interpret: the program under test and the command of `cluster exec`.
 void ArgumentParser::takeTrailingArguments(QStringList& arguments) {
-    if (const qsizetype dashes = arguments.indexOf(u"--"); dashes > 0 && arguments.first() == u"run") {
+    if (const qsizetype dashes = arguments.indexOf(u"--");
+        dashes > 0 && (arguments.first() == u"run" || arguments.first() == u"fault-test")) {
         m_options.program = arguments.mid(dashes + 1);
         arguments.resize(dashes);
         requireThat(!m_options.program.isEmpty(), u"expected a program after --"_s);
@@ -610,12 +726,13 @@ void ArgumentParser::checkSubcommand() {
                     u"%1 cannot precede the subcommand '%2'"_s.arg(QString::fromStdString(early),
                                                                    QString::fromStdString(name)));
     }
-    out.subcommand = name == "run"       ? Subcommand::Run
-                     : name == "cluster" ? Subcommand::Cluster
-                     : name == "znode"   ? Subcommand::Znode
-                     : name == "connect" ? Subcommand::Connect
-                     : name == "export"  ? Subcommand::Export
-                                         : Subcommand::Compare;
+    out.subcommand = name == "run"          ? Subcommand::Run
+                     : name == "fault-test" ? Subcommand::FaultTest
+                     : name == "cluster"    ? Subcommand::Cluster
+                     : name == "znode"      ? Subcommand::Znode
+                     : name == "connect"    ? Subcommand::Connect
+                     : name == "export"     ? Subcommand::Export
+                                            : Subcommand::Compare;
     const bool prefersServers = platform::HasLocalClusters && out.subcommand == Subcommand::Run &&
                                 !given("--cluster") &&
                                 (!out.program.isEmpty() || given("--owner") || given("--apache"));
@@ -624,7 +741,8 @@ void ArgumentParser::checkSubcommand() {
         if (const auto address = client::parseConnectString(out.connectString.toStdString()); !address)
             requireThat(false, u"'%1': %2"_s.arg(out.connectString, QString::fromStdString(address.error().message())));
     }
-    const bool needsServers = out.subcommand == Subcommand::Cluster || out.usesTemporaryCluster || given("--cluster");
+    const bool needsServers = out.subcommand == Subcommand::FaultTest || out.subcommand == Subcommand::Cluster ||
+                              out.usesTemporaryCluster || given("--cluster");
     requireThat(platform::HasLocalClusters || !needsServers,
                 u"this build has no local clusters, which require Linux"_s);
     if (out.subcommand != Subcommand::Cluster) return;
@@ -665,6 +783,8 @@ void ArgumentParser::checkEnsemble() {
 }
 
 void ArgumentParser::checkRun() const {
+    requireThat(m_options.subcommand != Subcommand::FaultTest || !m_options.program.isEmpty(),
+                u"expected a program after --, as in 'quorumscope fault-test -- python3 worker.py'"_s);
     if (m_options.subcommand != Subcommand::Run) return;
     requireThat(!m_options.terminatesProgram || !m_options.program.isEmpty(), u"--terminate requires a program"_s);
     if (given("--cluster")) {

@@ -9,13 +9,14 @@
 #include <string>
 #include <variant>
 
+#include "app/fault_test/fault_test_options.h"
 #include "engine/base/ids.h"
 #include "engine/base/protocol.h"
 #include "engine/base/virtual_time.h"
 
 namespace qs::app {
 
-enum class Subcommand { None, Run, Cluster, Znode, Connect, Compare, Export };
+enum class Subcommand { None, Run, FaultTest, Cluster, Znode, Connect, Compare, Export };
 enum class ClusterAction {
     Create,
     List,
@@ -118,6 +119,7 @@ struct CommandLineOptions {
     bool ignoresMissing = false;  ///< `cluster remove --if-exists`
 
     ZnodeOptions znode;
+    FaultTestOptions faultTest;
 
     bool readsStatements() const { return scenarioPath == u"-"; }
     /// Returns false if `run` is only an interactive console, which keeps no recording after an error.

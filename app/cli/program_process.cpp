@@ -41,6 +41,12 @@ void killProcesses(const ProgramUnderTest& program) {
 }
 
 ProgramProcess::ProgramProcess() {
+    connect(&m_reaper, &QProcess::channelReadyRead, this, [this](int channel) {
+        constexpr qsizetype MaxCapturedBytes = 65'536;
+        m_reaper.setCurrentReadChannel(channel);
+        QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
+        captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
+    });
     connect(&m_reports, &QSocketNotifier::activated, this, &ProgramProcess::readReports);
     connect(&m_reaper, &QProcess::finished, this, [this] {
         readReports();
@@ -64,15 +70,16 @@ Result<void> ProgramProcess::start(const Options& options) {
         ::fcntl(end, F_SETFD, FD_CLOEXEC);
     m_reports.setSocket(ends[0]);
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(QStringLiteral("ZOOKEEPER_HOSTS"), options.hosts);
+    for (const auto& [name, value] : options.variables)
+        environment.insert(QString::fromStdString(name), value);
     environment.insert(QLatin1String(RunEnvVar), QString::number(processKeyOf(::getpid())));
     m_reaper.setProcessEnvironment(environment);
-    m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
+    if (options.output != Output::Captured) m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
     m_reaper.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
     m_reaper.setChildProcessModifier([options, reports = ends[1]] {
         ::fcntl(reports, F_SETFD, 0);
         if (options.hasOwnSession) ::setsid();
-        if (!options.writesOutput) ::dup2(STDERR_FILENO, STDOUT_FILENO);
+        if (options.output == Output::StandardError) ::dup2(STDERR_FILENO, STDOUT_FILENO);
     });
     m_reaper.start(QCoreApplication::applicationFilePath(),
                    QStringList{QString::fromUtf8(ReaperOption), QString::number(ends[1])} + options.arguments);
@@ -116,6 +123,10 @@ void ProgramProcess::onExit(int pid, int status) {
     if (!m_isTerminating) emit exited();
 }
 
+void ProgramProcess::requestExit() const {
+    if (isRunning()) ::kill(m_firstPid, SIGTERM);
+}
+
 void ProgramProcess::terminate() {
     if (!hasProcesses()) return;
     m_isTerminating = true;
@@ -126,7 +137,7 @@ void ProgramProcess::terminate() {
             QCoreApplication::processEvents();
     };
     // A service stops its own workers, but a wrapper such as mvn or a shell does not.
-    if (isRunning()) ::kill(m_firstPid, SIGTERM);
+    requestExit();
     waitWhile(ProgramExitTimeoutMs, [this] { return isRunning(); });
     sendSignal(descendants(), SIGTERM);
     waitWhile(isRunning() && descendants().size() == 1 ? 0 : ProgramExitTimeoutMs, [this] { return hasProcesses(); });

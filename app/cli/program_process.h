@@ -3,6 +3,8 @@
 
 #include <QProcess>
 #include <QSocketNotifier>
+#include <array>
+#include <map>
 
 #include "app/backend/net/peer_program.h"
 #include "engine/base/result.h"
@@ -15,12 +17,14 @@ void killProcesses(const ProgramUnderTest& program);
 class ProgramProcess : public QObject {
     Q_OBJECT
 public:
+    /// Where the program's standard output goes. Its standard error goes to ours, unless both are captured.
+    enum class Output { StandardOutput, StandardError, Captured };
     struct Options {
-        QStringList arguments;       ///< The program and its arguments.
-        QString hosts;               ///< The value of ZOOKEEPER_HOSTS.
-        bool readsInput = true;      ///< The program gets this process's standard input.
-        bool writesOutput = true;    ///< If this is false, the program's standard output goes to standard error.
-        bool hasOwnSession = false;  ///< Signals to its process group do not reach this process.
+        QStringList arguments;                     ///< The program and its arguments.
+        std::map<std::string, QString> variables;  ///< Additions to the environment.
+        bool readsInput = false;                   ///< The program gets this process's standard input.
+        Output output = Output::StandardError;
+        bool hasOwnSession = true;  ///< Signals to its process group do not reach this process, and vice versa.
     };
 
     ProgramProcess();
@@ -36,6 +40,12 @@ public:
     /// Sends SIGTERM to the first process and then to the others, and kills them after five seconds each. Processes
     /// events while it waits, but does not emit exited().
     void terminate();
+    /// Sends SIGTERM to the first process, and returns immediately.
+    void requestExit() const;
+    /// Kills all processes and waits for them. Does not emit exited().
+    void kill();
+    /// With Output::Captured, returns the last 64 KiB of the channel.
+    const QByteArray& captured(QProcess::ProcessChannel channel) const { return m_captured.at(channel); }
     /// Returns how the first process or one that outlived it has failed, or an empty string. The usual reactions to
     /// terminate() are not failures.
     const std::string& failure() const { return m_failure; }
@@ -48,11 +58,11 @@ private:
     void readReports();
     void onExit(int pid, int status);
     std::vector<qint64> descendants() const;
-    void kill();
 
     ProgramUnderTest m_tree;  ///< The reaper and its descendants.
     std::string m_name;
     std::string m_failure;
+    std::array<QByteArray, 2> m_captured;
     int m_firstPid = 0;  ///< 0 unless the first process is running.
     bool m_isTerminating = false;
     QSocketNotifier m_reports{QSocketNotifier::Read};

@@ -69,6 +69,8 @@ void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scen
         return print("verdict", {{u"exitCode"_s, outcome.exitCode},
                                  {u"message"_s, QString::fromStdString(outcome.verdict.message)},
                                  {u"faults"_s, faults},
+                                 {u"programFailed"_s, outcome.hasProgramFailed},
+                                 {u"failedStep"_s, QString::fromStdString(outcome.failedStep)},
                                  {u"recording"_s, isKept ? QJsonValue(QFileInfo(outcome.recording).absoluteFilePath())
                                                          : QJsonValue()}});
     }

@@ -11,8 +11,10 @@ namespace qs::app {
 
 struct RunOutcome {
     int exitCode = 0;
-    trace::Verdict verdict;  ///< Its message is empty if the run has passed.
-    QString recording = {};  ///< The file that was kept of a failed run, if any.
+    trace::Verdict verdict;         ///< Its message is empty if the run has passed.
+    QString recording = {};         ///< The file that was kept of a failed run, if any.
+    bool hasProgramFailed = false;  ///< The program has failed, or has exited despite --terminate.
+    std::string failedStep = {};
 };
 
 class RunOutput {
@@ -30,10 +32,10 @@ public:
     /// Reports the first failure of a stream or a file.
     void fail(const std::string& message);
     bool hasFailed() const { return m_hasFailed; }
-
-private:
     void print(const std::string& lines);
     void print(const char* type, QJsonObject object);
+
+private:
     void write(const QByteArray& bytes);
 
     const CommandLineOptions& m_options;

@@ -43,6 +43,7 @@ QString commandHelp() {
            QStringLiteral(
                "heal all, release all, deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, reset LINK, "
                "drop client NAME, drop response client NAME, expire client NAME, "
+               "inject FAULT client NAME [on OPERATION PATH [occurrence=N]], "
                "disk NODES sync|crash N|poweroff N|wipe|rot, fire TIMER NODES, "
                "client NAME at NODES, client NAME: REQUEST, status, help. "
                "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, "

@@ -1,0 +1,63 @@
+// What the program under test did in one run, and the data that it left, according to the run's recording.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "engine/base/request_fault.h"
+#include "engine/trace/recording/recording.h"
+
+namespace qs::app {
+
+struct ProgramEvent {
+    enum class Kind { Request, WatchEvent, NewSession, Reconnected, Fault };
+    enum class Watch { None, Waiting, Fired };
+
+    Kind kind = Kind::Request;
+    VirtualTime time;
+    std::string client;
+    RequestPattern request = {};                   ///< A watch event has only the path.
+    std::optional<tree::ErrorCode> response = {};  ///< Unset if the server has sent no response.
+    tree::TxnPtr write = {};                       ///< Null unless the request has changed the tree.
+    Watch watch = Watch::None;                     ///< The fate of the watch that the request has set.
+};
+
+struct FinalZnode {
+    std::string data;
+    std::string owner = {};  ///< The client of an ephemeral znode, or empty.
+};
+/// The znodes at the end of a run, by path. This includes the ephemeral znodes that a session owned when the program
+/// closed it or exited, because an orphaned znode disappears with its session. It leaves out /zookeeper, empty
+/// containers, and the znodes of the sessions that the program has lost.
+using FinalData = std::map<std::string, FinalZnode>;
+
+/// Returns the znodes that match the patterns. See matchesPathGlob() and matchesGlob().
+std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const std::string& path,
+                                                  const std::optional<std::string>& data = {});
+
+/// The number of final znodes that match the patterns. See findZnodes().
+struct ZnodeCount {
+    std::string path;
+    std::optional<std::string> data;
+    std::size_t count = 0;
+    bool operator==(const ZnodeCount&) const = default;
+};
+/// Fails if another number of znodes matches.
+Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected);
+/// Returns true for /zookeeper and its descendants.
+bool isSystemPath(std::string_view path);
+
+struct ProgramHistory {
+    std::vector<ProgramEvent> events;  ///< Oldest first.
+    FinalData data = {};
+    std::optional<std::size_t> fault = {};           ///< The index of the first fault of an `inject` command.
+    std::optional<std::size_t> faultedRequest = {};  ///< The index of the request that has triggered that fault.
+    VirtualTime endTime = {};
+    std::int64_t startUnixMs = 0;  ///< The wall-clock time at time 0.
+};
+
+/// Fails if the recording lacks the start of its cluster, or is too large to read at once.
+Result<ProgramHistory> readProgramHistory(trace::Recording& recording);
+
+}  // namespace qs::app
