@@ -60,7 +60,8 @@ class ZooKeeperCluster:
 
     def __init__(self, servers: int = 3, *, observers: int = 0, protocol: str = "zab",
                  settings: Mapping[str, object] | None = None, apache: bool | str | os.PathLike[str] = False,
-                 production_times: bool = False, recording: str | os.PathLike[str] | None = None) -> None:
+                 production_times: bool = False, recording: str | os.PathLike[str] | None = None,
+                 trace: str | os.PathLike[str] | None = None) -> None:
         """Starts the cluster, and returns once all servers are serving.
 
         :param servers: The number of voters.
@@ -69,13 +70,16 @@ class ZooKeeperCluster:
         :param settings: Additional entries for each server's zoo.cfg.
         :param apache: True to run Apache ZooKeeper, or the directory of its installation.
         :param production_times: True to use production timeouts instead of short ones.
-        :param recording: The file to write if the test fails. The default is a new file in quorumscope-failures."""
+        :param recording: The file to write if the test fails. The default is a new file in quorumscope-failures.
+        :param trace: A file for a recording that is written even if the test passes."""
         path = os.path.abspath(recording or f"{RECORDINGS}/run-{uuid.uuid4().hex[:8]}.qsrec")
         options = [f"--servers={servers}", f"--observers={observers}", f"--protocol={protocol}", "--failure-trace", path]
         for key, value in (settings or {}).items():
             options += ["--set", f"{key}={str(value).lower() if isinstance(value, bool) else value}"]
         if apache:
             options.append("--apache" if apache is True else f"--apache={os.fspath(apache)}")
+        if trace:
+            options += ["--trace", os.fspath(trace)]
         if production_times:
             options.append("--production-times")
         self.recording: Path | None = None

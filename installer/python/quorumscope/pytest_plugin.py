@@ -4,6 +4,7 @@ The hooks stop the cluster, because a fixture cannot see whether the test or ano
 
 from __future__ import annotations
 
+import argparse
 import contextlib
 import hashlib
 import os
@@ -16,6 +17,7 @@ from typing import Any, Generator
 import pytest
 
 from ._cluster import RECORDINGS, ZooKeeperCluster
+from ._fault_test import SESSION_TIMEOUT_MS, marker_options, run_fault_test, statements_of
 from ._process import QuorumscopeError
 
 MAX_NAME_LENGTH = 100
@@ -41,9 +43,20 @@ def pytest_addoption(parser: pytest.Parser) -> None:
                     help="Run Apache ZooKeeper, from $ZOOKEEPER_HOME or Debian's package.")
     group.addoption("--zookeeper-recordings", default=RECORDINGS, metavar="DIR",
                     help=f"Directory for the recordings of failed tests, relative to rootdir (default: {RECORDINGS}).")
+    group.addoption("--zookeeper-accept", action="store_true",
+                    help="Add the findings of each fault_test marker to its file of accepted findings.")
+    group.addoption("--zookeeper-scenario", type=os.path.abspath, metavar="FILE",
+                    help="Reproduce the finding of a fault_test marker.")
+    group.addoption("--zookeeper-trace", help=argparse.SUPPRESS)  # Set in each run of a fault test.
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:
+    if config.option.zookeeper_trace:  # This run must not touch the files of the pytest that has started it.
+        directory = os.path.dirname(config.option.zookeeper_trace)
+        vars(config.option).update(xmlpath=None, basetemp=directory + "/tmp", zookeeper_recordings=directory, color="no")
+    config.addinivalue_line("markers", "fault_test(faults=[], only=[], ignore=[], accepted=None, max_runs=1000, "
+                                       "jobs=None, timeout=None): also run the test with every fault at every request.")
     config.addinivalue_line("markers", "zookeeper(servers=3, observers=0, protocol='zab', settings={}, apache=False, "
                                        "production_times=False): configure the cluster of the zookeeper fixture.")
     for setting in config.option.zookeeper_set:
@@ -66,9 +79,31 @@ def zookeeper(request: pytest.FixtureRequest) -> ZooKeeperCluster:
         arguments.update(marker.kwargs, settings={**arguments["settings"], **marker.kwargs.get("settings", {})})
     recording = _recording_path(request.node)
     recording.unlink(missing_ok=True)
-    cluster = ZooKeeperCluster(recording=recording, **arguments)
+    if option.zookeeper_scenario:
+        arguments["settings"] = {"syncLimit": 20, **arguments["settings"], "maxSessionTimeout": SESSION_TIMEOUT_MS}
+    cluster = ZooKeeperCluster(recording=recording, trace=option.zookeeper_trace, **arguments)
     request.node._quorumscope = _Run(cluster, recording)
+    for statement in statements_of(option.zookeeper_scenario, "inject "):
+        cluster.execute(statement)
     return cluster
+
+
+def pytest_runtest_setup(item: Any) -> None:
+    """Runs a fault test before the test's own fixtures have taken their files and ports."""
+    marker = item.get_closest_marker("fault_test")
+    if not marker or item.config.option.zookeeper_scenario or item.config.getoption("setuponly", False):
+        return
+    if "zookeeper" not in item.fixturenames:
+        pytest.fail("the fault_test marker requires the zookeeper fixture", pytrace=False)
+    options = marker_options(_root(item.config), *marker.args, **marker.kwargs)
+    if item.config.option.zookeeper_accept and marker.kwargs.get("accepted"):
+        options.append("--accept")
+    done = run_fault_test(item, options, _recording_path(item).with_suffix(""))
+    item._quorumscope_has_findings = done.returncode != 0
+    if done.returncode == 0:
+        item.add_report_section("call", "fault test", done.stdout)
+    else:  # Failing here would report an error in the setup, and not a failed test.
+        item.runtest = lambda: pytest.fail(done.stdout + (done.stderr if done.returncode != 1 else ""), pytrace=False)
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -89,6 +124,16 @@ def pytest_runtest_makereport(item: Any, call: Any) -> Generator[None, Any, None
     run = getattr(item, "_quorumscope", None)
     if not run:
         return
+    if getattr(item, "_quorumscope_has_findings", False):  # The findings have recordings of their own.
+        if call.when == "teardown":
+            _discard(item)
+        return
+    if call.when == "teardown" and not run.has_failed:
+        try:
+            for statement in statements_of(item.config.option.zookeeper_scenario, "expect final "):
+                run.cluster.execute(statement)
+        except QuorumscopeError as error:
+            run.problem = str(error)
     if call.when != "teardown":
         run.is_exempt = report.skipped or hasattr(report, "wasxfail") or item.config.getoption("setuponly", False)
     if run.problem and report.passed and not run.is_exempt:
@@ -135,12 +180,15 @@ def _discard(item: pytest.Item) -> None:
         run.cluster.discard()
 
 
+def _root(config: Any) -> Path:
+    return Path(getattr(config, "rootpath", None) or config.rootdir)
+
+
 def _recording_path(item: Any) -> Path:
     """The hash distinguishes tests whose IDs differ only in the characters that the name leaves out."""
     name = re.sub(r"\W+", "-", item.name, flags=re.ASCII)[:MAX_NAME_LENGTH].strip("-")
     digest = hashlib.sha256(os.fsencode(item.nodeid)).hexdigest()[:8]
-    root = getattr(item.config, "rootpath", None) or item.config.rootdir
-    return Path(root, item.config.option.zookeeper_recordings, f"{name}-{digest}.qsrec")
+    return Path(_root(item.config), item.config.option.zookeeper_recordings, f"{name}-{digest}.qsrec")
 
 
 def _open_command(config: pytest.Config, recording: Path) -> str:
