@@ -116,8 +116,9 @@ qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_ch
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)
 qs_module(workspaces/recipes USES engine/trace/command common ui/* model/*)
+qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/daemon fault_test)
 qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* views/common views/topology
-          views/clients views/faults)
+          views/clients views/faults workspaces/fault_test)
 qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common
           ui/* backend/net backend/remote model/* remote views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts views/topology)
@@ -132,7 +133,7 @@ qs_module(shell USES engine/base engine/base/platform engine/trace/command commo
 qt_add_executable(quorumscope-gui shell/main.cpp)
 target_link_libraries(quorumscope-gui PRIVATE app_shell qs_allocator)
 qs_use_precompiled(quorumscope-gui qt_widgets)
-qt_add_resources(quorumscope-gui resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
+qt_add_resources(app_shell resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 
 file(GLOB scenarios CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/scenarios/*.scenario

@@ -51,6 +51,10 @@ QList<std::pair<QString, QString>> LanguageManager::availableLanguages() {
     return {{QString(), tr("&System default")}, {u"en"_s, u"&English"_s}, {u"zh_CN"_s, u"简体中文(&C)"_s}};
 }
 
+QStringList languageArguments() {
+    return {u"--language"_s, QLocale().language() == QLocale::Chinese ? u"zh_CN"_s : u"en"_s};
+}
+
 }  // namespace qs::app
 
 #include "moc_language_manager.cpp"

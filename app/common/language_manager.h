@@ -39,4 +39,7 @@ private:
     QTranslator m_qtTranslator;
 };
 
+/// Returns the option that makes a command use the UI language.
+QStringList languageArguments();
+
 }  // namespace qs::app

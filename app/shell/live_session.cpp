@@ -68,6 +68,7 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
       m_theme(theme),
       m_language(language) {
     m_info.comparison = hostWindow.sharedComparison();
+    m_info.faultTest = hostWindow.faultTest();
     m_info.remotes = hostWindow.remoteEnsembles();
     connect(&m_feed, &HistoryFeed::updateReady, this, [this](const HistoryUpdate& update) {
         const bool opensFailedRun = update.extent.verdict && !m_run.index.extent().verdict;

@@ -209,7 +209,11 @@ void MainWindow::addWorkspaces() {
                 m_frame->open(u"recipes"_s);
                 qobject_cast<RecipePage*>(m_frame->currentView())->showPath(recipe, path);
             });
-    m_frame->addWorkspace(hasLeader ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
+    const FaultTestHooks faultTest{m_info.faultTest,
+                                   [this](const QString& file) { m_files->openScenarioFile(file, false); },
+                                   std::bind_front(&WindowFrame::setEnsembleShown, m_frame)};
+    m_frame->addWorkspace(hasLeader ? debugWorkspace(m_context, debug, faultTest)
+                                    : debugPlaceholderWorkspace(startZab));
     constexpr int ClustersTabNumber = 7;
     m_frame->addWorkspace(
         {u"clusters"_s, tr("Clusters"), ClustersTabNumber, [this] { return makeClustersTab(); }, {}, false, false});

@@ -12,6 +12,7 @@
 #include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
+#include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/shell/branch_dialog.h"

@@ -8,6 +8,7 @@
 #include "app/backend/any_backend_options.h"
 #include "app/common/lesson_state.h"
 #include "app/workspaces/compare/shared_comparison.h"
+#include "app/workspaces/fault_test/fault_test_session.h"
 #include "app/workspaces/remote/remote_ensembles.h"
 
 namespace qs::app {
@@ -27,6 +28,8 @@ struct WindowInfo {
     std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
     /// The connections to remote ensembles, which also outlive this ensemble.
     std::shared_ptr<RemoteEnsembles> remotes = std::make_shared<RemoteEnsembles>();
+    /// The fault test on the Debug tab, which also outlives this ensemble.
+    std::shared_ptr<FaultTestSession> faultTest = std::make_shared<FaultTestSession>();
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };

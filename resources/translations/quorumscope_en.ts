@@ -449,6 +449,75 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>FaultReport</name>
+    <message numerus="yes">
+        <source>%n finding(s)</source>
+        <translation>
+            <numerusform>%n finding</numerusform>
+            <numerusform>%n findings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s)</source>
+        <translation>
+            <numerusform>%n run</numerusform>
+            <numerusform>%n runs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 left out %n run(s).</source>
+        <translation>
+            <numerusform>%1 left out %n run.</numerusform>
+            <numerusform>%1 left out %n runs.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 covers %n failed run(s).</source>
+        <translation>
+            <numerusform>%1 covers %n failed run.</numerusform>
+            <numerusform>%1 covers %n failed runs.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, failed in %2 of %n attempt(s)</source>
+        <translation>
+            <numerusform>%1, failed in %2 of %n attempt</numerusform>
+            <numerusform>%1, failed in %2 of %n attempts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FaultTest</name>
+    <message numerus="yes">
+        <source>the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it less work</source>
+        <translation>
+            <numerusform>the program is too busy to be repeated for every fault, and was stopped after %n request; give it less work</numerusform>
+            <numerusform>the program is too busy to be repeated for every fault, and was stopped after %n requests; give it less work</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>without faults, the program was still running after %1 s and %n request(s); raise --timeout, or test it as a service with --ready or --znode</source>
+        <translation>
+            <numerusform>without faults, the program was still running after %1 s and %n request; raise --timeout, or test it as a service with --ready or --znode</numerusform>
+            <numerusform>without faults, the program was still running after %1 s and %n requests; raise --timeout, or test it as a service with --ready or --znode</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n run(s)</source>
+        <translation>
+            <numerusform>%1: %n run</numerusform>
+            <numerusform>%1: %n runs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n finding(s) so far)</source>
+        <translation>
+            <numerusform>%1 (%n finding so far)</numerusform>
+            <numerusform>%1 (%n findings so far)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FutureChoice</name>
     <message numerus="yes">
         <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
@@ -554,6 +623,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n not tested yet</numerusform>
             <numerusform>%n not tested yet</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Judge</name>
+    <message numerus="yes">
+        <source>%n znode(s)</source>
+        <translation>
+            <numerusform>%n znode</numerusform>
+            <numerusform>%n znodes</numerusform>
         </translation>
     </message>
 </context>
@@ -763,6 +842,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n znode differs between the two nodes</numerusform>
             <numerusform>%n znodes differ between the two nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RunDetails</name>
+    <message numerus="yes">
+        <source>It failed in %1 of %n attempt(s).</source>
+        <translation>
+            <numerusform>It failed in %1 of %n attempt.</numerusform>
+            <numerusform>It failed in %1 of %n attempts.</numerusform>
         </translation>
     </message>
 </context>

@@ -5817,6 +5817,26 @@ is running</source>
         <source>Debug</source>
         <translation>调试</translation>
     </message>
+    <message>
+        <source>Recording</source>
+        <translation>录制</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>Show the sessions and requests of this ensemble</source>
+        <translation>显示此集群的会话和请求</translation>
+    </message>
+    <message>
+        <source>Fault test</source>
+        <translation>故障测试</translation>
+    </message>
+    <message>
+        <source>Try every fault at every request of a program</source>
+        <translation>在程序的每个请求处尝试每种故障</translation>
+    </message>
 </context>
 <context>
     <name>DebugPage</name>
@@ -6970,6 +6990,306 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>FaultReport</name>
+    <message>
+        <source>%1 in %2</source>
+        <comment>findings in runs</comment>
+        <translation>%2，%1</translation>
+    </message>
+    <message>
+        <source>No findings</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n finding(s)</source>
+        <translation>
+            <numerusform>发现 %n 个问题</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s)</source>
+        <translation>
+            <numerusform>运行 %n 次</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 left out %n run(s).</source>
+        <translation>
+            <numerusform>%1 排除了 %n 次运行。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 covers %n failed run(s).</source>
+        <translation>
+            <numerusform>%1 豁免了 %n 次失败的运行。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2 without faults, %3 with this fault</source>
+        <translation>%1：无故障时为 %2，有此故障时为 %3</translation>
+    </message>
+    <message>
+        <source>Faults:</source>
+        <translation>故障：</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, failed in %2 of %n attempt(s)</source>
+        <translation>
+            <numerusform>%1，%n 次尝试中失败 %2 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reproduce: %1</source>
+        <translation>复现：%1</translation>
+    </message>
+    <message>
+        <source>Recording: %1</source>
+        <translation>录制：%1</translation>
+    </message>
+    <message>
+        <source>Output:    %1</source>
+        <translation>输出：%1</translation>
+    </message>
+</context>
+<context>
+    <name>FaultTest</name>
+    <message>
+        <source>These znodes differ even without faults, so they were not fully compared: %1</source>
+        <translation>以下 znode 在无故障时也会变化，因此未完整比较：%1</translation>
+    </message>
+    <message>
+        <source>Injecting faults</source>
+        <translation>正在注入故障</translation>
+    </message>
+    <message>
+        <source>Repeating inconclusive runs</source>
+        <translation>正在重复没有结论的运行</translation>
+    </message>
+    <message>
+        <source>Confirming failures</source>
+        <translation>正在确认失败</translation>
+    </message>
+    <message>
+        <source>nothing was tested: no run reached its fault, because the program behaves differently every time</source>
+        <translation>未进行任何测试：程序每次的行为都不同，没有一次运行触发了故障</translation>
+    </message>
+    <message>
+        <source>Running without faults</source>
+        <translation>正在无故障运行</translation>
+    </message>
+    <message>
+        <source>Checking that runs do not collide</source>
+        <translation>正在检查并行运行是否冲突</translation>
+    </message>
+    <message>
+        <source>Parallel runs disturb each other, perhaps through a file or a port, so they run one at a time.</source>
+        <translation>并行运行会相互干扰（可能共用了文件或端口），因此改为逐个运行。</translation>
+    </message>
+    <message>
+        <source>nothing was tested: the program sends no requests</source>
+        <translation>未进行任何测试：程序没有发送请求</translation>
+    </message>
+    <message>
+        <source>nothing was tested: --only and --faults leave out every run; the requests include:</source>
+        <translation>未进行任何测试：--only 和 --faults 排除了所有运行。程序的请求包括：</translation>
+    </message>
+    <message>
+        <source>Running without faults again</source>
+        <translation>正在再次无故障运行</translation>
+    </message>
+    <message>
+        <source>The program also fails without faults, so these findings may be false.</source>
+        <translation>程序在无故障时也会失败，因此这些问题可能是误报。</translation>
+    </message>
+    <message>
+        <source>the program fails without faults: %1</source>
+        <translation>程序在无故障时失败：%1</translation>
+    </message>
+    <message>
+        <source>the program passed at first, but then failed without faults: %1</source>
+        <translation>程序起初通过，但随后在无故障时失败：%1</translation>
+    </message>
+    <message>
+        <source>the program never connected; it must use the servers in ZOOKEEPER_HOSTS</source>
+        <translation>程序始终没有连接；它必须使用 ZOOKEEPER_HOSTS 中的服务器</translation>
+    </message>
+    <message numerus="yes">
+        <source>the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it less work</source>
+        <translation>
+            <numerusform>程序的工作量太大，无法针对每种故障重复运行，已在 %n 个请求后停止；请减少其工作量</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>without faults, the program was still running after %1 s and %n request(s); raise --timeout, or test it as a service with --ready or --znode</source>
+        <translation>
+            <numerusform>无故障时，程序在 %1 秒、%n 个请求之后仍在运行；请增大 --timeout，或用 --ready 或 --znode 将其作为服务测试</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the test was interrupted, so the results are incomplete</source>
+        <translation>测试已中断，结果不完整</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n run(s)</source>
+        <translation>
+            <numerusform>%1：共 %n 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3</source>
+        <translation>%1：%2/%3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n finding(s) so far)</source>
+        <translation>
+            <numerusform>%1（已发现 %n 个问题）</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FaultTestPage</name>
+    <message>
+        <source>Options…</source>
+        <translation>选项…</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Equivalent command</source>
+        <translation>等效命令</translation>
+    </message>
+    <message>
+        <source>Copy the command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Each cell is one run of the program on a new cluster, with one fault. Different means that the program reported success, but left other data or failed its check.</source>
+        <translation>每个单元格表示程序在新集群上的一次运行，其中注入一个故障。“结果不同”表示程序报告成功，但留下的数据不同或未通过检查。</translation>
+    </message>
+    <message>
+        <source>Fault test options</source>
+        <translation>故障测试选项</translation>
+    </message>
+    <message>
+        <source>Working directory</source>
+        <translation>工作目录</translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation>浏览…</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Only these requests</source>
+        <translation>仅测试这些请求</translation>
+    </message>
+    <message>
+        <source>An operation or a path, such as /lock/*</source>
+        <translation>操作或路径，例如 /lock/*</translation>
+    </message>
+    <message>
+        <source>Service znode</source>
+        <translation>服务的 znode</translation>
+    </message>
+    <message>
+        <source>For a service: a znode that exists while it works</source>
+        <translation>用于服务：正常工作时存在的 znode</translation>
+    </message>
+    <message>
+        <source>Ready command</source>
+        <translation>就绪命令</translation>
+    </message>
+    <message>
+        <source>For a service: a command that succeeds while it works</source>
+        <translation>用于服务：正常工作时能成功的命令</translation>
+    </message>
+    <message>
+        <source>Check command</source>
+        <translation>检查命令</translation>
+    </message>
+    <message>
+        <source>A command that must succeed after each run</source>
+        <translation>每次运行后必须成功的命令</translation>
+    </message>
+    <message>
+        <source>Ignored znodes</source>
+        <translation>忽略的 znode</translation>
+    </message>
+    <message>
+        <source>A path that is not compared</source>
+        <translation>不参与比较的路径</translation>
+    </message>
+    <message>
+        <source>Time limit</source>
+        <translation>时间限制</translation>
+    </message>
+    <message>
+        <source>Automatic, or a time such as 90s</source>
+        <translation>自动，或填写时间，例如 90s</translation>
+    </message>
+    <message>
+        <source>Accepted findings</source>
+        <translation>已接受的问题</translation>
+    </message>
+    <message>
+        <source>A file name</source>
+        <translation>文件名</translation>
+    </message>
+    <message>
+        <source>Allow the program to exit with an error</source>
+        <translation>允许程序以错误退出</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <comment>a test</comment>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>再次运行</translation>
+    </message>
+    <message>
+        <source>Find out which faults break your program</source>
+        <translation>找出哪些故障会使你的程序出错</translation>
+    </message>
+    <message>
+        <source>The program was not tested</source>
+        <translation>未能测试程序</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Enter the command that starts your program. It must connect to the servers in the environment variable ZOOKEEPER_HOSTS. It runs once for each pair of a request and a fault. For a service that never exits, see Options.</source>
+        <translation>请输入启动程序的命令。程序必须连接环境变量 ZOOKEEPER_HOSTS 中的服务器。每种请求与故障的组合都会运行一次。对于不会退出的服务，请参见“选项”。</translation>
+    </message>
+    <message>
+        <source>The working directory is %1.</source>
+        <translation>工作目录为 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>FaultTestSession</name>
+    <message>
+        <source>the working directory %1 does not exist</source>
+        <translation>工作目录 %1 不存在</translation>
+    </message>
+</context>
+<context>
     <name>FaultTrigger</name>
     <message>
         <source>This action requires the simulator. A local cluster runs in real time.</source>
@@ -7823,6 +8143,249 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The checks use inferred state.</source>
         <translation>检查依据的是推断的状态。</translation>
+    </message>
+</context>
+<context>
+    <name>Judge</name>
+    <message>
+        <source>The write had been committed.</source>
+        <translation>该写入已提交。</translation>
+    </message>
+    <message>
+        <source>The connection broke before the server processed %1.</source>
+        <translation>连接在服务器处理 %1 之前断开。</translation>
+    </message>
+    <message>
+        <source>The response to %1 was lost.</source>
+        <translation>%1 的响应丢失。</translation>
+    </message>
+    <message>
+        <source>The connection broke just before the event for the watch of %1.</source>
+        <translation>连接在 %1 的 Watch 事件即将到达时断开。</translation>
+    </message>
+    <message>
+        <source>The connection broke while the service was ready.</source>
+        <translation>连接在服务就绪后断开。</translation>
+    </message>
+    <message>
+        <source>The session expired before the response to %1.</source>
+        <translation>会话在 %1 的响应到达之前过期。</translation>
+    </message>
+    <message>
+        <source>The session expired while the service was ready.</source>
+        <translation>会话在服务就绪后过期。</translation>
+    </message>
+    <message>
+        <source>The leader crashed before the response to %1.</source>
+        <translation>Leader 在 %1 的响应到达之前崩溃。</translation>
+    </message>
+    <message>
+        <source>The leader crashed while the service was ready.</source>
+        <translation>Leader 在服务就绪后崩溃。</translation>
+    </message>
+    <message>
+        <source>At %1, all servers went down for longer than the session timeout.</source>
+        <translation>发送 %1 时，所有服务器宕机，持续时间超过会话超时。</translation>
+    </message>
+    <message>
+        <source>While the service was ready, all servers went down for longer than the session timeout.</source>
+        <translation>服务就绪后，所有服务器宕机，持续时间超过会话超时。</translation>
+    </message>
+    <message>
+        <source>It was still sending requests. The last one was %1.</source>
+        <translation>它仍在发送请求，最后一个是 %1。</translation>
+    </message>
+    <message>
+        <source>It never connected again.</source>
+        <translation>它再也没有连接。</translation>
+    </message>
+    <message>
+        <source>It had no watch. Its last request was %1.</source>
+        <translation>它没有 Watch，最后一个请求是 %1。</translation>
+    </message>
+    <message>
+        <source>Client %1 had set a watch with %2, and never received an event for it.</source>
+        <translation>客户端 %1 通过 %2 设置了 Watch，但始终没有收到事件。</translation>
+    </message>
+    <message>
+        <source>That znode belongs to client %1.</source>
+        <translation>该 znode 属于客户端 %1。</translation>
+    </message>
+    <message>
+        <source>A retry got NodeExists for the program&apos;s own znode</source>
+        <translation>重试因程序自己的 znode 而得到 NodeExists</translation>
+    </message>
+    <message>
+        <source>A retry got BadVersion after the program&apos;s own write</source>
+        <translation>重试因程序自己的写入而得到 BadVersion</translation>
+    </message>
+    <message>
+        <source>A retry got NoNode after the program&apos;s own delete</source>
+        <translation>重试因程序自己的删除而得到 NoNode</translation>
+    </message>
+    <message>
+        <source>The program failed</source>
+        <translation>程序失败</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode was orphaned</source>
+        <translation>遗留了临时 znode</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode is missing</source>
+        <translation>缺少临时 znode</translation>
+    </message>
+    <message>
+        <source>A retry applied the write twice</source>
+        <translation>重试使写入执行了两次</translation>
+    </message>
+    <message>
+        <source>The program left different data</source>
+        <translation>程序留下的数据不同</translation>
+    </message>
+    <message>
+        <source>no znode</source>
+        <translation>没有 znode</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s)</source>
+        <translation>
+            <numerusform>%n 个 znode</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <comment>znodes and their data</comment>
+        <translation>%1（数据为 %2）</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>new session</source>
+        <translation>新会话</translation>
+    </message>
+    <message>
+        <source>Reconnected</source>
+        <translation>已重连</translation>
+    </message>
+    <message>
+        <source>same session</source>
+        <translation>同一会话</translation>
+    </message>
+    <message>
+        <source>Event for %1</source>
+        <translation>%1 的事件</translation>
+    </message>
+    <message>
+        <source>committed as %1</source>
+        <translation>已提交为 %1</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>watch set</source>
+        <translation>已设置 Watch</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>结果不同</translation>
+    </message>
+    <message>
+        <source>Hang</source>
+        <translation>挂起</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>未触发</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>未运行</translation>
+    </message>
+    <message>
+        <source>Request lost</source>
+        <translation>请求丢失</translation>
+    </message>
+    <message>
+        <source>Response lost</source>
+        <translation>响应丢失</translation>
+    </message>
+    <message>
+        <source>Disconnect while waiting</source>
+        <translation>等待时断开</translation>
+    </message>
+    <message>
+        <source>Session expired</source>
+        <translation>会话过期</translation>
+    </message>
+    <message>
+        <source>Leader crashes</source>
+        <translation>Leader 崩溃</translation>
+    </message>
+    <message>
+        <source>Long outage</source>
+        <translation>长时间宕机</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <comment>a service</comment>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>occurrence %1</source>
+        <translation>第 %1 次</translation>
+    </message>
+    <message>
+        <source>The request or its event did not occur in this run, so the fault was not injected.</source>
+        <translation>本次运行中没有出现该请求或其事件，因此未注入故障。</translation>
+    </message>
+    <message>
+        <source>Result: %1.</source>
+        <translation>结果：%1。</translation>
+    </message>
+    <message>
+        <source>It printed: %1</source>
+        <translation>它输出了：%1</translation>
+    </message>
+    <message>
+        <source>The program hangs</source>
+        <translation>程序挂起</translation>
+    </message>
+    <message>
+        <source>The program was still running %1 s later.</source>
+        <translation>%1 秒后程序仍在运行。</translation>
+    </message>
+    <message>
+        <source>The service did not recover</source>
+        <translation>服务没有恢复</translation>
+    </message>
+    <message>
+        <source>The check failed</source>
+        <translation>检查失败</translation>
+    </message>
+    <message>
+        <source>The program exited with code 0, but its data differs.</source>
+        <translation>程序的退出码为 0，但数据不同。</translation>
+    </message>
+    <message>
+        <source>The service recovered.</source>
+        <translation>服务已恢复。</translation>
+    </message>
+    <message>
+        <source>The program exited with code 0 and left the same data.</source>
+        <translation>程序的退出码为 0，且留下的数据相同。</translation>
     </message>
 </context>
 <context>
@@ -12164,10 +12727,6 @@ token (czxid) %4</source>
         <translation>正在关闭客户端连接：本服务器已落后，需要安装快照</translation>
     </message>
     <message>
-        <source>kill, stop, restart, poweroff, %1, deliver, drop, duplicate, reset, fire, add-server, remove-server, propose, conn, client, name or recipe</source>
-        <translation>kill, stop, restart, poweroff, %1, deliver, drop, duplicate, reset, fire, add-server, remove-server, propose, conn, client, name 或 recipe</translation>
-    </message>
-    <message>
         <source>a number from %1 to %2</source>
         <translation>%1 到 %2 之间的数字</translation>
     </message>
@@ -12198,6 +12757,46 @@ token (czxid) %4</source>
     <message>
         <source>the fault is not active</source>
         <translation>该故障未生效</translation>
+    </message>
+    <message>
+        <source>kill, stop, restart, poweroff, %1, deliver, drop, duplicate, reset, fire, add-server, remove-server, propose, conn, client, name, inject or recipe</source>
+        <translation>kill、stop、restart、poweroff、%1、deliver、drop、duplicate、reset、fire、add-server、remove-server、propose、conn、client、name、inject 或 recipe</translation>
+    </message>
+    <message>
+        <source>request-lost, response-lost, disconnect, session-expired, leader-crash or outage</source>
+        <translation>request-lost、response-lost、disconnect、session-expired、leader-crash 或 outage</translation>
+    </message>
+    <message>
+        <source>an operation such as create, delete, exists, getData, setData, getChildren or multi</source>
+        <translation>操作，例如 create、delete、exists、getData、setData、getChildren 或 multi</translation>
+    </message>
+    <message>
+        <source>inject requires a local cluster and an external client</source>
+        <translation>inject 需要本地集群和外部客户端</translation>
+    </message>
+    <message>
+        <source>an earlier inject command has not finished; use heal all to cancel it</source>
+        <translation>之前的 inject 命令尚未结束；可用 heal all 取消</translation>
+    </message>
+    <message>
+        <source>the fault will be injected when client %1 sends the request</source>
+        <translation>将在客户端 %1 发送该请求时注入故障</translation>
+    </message>
+    <message>
+        <source>the fault was injected</source>
+        <translation>已注入故障</translation>
+    </message>
+    <message>
+        <source>an injected fault dropped the request</source>
+        <translation>注入的故障丢弃了请求</translation>
+    </message>
+    <message>
+        <source>an injected fault dropped the response</source>
+        <translation>注入的故障丢弃了响应</translation>
+    </message>
+    <message>
+        <source>an injected fault dropped the watch event</source>
+        <translation>注入的故障丢弃了 Watch 事件</translation>
     </message>
 </context>
 <context>
@@ -13649,6 +14248,22 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>ResultGrid</name>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <comment>a finding</comment>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>Results</source>
+        <translation>结果</translation>
+    </message>
+</context>
+<context>
     <name>Role</name>
     <message>
         <source>Crashed</source>
@@ -13713,6 +14328,95 @@ token (czxid) %4</source>
     <message>
         <source>Joining</source>
         <translation>加入中</translation>
+    </message>
+</context>
+<context>
+    <name>RunDetails</name>
+    <message>
+        <source>Open recording</source>
+        <translation>打开录制文件</translation>
+    </message>
+    <message>
+        <source>Save as a test…</source>
+        <translation>保存为测试…</translation>
+    </message>
+    <message>
+        <source>Accept</source>
+        <translation>接受</translation>
+    </message>
+    <message>
+        <source>Selected run</source>
+        <translation>所选运行</translation>
+    </message>
+    <message>
+        <source>Open the recording of this run at its fault</source>
+        <translation>打开本次运行的录制文件，并定位到故障</translation>
+    </message>
+    <message>
+        <source>Save a scenario that fails until the program handles this fault</source>
+        <translation>保存一个场景，在程序能处理此故障之前，该场景会一直失败</translation>
+    </message>
+    <message>
+        <source>Record this failure in a file, so that it no longer fails the test</source>
+        <translation>将此失败记入文件，使其不再导致测试失败</translation>
+    </message>
+    <message>
+        <source>Added to %1. The next test will not count this failure.</source>
+        <translation>已添加到 %1。下次测试将不再计入此失败。</translation>
+    </message>
+    <message>
+        <source>Select a cell to see what happened in that run.</source>
+        <translation>选择一个单元格，查看该次运行的情况。</translation>
+    </message>
+    <message>
+        <source>The option %1 leaves this run out.</source>
+        <translation>选项 %1 排除了此次运行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It failed in %1 of %n attempt(s).</source>
+        <translation>
+            <numerusform>%n 次尝试中失败 %1 次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Znode</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Without faults</source>
+        <translation>无故障时</translation>
+    </message>
+    <message>
+        <source>With this fault</source>
+        <translation>有此故障时</translation>
+    </message>
+    <message>
+        <source>Final data</source>
+        <translation>最终数据</translation>
+    </message>
+    <message>
+        <source>Requests around the fault</source>
+        <translation>故障前后的请求</translation>
+    </message>
+    <message>
+        <source>Program output</source>
+        <translation>程序输出</translation>
+    </message>
+    <message>
+        <source>Save as a test</source>
+        <translation>保存为测试</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.scenario)</source>
+        <translation>场景 (*.scenario)</translation>
+    </message>
+    <message>
+        <source>Saved. To run the test, use: %1</source>
+        <translation>已保存。运行此测试的命令：%1</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>失败：%1</translation>
     </message>
 </context>
 <context>

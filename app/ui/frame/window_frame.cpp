@@ -70,6 +70,14 @@ void WindowFrame::open(int workspace) {
     emit workspaceOpened(m_workspaces.at(workspace));
 }
 
+void WindowFrame::setEnsembleShown(bool shown) {
+    Workspace& current = m_workspaces[m_current];
+    current.showsEnsemble = current.hasTimeBar = shown;
+    updateBarVisibility();
+    updateTabOrder();
+    emit workspaceOpened(current);
+}
+
 void WindowFrame::updateTabOrder() {
     QWidget* last = nullptr;
     for (QWidget* area :

@@ -31,6 +31,8 @@ public:
     void open(int workspace);
     /// Opens the named workspace, which must exist.
     void open(const QString& name) { open(indexOf(name)); }
+    /// Reports whether the current workspace now shows the ensemble, and so needs the caption and the time bar.
+    void setEnsembleShown(bool shown);
     int currentIndex() const { return m_current; }
     const Workspace& currentWorkspace() const { return m_workspaces.at(m_current); }
     /// Returns the main view of the current workspace.

@@ -1,13 +1,13 @@
 #include "app/workspaces/clusters/cluster_process.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 #include <QProcess>
 #include <QSettings>
 
 #include "app/backend/cluster/cluster_config.h"
 #include "app/backend/cluster/command_error.h"
 #include "app/backend/daemon/daemon_backend.h"
+#include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
 
 namespace qs::app {
@@ -74,10 +74,6 @@ QStringList clusterStartArguments(const QString& name) {
     QStringList out{u"start"_s, name};
     if (!keepsClustersRunning()) out << u"--owner"_s << QString::number(QCoreApplication::applicationPid());
     return out;
-}
-
-QStringList languageArguments() {
-    return {u"--language"_s, QLocale().language() == QLocale::Chinese ? u"zh_CN"_s : u"en"_s};
 }
 
 }  // namespace qs::app

@@ -20,7 +20,5 @@ bool keepsClustersRunning();
 void setKeepsClustersRunning(bool on);
 /// Returns the arguments that start the cluster from this window.
 QStringList clusterStartArguments(const QString& name);
-/// Returns the option that makes a command report errors in the UI language.
-QStringList languageArguments();
 
 }  // namespace qs::app

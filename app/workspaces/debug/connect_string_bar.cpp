@@ -1,6 +1,5 @@
 #include "app/workspaces/debug/connect_string_bar.h"
 
-#include <QPainter>
 #include <QPushButton>
 #include <algorithm>
 #include <set>
@@ -13,12 +12,6 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int AddressBarHeight = 44;
-
-}  // namespace
 
 ConnectStringBar::ConnectStringBar(const ViewContext& context, const QString& host, QWidget* parent)
     : QWidget(parent), m_context(context), m_host(host), m_address(new CodeSnippetBox(this)), m_count(new Label(this)) {
@@ -36,7 +29,7 @@ ConnectStringBar::ConnectStringBar(const ViewContext& context, const QString& ho
 }
 
 void ConnectStringBar::refresh() {
-    setFixedHeight(scaled(AddressBarHeight));
+    setFixedHeight(scaled(Height));
     if (m_context.live.capabilities().isReadOnly) hide();  // Nothing can connect to a recording.
     m_endpoints = withLastKnownPorts(m_context.live.endpoints(), m_endpoints);
     const QString address = connectString(m_endpoints, m_host);
@@ -48,11 +41,6 @@ void ConnectStringBar::refresh() {
         if (client.isExternal && client.session) sessions.insert(client.session);
     const auto programs = static_cast<int>(sessions.size());
     m_count->setText(programs == 0 ? tr("No programs connected") : tr("%n program(s) connected", nullptr, programs));
-}
-
-void ConnectStringBar::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
 }
 
 }  // namespace qs::app

@@ -14,13 +14,12 @@ class CodeSnippetBox;
 class ConnectStringBar : public QWidget {
     Q_OBJECT
 public:
+    static constexpr int Height = 44;  ///< Unscaled pixels.
+
     /// `host` is the ensemble's listen address.
     ConnectStringBar(const ViewContext& context, const QString& host, QWidget* parent = nullptr);
 
     void refresh();
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
 
 private:
     const ViewContext m_context;

@@ -1,8 +1,14 @@
 #include "app/workspaces/debug/debug.h"
 
+#include <QButtonGroup>
 #include <QCoreApplication>
+#include <QToolButton>
 
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/unavailable_page.h"
+#include "app/workspaces/debug/connect_string_bar.h"
+#include "app/workspaces/fault_test/fault_test_page.h"
 
 namespace qs::app {
 
@@ -16,6 +22,61 @@ struct Debug {
     Q_DECLARE_TR_FUNCTIONS(Debug)
 };
 
+/// Switches between the window's ensemble and the fault test.
+class DebugTab : public QWidget, public Searchable {
+public:
+    DebugTab(const ViewContext& context, const DebugHooks& hooks, FaultTestHooks faultTest)
+        : m_hooks(std::move(faultTest)),
+          m_isRecording(context.live.capabilities().isReadOnly),
+          m_ensemblePage(new DebugPage(context, hooks, createSwitch(false))) {
+        vbox(this, NoMargins, {m_ensemblePage});
+        setFocusProxy(m_ensemblePage);
+    }
+
+    void focusSearchField() override { m_ensemblePage->focusSearchField(); }
+
+private:
+    /// Each page has its own switch, so that the switch needs no row of its own.
+    QWidget* createSwitch(bool isOnFaultTest) {
+        auto* out = new QWidget;
+        QToolButton* ensemble =
+            makeToolButton(u"showDebugEnsemble"_s, m_isRecording ? Debug::tr("Recording") : Debug::tr("Live"),
+                           Debug::tr("Show the sessions and requests of this ensemble"), out);
+        QToolButton* test = makeToolButton(u"showFaultTest"_s, Debug::tr("Fault test"),
+                                           Debug::tr("Try every fault at every request of a program"), out);
+        QToolButton* current = isOnFaultTest ? test : ensemble;
+        current->setCheckable(true);
+        current->setChecked(true);
+        (new QButtonGroup(out))->addButton(current);
+        connect(isOnFaultTest ? ensemble : test, &QToolButton::clicked, this, [=, this] { showPage(!isOnFaultTest); });
+        hbox(out, {16, 0, 0, 0}, {ensemble, test})->setSpacing(2);
+        const auto setHeight = [out] { out->setFixedHeight(scaled(ConnectStringBar::Height)); };
+        setHeight();
+        onFontChange(out, setHeight);
+        return out;
+    }
+
+    void showPage(bool isFaultTest) {
+        if (!m_testPage) {
+            m_testPage = new FaultTestPage(m_hooks.session, createSwitch(true));
+            layout()->addWidget(m_testPage);
+            connect(m_testPage, &FaultTestPage::recordingRequested, this, m_hooks.openRecording);
+        }
+        const auto [shown, hidden] = isFaultTest ? std::pair<QWidget*, QWidget*>(m_testPage, m_ensemblePage)
+                                                 : std::pair<QWidget*, QWidget*>(m_ensemblePage, m_testPage);
+        hidden->hide();
+        shown->show();
+        setFocusProxy(shown);
+        m_hooks.setEnsembleShown(!isFaultTest);
+        setFocus();
+    }
+
+    const FaultTestHooks m_hooks;
+    const bool m_isRecording;
+    DebugPage* m_ensemblePage;
+    FaultTestPage* m_testPage = nullptr;  ///< Created on first use.
+};
+
 }  // namespace
 
 Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab) {
@@ -27,8 +88,8 @@ Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab) {
     return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, false};
 }
 
-Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks) {
-    const auto createPage = [context, hooks] { return new DebugPage(context, hooks); };
+Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks, const FaultTestHooks& faultTest) {
+    const auto createPage = [=] { return new DebugTab(context, hooks, faultTest); };
     return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, true, true};
 }
 

@@ -6,7 +6,16 @@
 
 namespace qs::app {
 
-Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks);
+class FaultTestSession;
+
+/// Services that the main window provides to the tab's second page.
+struct FaultTestHooks {
+    std::shared_ptr<FaultTestSession> session;
+    std::function<void(const QString&)> openRecording;
+    std::function<void(bool)> setEnsembleShown;  ///< See WindowFrame::setEnsembleShown().
+};
+
+Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks, const FaultTestHooks& faultTest);
 /// Creates a placeholder Debug tab for ensembles that do not use ZAB. It explains why the tab is unavailable and offers
 /// a button that calls `startZab` to start a ZAB ensemble.
 Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab);

@@ -1,6 +1,7 @@
 #include "app/workspaces/debug/debug_page.h"
 
 #include <QElapsedTimer>
+#include <QPainter>
 #include <QResizeEvent>
 #include <QSplitter>
 #include <algorithm>
@@ -49,9 +50,8 @@ QWidget* makeSurface(std::initializer_list<BoxItem> items) {
 
 }  // namespace
 
-DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* parent)
-    : QWidget(parent),
-      m_context(context),
+DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* modeSwitch)
+    : m_context(context),
       m_hooks(std::move(hooks)),
       m_client(context.sink, context.run.clients.requests),
       m_address(new ConnectStringBar(context, m_hooks.host)),
@@ -78,7 +78,9 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
     middle->setSizes({scaled(SessionsHeight), scaled(2 * SessionsHeight)});
     m_columns->setHandleWidth(SplitterHandleWidth);
     addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeSurface({m_overview, {m_faults, 1}})});
-    vbox(this, NoMargins, {m_address, m_verdict, {m_columns, 1}})->setSpacing(0);
+    vbox(this, NoMargins,
+         {hbox({{modeSwitch, 0, Qt::AlignTop}, {m_address, 1}, {m_verdict, 1}, Spacer{}}), {m_columns, 1}})
+        ->setSpacing(0);
     connect(m_sessions, &SessionView::znodeSelected, this, m_hooks.goToZnode);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &DebugPage::refresh);
@@ -103,13 +105,16 @@ QWidget* DebugPage::createSessionPane() {
     m_sessions->setWideMode(m_context.live.capabilities().isReadOnly
                                 ? tr("No session is open at this point in the recording.")
                                 : tr("No sessions yet. Connect your program to the address above. Each session appears "
-                                     "here with its ephemeral "
-                                     "znodes and watches."));
+                                     "here with its ephemeral znodes and watches."));
     return makeSurface({m_title, {m_sessions, 1}, m_lock});
 }
 
 void DebugPage::focusSearchField() {
     m_requests->focusSearch();
+}
+
+void DebugPage::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(0, m_columns->y() - 1, width(), 1, palette().color(QPalette::Mid));
 }
 
 void DebugPage::showEvent(QShowEvent* event) {

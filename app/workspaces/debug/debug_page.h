@@ -33,11 +33,13 @@ struct DebugHooks {
 class DebugPage : public QWidget, public Searchable {
     Q_OBJECT
 public:
-    DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* parent = nullptr);
+    /// Takes ownership of `modeSwitch`, and shows it in the upper left corner.
+    DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* modeSwitch = new QWidget);
 
     void focusSearchField() override;
 
 protected:
+    void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 

@@ -26,7 +26,7 @@ VerdictBar::VerdictBar(Run& run, QWidget* parent)
             [this] { m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time}); });
     auto* texts = new QWidget(this);
     vbox(texts, NoMargins, {m_message, m_faults})->setSpacing(2);
-    hbox(this, {16, 6, 8, 6}, {{texts, 1}, goToFailure});
+    hbox(this, {26, 6, 8, 6}, {{texts, 1}, goToFailure});
     hide();
 }
 
@@ -53,8 +53,7 @@ void VerdictBar::refresh() {
 
 void VerdictBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
-    p.fillRect(0, 0, 4, height(), themeOf(palette()).statusError);
+    p.fillRect(12, 6, 4, height() - 12, themeOf(palette()).statusError);
 }
 
 }  // namespace qs::app

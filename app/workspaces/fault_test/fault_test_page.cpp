@@ -1,0 +1,198 @@
+#include "app/workspaces/fault_test/fault_test_page.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QJsonArray>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QSplitter>
+
+#include "app/common/plain_text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/code_snippet_box.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/workspaces/fault_test/result_grid.h"
+#include "app/workspaces/fault_test/run_details.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Creates a field that saves each change at once.
+QLineEdit* settingField(const QString& name, const QString& placeholder) {
+    auto* field = named(new QLineEdit(faultTestSetting(name)), u"faultTest-"_s + name);
+    field->setPlaceholderText(placeholder);
+    QObject::connect(field, &QLineEdit::textChanged, [name](const QString& text) { setFaultTestSetting(name, text); });
+    return field;
+}
+
+QWidget* faultChoices() {
+    auto* out = new QWidget;
+    auto* grid = new QGridLayout(out);
+    grid->setContentsMargins(NoMargins);
+    const QString saved = faultTestSetting(u"faults"_s);
+    for (const RequestFault fault : AllRequestFaults) {
+        auto* box = named(new QCheckBox(faultTitle(fault)), QString::fromUtf8(toString(fault)));
+        box->setChecked(saved.isEmpty() || saved.contains(box->objectName()));
+        grid->addWidget(box, grid->count() / 2, grid->count() % 2);
+        QObject::connect(box, &QCheckBox::clicked, [out, box] {
+            QStringList chosen;
+            for (const QCheckBox* each : out->findChildren<QCheckBox*>())
+                if (each->isChecked()) chosen << each->objectName();
+            if (chosen.isEmpty()) return box->setChecked(true);
+            setFaultTestSetting(u"faults"_s,
+                                chosen.size() == std::ssize(AllRequestFaults) ? QString() : chosen.join(u','));
+        });
+    }
+    return out;
+}
+
+}  // namespace
+
+FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget* modeSwitch)
+    : m_session(std::move(session)),
+      m_command(settingField(u"command"_s, u"python3 worker.py"_s)),
+      m_run(named(new PageButton({}), u"faultTestRun"_s)),
+      m_headline(named(new Label, u"faultTestHeadline"_s)),
+      m_counts(muted(wrappingLabel(nullptr))),
+      m_progress(new QProgressBar),
+      m_message(named(wrappingLabel(nullptr), u"faultTestMessage"_s)),
+      m_grid(new ResultGrid(*m_session)),
+      m_legend(muted(wrappingLabel(nullptr))),
+      m_details(new RunDetails(*m_session)),
+      m_equivalent(named(new CodeSnippetBox, u"faultTestCommandLine"_s)) {
+    auto* options = named(new QPushButton(tr("Options…")), u"faultTestOptions"_s);
+    m_command->setAccessibleName(tr("Command"));
+    m_equivalent->setAccessibleName(tr("Equivalent command"));
+    m_run->setCompact(true);
+    QLayout* top = hbox({modeSwitch, muted(new Label(m_command->accessibleName())), {m_command, 1}, options, m_run});
+    top->setContentsMargins(0, 0, 16, 0);
+    top->setSpacing(12);
+    QLayout* bottom = hbox({muted(new Label(m_equivalent->accessibleName())),
+                            {m_equivalent, 1},
+                            m_equivalent->makeCopyButton(tr("Copy the command"))});
+    bottom->setContentsMargins(16, 6, 16, 6);
+    bottom->setSpacing(12);
+    auto* columns = new QSplitter;
+    columns->setHandleWidth(4);
+    addPanes(*columns, {{createResults(), 1}, {m_details, 1}});
+    columns->setSizes({8400, 4400});
+    vbox(this, NoMargins, {top, {columns, 1}, bottom})->setSpacing(0);
+    setFocusProxy(m_command);
+    connect(options, &QPushButton::clicked, this, &FaultTestPage::showOptions);
+    connect(m_run, &QPushButton::clicked, this,
+            [this] { m_session->isRunning() ? m_session->cancel() : m_session->start(); });
+    connect(m_command, &QLineEdit::returnPressed, this, [this] {
+        if (!m_session->isRunning()) m_run->click();
+    });
+    connect(m_command, &QLineEdit::textChanged, this, &FaultTestPage::refresh);
+    connect(m_session.get(), &FaultTestSession::changed, this, &FaultTestPage::refresh);
+    connect(m_grid, &ResultGrid::doubleClicked, m_details, &RunDetails::openRecording);
+    connect(m_details, &RunDetails::recordingRequested, this, &FaultTestPage::recordingRequested);
+    onFontChange(this, [this] { refresh(); });
+    refresh();
+}
+
+QWidget* FaultTestPage::createResults() {
+    m_progress->setTextVisible(false);
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setFixedHeight(6);
+    m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_legend->setText(
+        tr("Each cell is one run of the program on a new cluster, with one fault. Different means that the program "
+           "reported success, but left other data or failed its check."));
+    auto* out = new QWidget;
+    out->setBackgroundRole(QPalette::Base);
+    out->setAutoFillBackground(true);
+    vbox(out, {16, 12, 16, 10}, {m_headline, m_counts, m_progress, m_message, {m_grid, 1}, m_legend, Spacer{}});
+    return out;
+}
+
+void FaultTestPage::showOptions() {
+    auto* dialog = named(new QDialog(this), u"faultTestOptionsDialog"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Fault test options"));
+    dialog->setMinimumWidth(scaled(640));
+    auto* form = new QFormLayout(dialog);
+    QLineEdit* directory = settingField(u"directory"_s, QDir::currentPath());
+    directory->setAccessibleName(tr("Working directory"));
+    auto* browse = new QPushButton(tr("Browse…"));
+    browse->setAutoDefault(false);
+    connect(browse, &QPushButton::clicked, directory, [directory] {
+        const QString chosen = chooseDirectory(directory, directory->accessibleName());
+        if (!chosen.isEmpty()) directory->setText(chosen);
+    });
+    form->addRow(directory->accessibleName(), hbox({{directory, 1}, browse}));
+    form->addRow(tr("Faults"), faultChoices());
+    form->addRow(tr("Only these requests"), settingField(u"only"_s, tr("An operation or a path, such as /lock/*")));
+    form->addRow(tr("Service znode"),
+                 settingField(u"znode"_s, tr("For a service: a znode that exists while it works")));
+    form->addRow(tr("Ready command"),
+                 settingField(u"ready"_s, tr("For a service: a command that succeeds while it works")));
+    form->addRow(tr("Check command"), settingField(u"check"_s, tr("A command that must succeed after each run")));
+    form->addRow(tr("Ignored znodes"), settingField(u"ignore"_s, tr("A path that is not compared")));
+    form->addRow(tr("Time limit"), settingField(u"timeout"_s, tr("Automatic, or a time such as 90s")));
+    form->addRow(tr("Accepted findings"), settingField(u"accepted"_s, tr("A file name")));
+    auto* allowErrors = new QCheckBox(tr("Allow the program to exit with an error"));
+    allowErrors->setChecked(!faultTestSetting(u"allow-errors"_s).isEmpty());
+    connect(allowErrors, &QCheckBox::toggled,
+            [](bool on) { setFaultTestSetting(u"allow-errors"_s, on ? u"true"_s : QString()); });
+    form->addRow(QString(), allowErrors);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::finished, this, &FaultTestPage::refresh);
+    dialog->open();
+}
+
+void FaultTestPage::refresh() {
+    const bool isRunning = m_session->isRunning();
+    const bool hasRuns = !m_session->runs().isEmpty();
+    const QJsonObject& report = m_session->report();
+    const QString error = report[u"error"].toString();
+    m_run->setPlainText(isRunning ? tr("Cancel") : report.isEmpty() ? tr("Run", "a test") : tr("Run again"));
+    m_run->setLineIcon(isRunning ? Icon::Close : Icon::Resume);
+    m_run->setPrimary(!isRunning);
+    m_run->setEnabled(isRunning || !m_command->text().trimmed().isEmpty());
+    m_headline->setFont(uiFont(FontSize::Heading, true));
+    m_headline->setText(isRunning          ? m_session->progress()[u"text"].toString()
+                        : report.isEmpty() ? tr("Find out which faults break your program")
+                        : hasRuns          ? report[u"summary"].toString()
+                                           : tr("The program was not tested"));
+    m_progress->setVisible(isRunning);
+    m_progress->setRange(0, m_session->progress()[u"total"].toInt(1));
+    m_progress->setValue(m_session->progress()[u"done"].toInt());
+    std::map<FaultOutcome, int> counts;
+    for (const QJsonObject& run : m_session->runs())
+        ++counts[outcomeOf(run)];
+    QStringList totals;
+    for (const auto& [outcome, count] : counts)
+        totals << tr("%1: %2").arg(outcomeTitle(outcome)).arg(count);
+    m_counts->setText(totals.join(u"  ·  "));
+    QStringList lines = report[u"notes"].toVariant().toStringList();
+    if (!error.isEmpty()) lines << error.left(1).toUpper() + error.mid(1);
+    if (!isRunning && report.isEmpty())
+        lines << tr(
+            "Enter the command that starts your program. It must connect to the servers in the environment variable "
+            "ZOOKEEPER_HOSTS. It runs once for each pair of a request and a fault. For a service that never exits, see "
+            "Options.");
+    if (!isRunning && !hasRuns)
+        lines << tr("The working directory is %1.").arg(QDir(faultTestSetting(u"directory"_s)).absolutePath());
+    m_message->setText(lines.join(u'\n'));
+    m_message->setVisible(!lines.isEmpty());
+    for (QWidget* each : std::initializer_list<QWidget*>{m_counts, m_grid, m_legend, m_details})
+        each->setVisible(hasRuns);
+    const QString directory = faultTestSetting(u"directory"_s);
+    const QString line = (directory.isEmpty() ? directory : shellCommand({u"cd"_s, directory}) + u" && "_s) +
+                         u"quorumscope "_s + shellCommand(faultTestArguments());
+    if (m_equivalent->toPlainText() != line) m_equivalent->setPlainText(line);
+}
+
+}  // namespace qs::app
+
+#include "moc_fault_test_page.cpp"

@@ -1,0 +1,46 @@
+// The page of the Debug tab that starts a fault test and shows its results.
+#pragma once
+
+#include <QWidget>
+
+#include "app/workspaces/fault_test/fault_test_session.h"
+
+class QLineEdit;
+class QProgressBar;
+
+namespace qs::app {
+
+class CodeSnippetBox;
+class Label;
+class PageButton;
+class ResultGrid;
+class RunDetails;
+
+class FaultTestPage : public QWidget {
+    Q_OBJECT
+public:
+    /// Takes ownership of `modeSwitch`, and shows it in the upper left corner.
+    FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget* modeSwitch);
+
+signals:
+    void recordingRequested(const QString& file);
+
+private:
+    QWidget* createResults();
+    void showOptions();
+    void refresh();
+
+    const std::shared_ptr<FaultTestSession> m_session;
+    QLineEdit* m_command;
+    PageButton* m_run;
+    Label* m_headline;
+    Label* m_counts;
+    QProgressBar* m_progress;
+    Label* m_message;
+    ResultGrid* m_grid;
+    Label* m_legend;
+    RunDetails* m_details;
+    CodeSnippetBox* m_equivalent;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,121 @@
+#include "app/workspaces/fault_test/fault_test_session.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QSettings>
+
+#include "app/backend/daemon/daemon_backend.h"
+#include "app/common/language_manager.h"
+#include "app/common/plain_text.h"
+#include "app/fault_test/accepted_findings.h"
+#include "engine/base/enum_names.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+QString faultTestSetting(const QString& name) {
+    return QSettings().value(u"faultTest/"_s + name).toString();
+}
+
+void setFaultTestSetting(const QString& name, const QString& value) {
+    QSettings().setValue(u"faultTest/"_s + name, value.trimmed());
+}
+
+QStringList faultTestArguments() {
+    QStringList out{u"fault-test"_s};
+    for (const QString& name :
+         {u"znode"_s, u"ready"_s, u"check"_s, u"ignore"_s, u"only"_s, u"faults"_s, u"timeout"_s, u"accepted"_s})
+        if (const QString value = faultTestSetting(name); !value.isEmpty()) out << u"--"_s + name << value;
+    if (!faultTestSetting(u"allow-errors"_s).isEmpty()) out << u"--allow-errors"_s;
+    const QString command = faultTestSetting(u"command"_s);
+    const QStringList words = command.split(u' ', Qt::SkipEmptyParts);
+    const bool needsShell = shellCommand(words) != words.join(u' ') || words.value(0).contains(u'=');
+    return out << u"--"_s << (needsShell ? QStringList{u"sh"_s, u"-c"_s, command} : words);
+}
+
+FaultOutcome outcomeOf(const QJsonObject& run) {
+    return parseEnum<FaultOutcome>(run[u"outcome"].toString().toStdString()).value_or(FaultOutcome::NotRun);
+}
+
+FaultTestSession::FaultTestSession() {
+    connect(&m_process, &QProcess::readyReadStandardOutput, this, &FaultTestSession::readLines);
+    connect(&m_process, &QProcess::finished, this, &FaultTestSession::onEnded);
+    connect(&m_process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+        if (error == QProcess::FailedToStart) onEnded();
+    });
+}
+
+/// The command cleans up even if it is killed.
+FaultTestSession::~FaultTestSession() {
+    m_process.disconnect();
+    m_process.kill();
+    m_process.waitForFinished();
+}
+
+void FaultTestSession::start() {
+    m_runs.clear();
+    m_progress = m_report = {};
+    m_selectedRun = -1;
+    emit planChanged();
+    const QStringList arguments = faultTestArguments();
+    const QStringList own{arguments.first(), u"--json"_s, u"--owner"_s,
+                          QString::number(QCoreApplication::applicationPid())};
+    const QDir directory(faultTestSetting(u"directory"_s));
+    m_process.setWorkingDirectory(directory.absolutePath());
+    if (directory.exists()) {
+        m_process.start(quorumscopeProgramPath(), own + languageArguments() + arguments.mid(1));
+    } else {
+        m_report.insert(u"error", tr("the working directory %1 does not exist").arg(directory.absolutePath()));
+    }
+    emit changed();
+}
+
+void FaultTestSession::readLines() {
+    while (m_process.canReadLine()) {
+        const QJsonObject object = QJsonDocument::fromJson(m_process.readLine()).object();
+        const QString type = object[u"type"].toString();
+        if (type == u"progress") m_progress = object;
+        if (type == u"report") m_report = object;
+        if (type == u"run" && object[u"index"].toInt() < m_runs.size()) m_runs[object[u"index"].toInt()] = object;
+        if (type != u"plan") continue;
+        for (const auto& run : object[u"runs"].toArray())
+            m_runs << run.toObject();
+        emit planChanged();
+    }
+    emit changed();
+}
+
+void FaultTestSession::onEnded() {
+    if (m_report.isEmpty()) {
+        const QString error = QString::fromUtf8(m_process.readAllStandardError()).remove(u"quorumscope: "_s).trimmed();
+        m_report.insert(u"error", error.isEmpty() ? m_process.errorString() : error);
+    }
+    if (m_selectedRun < 0) m_selectedRun = m_report.value(u"findings")[0][u"runs"][0][u"index"].toInt(-1);
+    emit changed();
+}
+
+void FaultTestSession::selectRun(qsizetype run) {
+    if (std::exchange(m_selectedRun, run) != run) emit changed();
+}
+
+QString FaultTestSession::absolutePath(const QString& file) const {
+    return QDir(m_process.workingDirectory()).absoluteFilePath(file);
+}
+
+Result<QString> FaultTestSession::accept(qsizetype run) {
+    if (faultTestSetting(u"accepted"_s).isEmpty()) setFaultTestSetting(u"accepted"_s, u"accepted-findings.txt"_s);
+    const QString file = absolutePath(faultTestSetting(u"accepted"_s));
+    const QString line = m_runs.at(run)[u"acceptLine"].toString();
+    QS_TRY(addAcceptedFindings(file, {line}));
+    for (QJsonObject& each : m_runs)
+        if (each.value(u"acceptLine") == line) each.insert(u"accepted", true);
+    emit changed();
+    return file;
+}
+
+}  // namespace qs::app
+
+#include "moc_fault_test_session.cpp"

@@ -1,0 +1,22 @@
+// The results of a fault test, with a row for each request and a column for each fault.
+#pragma once
+
+#include <QTableView>
+
+#include "app/workspaces/fault_test/fault_test_session.h"
+
+namespace qs::app {
+
+class ResultGrid : public QTableView {
+    Q_OBJECT
+public:
+    explicit ResultGrid(FaultTestSession& session);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void layoutCells();
+};
+
+}  // namespace qs::app
