@@ -77,12 +77,14 @@ qs_interop_tests("interop;full" quorumscope cluster_history_multipaxos apache_re
 qs_interop_tests(interop quorumscope pytest_plugin)
 qs_interop_tests("interop;zookeeper" quorumscope junit_extension)
 qs_interop_tests("interop;full" quorumscope pytest_parallel)
+qs_interop_tests(interop quorumscope inject fault_test)
+qs_interop_tests("interop;full" quorumscope inject_multipaxos apache_inject fault_answers)
 
-# These tests use only the subcommands "run", "cluster" and "znode".
+# These tests use only the subcommands "run", "fault-test", "cluster" and "znode".
 set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
-             apache_recovery pytest_plugin junit_extension pytest_parallel)
+             apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers)
 get_property(tests DIRECTORY PROPERTY TESTS)
 list(JOIN headless "|" headless)
 list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos)?$")

@@ -5,11 +5,13 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 
 from harness import DEADLINE, PROGRAM, main
 from kazoo_clients import client, stop
+from user_project import ci_examples
 
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
 # One example opens a window, which test_clusters.py covers. test_ci.py runs the second. The third is the first line of a
@@ -95,6 +97,9 @@ EFFECTS = [
     (r"run -|run - --cluster demo", "", "grep '^ok' out"),
     (r"run - --backend local --trace FILE", "", "quorumscope-sim check FILE"),
     (r"run test.scenario --backend local --apache|run test.scenario --cluster demo", "scenario test.scenario", "grep '^ok: ' out"),
+    (r"fault-test (--faults response-lost --junit result.xml )?-- ./my-program",
+     "program my-program && sed -i '$s/$/ || true/' my-program", "grep -E '^(No findings in 1 run|1 finding in 5 runs)' out"),
+    (r"fault-test --znode .* service.py", "", "grep 'in [0-9]* runs' out"),
     (r"run test.scenario -- ./my-program", "program my-program", "grep 127.0.0.1 hosts"),
     (r"run test.scenario --junit result.xml -- ./my-test", "program my-test", "grep 127.0.0.1 hosts && grep 'failures=.0' *.xml"),
     (r"export run.scenario (slide.png|election.svg|election.mmd|failover.gif|handout.html)( .*)?", "scenario run.scenario",
@@ -116,13 +121,13 @@ EFFECTS = [
 
 def examples():
     texts = [file.read_text() for file in RESOURCES.glob("guide/*/*.md")]
-    pending = [[], ["cluster"], ["znode"], ["run"], ["export"], ["compare"]]
+    pending = [[], ["cluster"], ["znode"], ["run"], ["fault-test"], ["export"], ["compare"]]
     while pending:
         words = pending.pop()
         texts.append(subprocess.check_output([PROGRAM, *words, "--help"], text=True))
         if words in (["cluster"], ["znode"]):
             pending += [[*words, name] for name in subprocess.check_output([PROGRAM, "--complete", *words, ""], text=True).split()]
-    pattern = r"^ *((?:.* \| )?quorumscope(?: cluster| znode| run| export| compare|-sim) .*?)(?: +#.*)?$"
+    pattern = r"^ *((?:.* \| )?quorumscope(?: cluster| znode| run| fault-test| export| compare|-sim) .*?)(?: +#.*)?$"
     return sorted(line for line in set(re.findall(pattern, "\n".join(texts), re.MULTILINE)) if not SKIPPED.match(line))
 
 
@@ -144,7 +149,10 @@ class Examples(unittest.TestCase):
         if re.match(r"cluster (?!create)|znode |.* --cluster ", words):
             self.shell("q cluster create demo --port 2181 --start && q znode create demo /app old")
         self.shell(preparation)
-        zk = client("127.0.0.1:2181") if "python3" in example else None
+        zk = client("127.0.0.1:2181") if "client python3" in example else None
+        if "fault-test" in example:
+            pathlib.Path(self.home, "service.py").write_text(ci_examples()["service.py"], encoding="utf-8")
+            example = example.replace("python3", sys.executable) + " || [ $? = 1 ]"  # It may have findings.
         if "--follow" in example:
             example = "timeout 1 %s || [ $? = 124 ]" % example
         if "ignore-accepted" in example:

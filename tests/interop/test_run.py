@@ -131,12 +131,22 @@ class Rules:
         self.passes("wait client program within 100s\n", "--", "sh", "-c", '"$@"; true', "sh",
                     *python("connect(); os._exit(0)")[1:])
 
+    def test_background_process_that_fails(self):
+        self.fails("a background process of the program sh exited with code 7", "wait client program within 100s\n",
+                   "--", "sh", "-c", '"$@" &', "sh", *python("connect(); time.sleep(2); os._exit(7)")[1:])
+
+    def test_znode_of_crashed_child_is_no_recovery(self):
+        crashes = BROKEN_SERVICE.replace("# ", "zk.add_listener(lambda _: os._exit(7))  # ")
+        self.fails("the client that owns it is not connected",
+                   REGISTERED + "drop client program\nexpect present path=/service on leader within 1s\n",
+                   "--terminate", "--", "sh", "-c", '"$@"; sleep 1000', "sh", *python(crashes)[1:])
+
     def test_numbers_sessions_that_are_open_at_once(self):
         self.passes((AGAIN % 100).replace("program", "program#2"), "--terminate",
                     *python("connect().stop(); first = connect()" + SERVICE))
 
     def test_kill_leaves_nothing(self):
-        process = self.start(REGISTERED + "kill follower\nwait 3600s\n", *python("os.system('setsid sleep 1000 &')" + SERVICE))
+        process = self.start(REGISTERED + "kill follower\nwait 3600s\n", *python("os.system('env -i TMPDIR=$TMPDIR setsid sleep 1000 &')" + SERVICE))
         self.assertIn("kill follower", process.stdout.readline())
         self.assertIn(b"sleep\x001000\0", self.leftovers())
         os.killpg(process.pid, signal.SIGKILL)
@@ -149,6 +159,10 @@ class Simulator(Case, Rules):
     def test_fault_that_ends_at_once(self):
         steps = REGISTERED + "wait 1s\ncut client program\nheal all\nwait 1s\nexpire client program\nexpect leader\n"
         self.fails('"cut client program" reached nobody: it lasted only 0 ms', steps, "--terminate", *python(SERVICE))
+
+    def test_fault_between_pings(self):
+        self.fails("an idle client can be silent for 3333 ms", REGISTERED + "wait 1s\ncut client program\nwait 500ms\nheal all\nwait 1s\n"
+                   "expire client program\nexpect leader\n", "--terminate", *python(SERVICE))
 
     def test_expiry_that_dies_with_leader(self):
         steps = REGISTERED + "wait 1s\ncut leader<->followers\nexpire client program\nkill leader\nwait 1s\n"

@@ -1,0 +1,44 @@
+"""The base class of the tests of `quorumscope fault-test`."""
+
+import json
+import shlex
+import sys
+
+from user_project import HERE, ProjectCase
+
+PRELUDE = """
+import os, random, signal, socket, sys, threading, time, uuid
+from kazoo.client import KazooClient
+def connect():
+    zk = KazooClient(os.environ["ZOOKEEPER_HOSTS"], command_retry={"max_tries": -1})
+    zk.start(100)
+    return zk
+"""
+
+
+def python(code):
+    return ["--", sys.executable, "-c", PRELUDE + code]
+
+
+def recipe(name):
+    return ["--", sys.executable, str(HERE / "fault_programs/recipes.py"), name]
+
+
+class FaultTestCase(ProjectCase):
+    def tearDown(self):
+        self.assertEqual(self.leftovers(), [])
+
+    def report(self, status, *arguments):
+        lines = self.expect(status, "quorumscope", "fault-test", "--json", *arguments).splitlines()
+        return json.loads([line for line in lines if line.startswith("{")][-1])
+
+    def failed_run(self, report, title, fault, request):
+        """Returns the first run of a finding with this title, fault and start of a request."""
+        runs = [run for finding in report["findings"] for run in finding["runs"]
+                if (run["title"], run["fault"]) == (title, fault) and run["request"].startswith(request)]
+        self.assertTrue(runs, report)
+        return runs[0]
+
+    def reproduce(self, run, text, *options):
+        command = shlex.split(run["reproduce"])
+        self.assertIn(text, self.expect(1, *command[:3], *options, *command[3:]))

@@ -1,0 +1,135 @@
+"""Tests `quorumscope fault-test`: its reports, its limits, unsuitable programs, the pytest marker and the window."""
+
+import json
+import re
+import shlex
+import signal
+import subprocess
+
+from fault_testing import FaultTestCase, python, recipe
+from harness import DEADLINE, main, require
+from user_project import PYTEST
+from window import Window
+
+LOST = "--faults=response-lost"
+ONE_FINDING = [LOST, "--only=setData", *recipe("counter")]
+TWICE = "A retry applied the write twice"
+CORRECT = "zk = connect(); zk.retry(zk.ensure_path, '/a'); zk.retry(zk.set, '/a', %s); zk.stop()"
+
+
+class Findings(FaultTestCase):
+    def test_scenario_fails_until_program_is_fixed(self):
+        report = self.report(1, "--junit=report.xml", LOST, *recipe("counter"))
+        self.assertEqual((len(report["findings"]), report["counts"]["different"]), (1, 1))
+        run = self.failed_run(report, TWICE, "response-lost", "setData /counter")
+        self.reproduce(run, 'has the data "2" instead of "1"')
+        self.expect(0, "quorumscope", "run", run["scenario"], *python((CORRECT % "b'1'").replace("/a", "/counter")))
+        self.assertIn('failures="1" errors="0"', (self.folder / "report.xml").read_text())
+
+    def test_accepted_finding(self):
+        self.write("accepted.txt", "# Keep this comment.")
+        self.report(0, "--accepted=accepted.txt", "--accept", *ONE_FINDING)
+        self.assertEqual((self.folder / "accepted.txt").read_text(),
+                         "# Keep this comment.\ndifferent response-lost setData /counter\n")
+        report = self.report(1, "--accepted=accepted.txt", LOST + ",session-expired", *ONE_FINDING[1:])
+        self.assertEqual([run["fault"] for run in report["findings"][0]["runs"]], ["session-expired"])
+        self.write("accepted.txt", "\nnonsense")
+        self.assertIn("accepted.txt:2: expected", self.report(2, "--accepted=accepted.txt", *ONE_FINDING)["error"])
+
+    def test_errors_can_be_allowed(self):
+        self.assertEqual(self.report(0, LOST, "--allow-errors", *python("connect().exists('/')"))["counts"]["error"], 1)
+
+    def test_check_is_not_under_test(self):
+        check = '--check=test "$(quorumscope znode get $ZOOKEEPER_HOSTS /counter)" = 1'
+        report = self.report(1, check, "--ignore=/", "--only=*Data", LOST, *recipe("counter"))
+        self.assertEqual(report["counts"]["passed"], 1)
+        self.reproduce(self.failed_run(report, "The check failed", "response-lost", "setData"), "--check command failed")
+
+    def test_variable_data_is_no_finding(self):
+        self.report(0, LOST, *python(CORRECT % "repr([time.ctime(), os.getpid(), uuid.uuid4(), zk.last_zxid]).encode()"))
+
+    def test_background_process(self):
+        self.report(1, *ONE_FINDING[:3], "sh", "-c", '"$@" &', "sh", *ONE_FINDING[3:])
+
+    def test_colliding_runs(self):
+        program = "port = socket.socket(socket.AF_UNIX); port.bind('\\0' + os.getcwd()); time.sleep(2); " + CORRECT % "b''"
+        self.assertIn("one at a time", self.report(0, LOST, "--max-runs=1", *python(program))["notes"][0])
+
+
+class UnsuitablePrograms(FaultTestCase):
+    def refuses(self, text, *arguments):
+        self.assertIn(text, self.expect(2, "quorumscope", "fault-test", *arguments))
+
+    def test_messages(self):
+        self.refuses("expected a program")
+        self.refuses("cannot start ./missing: No such file", "--", "./missing")
+        self.refuses("never connected", "--", "true")
+        self.refuses("never connected", "--timeout=1s", "--", "yes")
+        self.refuses("fails without faults", *python("connect().get('/none')"))
+        self.refuses("passed at first, but then failed", *python("connect(); os.mkdir('state')"))
+        self.refuses("sends no requests", "--jobs=1", *python("connect()"))
+        self.refuses("leave out every run", "--jobs=1", "--only=delete", *recipe("counter"))
+
+    def test_too_much_data(self):
+        self.refuses("too busy", *python("zk = connect()\nwhile True: zk.create('/', os.urandom(100000), sequence=True)"))
+
+    def interrupt(self, number):
+        """Sends the signal after the first failure, and returns the exit code and the remaining output."""
+        command = ["quorumscope", "fault-test", "--json", "--timeout=1000s", LOST,
+                   *python("zk = connect(); zk.exists('/a')\ntry: zk.exists('/b')\nexcept Exception: signal.pause()")]
+        with subprocess.Popen(command, cwd=self.folder, env=self.environment, stdout=subprocess.PIPE, text=True) as process:
+            next(line for line in process.stdout if json.loads(line).get("outcome") == "error")
+            process.send_signal(number)
+            return process.wait(DEADLINE), process.stdout.readlines()
+
+    def test_interrupt_prints_findings_so_far(self):
+        status, lines = self.interrupt(signal.SIGINT)
+        self.assertEqual((status, len(json.loads(lines[-1])["findings"])), (130, 1))
+
+    def test_kill_leaves_nothing(self):
+        self.interrupt(signal.SIGKILL)
+        require(lambda: not self.leftovers(), "nothing is left")
+
+
+class Frontends(FaultTestCase):
+    def test_pytest_marker(self):
+        self.write("test_counter.py", """
+            import pytest
+            from kazoo.client import KazooClient
+
+            @pytest.mark.fault_test(faults=["response-lost"], only=["setData"], jobs=1)
+            @pytest.mark.parametrize("amount", [0, 1])
+            def test_add(zookeeper, amount):
+                zk = KazooClient(zookeeper.hosts, command_retry={"max_tries": -1})
+                zk.start(100)
+                zk.Counter("/counter").__add__(amount)
+                zookeeper.wait_for_znode("/counter")
+                zk.stop()
+        """)
+        output = self.expect(1, *PYTEST, "test_counter.py")
+        self.check_report({"test_add[0]": "passed", "test_add[1]": "failure: .*" + TWICE})
+        self.assertIn('has the data "2"', self.expect(1, *shlex.split(re.search("Reproduce: (.*)", output)[1])))
+
+    def test_window(self):
+        window = Window(self, self.environment, "--servers", "3")
+        window.send("@tab debug", "@click showFaultTest", "@click faultTestOptions", "@type faultTest-only setData",
+                    "@type faultTest-directory %s" % self.folder, "@click outage", "@click leader-crash",
+                    "@type faultTest-command sleep 1000", "@click faultTestRun")
+        window.shows("faultTestHeadline", "Running without faults")
+        window.send("@click faultTestRun")
+        window.shows("faultTestMessage", "interrupted")
+        window.send("@type faultTest-command " + shlex.join(recipe("counter")[1:]), "@click faultTestRun")
+        window.shows("faultTestHeadline", "1 finding in 3 runs")
+        window.shows("faultTestGrid", "setData /counter|Passed|Different||Different|Not run|Not run")
+        window.send("@click faultTestAccept", "@click faultTestOpen")
+        window.shows("verdictMessage", TWICE)
+        window.shows("requestTable", "set /counter")
+        window.send("@click showFaultTest")
+        window.shows("faultTestGrid", "setData /counter|Passed|Accepted|")
+        self.assertIn("different response-lost setData", (self.folder / "accepted-findings.txt").read_text())
+        window.send("")
+        window.process.wait(DEADLINE)
+
+
+if __name__ == "__main__":
+    main()

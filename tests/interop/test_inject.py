@@ -1,0 +1,71 @@
+"""Tests that each fault of the `inject` command hits exactly the selected request, as the client sees it."""
+
+from fault_testing import FaultTestCase, python
+from harness import PROTOCOL, main
+
+# Prints which of three writes fails, the value after that write, and whether the session has survived.
+WRITER = """
+zk, other = connect(), connect()
+zk.create("/a-1", b"0")
+other.set("/a-1", b"0")
+session = zk.client_id
+for i in 1, 2, 3:
+    try:
+        zk.set("/a-1", b"%d" % i)
+    except Exception:
+        zk.retry(zk.sync, "/")
+        print("failed", i, "value", zk.retry(zk.get, "/a-1")[0].decode(), "kept", zk.client_id == session)
+        break
+"""
+
+
+class Inject(FaultTestCase):
+    options = []
+
+    def play(self, status, steps, code, ensemble=""):
+        self.write("test.scenario", "ensemble %s syncLimit=50 %s\n%s\n" % (PROTOCOL, ensemble, steps))
+        return self.expect(status, "quorumscope", "run", "test.scenario", *self.options, *python(code))
+
+    def second_write(self, fault, ensemble=""):
+        return self.play(0, "inject %s client program on setData /a-# occurrence=2" % fault, WRITER, ensemble)
+
+    def test_request_lost(self):
+        self.assertIn("failed 2 value 1 kept True", self.second_write("request-lost"))
+
+    def test_response_lost(self):
+        self.assertIn("failed 2 value 2 kept True", self.second_write("response-lost"))
+
+    def test_session_expired(self):
+        self.assertIn("failed 2 value 2 kept False", self.second_write("session-expired"))
+
+    def test_leader_crash(self):
+        output = self.second_write("leader-crash")
+        self.assertIn("failed 2 value 2 kept True", output)
+        self.assertRegex(output, r"kill \d\n")
+
+    def test_outage(self):
+        output = self.second_write("outage", "tick=200ms initLimit=100")
+        self.assertIn("failed 2 value 1", output)
+        self.assertIn("kill 1,2,3", output)
+
+    def test_response_to_read_lost(self):
+        self.assertIn("ConnectionLoss", self.play(1, "inject response-lost client program on getChildren /",
+                                                  "connect().get_children('/', include_data=True)"))
+
+    def test_disconnect_replaces_event(self):
+        output = self.play(0, "inject disconnect client program on exists /b", """
+import queue
+zk, other, seen = connect(), connect(), queue.Queue()
+zk.add_listener(seen.put)
+for path in "/b", "/a":
+    zk.exists(path, lambda event: event.path and seen.put(event.path))
+print([(other.create(path), seen.get()) for path in ("/a", "/b")])
+""")
+        self.assertIn("[('/a', '/a'), ('/b', 'SUSPENDED')]", output)
+
+    def test_request_that_never_comes(self):
+        self.assertIn("never fired", self.play(1, "inject request-lost client program#2 on setData /a-# occurrence=2", WRITER))
+
+
+if __name__ == "__main__":
+    main()
