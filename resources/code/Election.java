@@ -8,8 +8,8 @@ public class Election {
     static final int RUN_SECONDS = 1;
 
     public static void main(String[] args) throws Exception {
-        CuratorFramework zk = CuratorFrameworkFactory.newClient(
-            "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", new ExponentialBackoffRetry(100, 10));
+        String servers = System.getenv().getOrDefault("ZOOKEEPER_HOSTS", "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
+        CuratorFramework zk = CuratorFrameworkFactory.newClient(servers, new ExponentialBackoffRetry(100, 10));
         zk.start();
         try (LeaderLatch latch = new LeaderLatch(zk, "/election", "me")) {
             latch.start();

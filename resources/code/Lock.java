@@ -9,8 +9,8 @@ public class Lock extends InterProcessMutex {  // a subclass, because getLockPat
     Lock(CuratorFramework zk) { super(zk, "/lock"); }
 
     public static void main(String[] args) throws Exception {
-        CuratorFramework zk = CuratorFrameworkFactory.newClient(
-            "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", new ExponentialBackoffRetry(100, 10));
+        String servers = System.getenv().getOrDefault("ZOOKEEPER_HOSTS", "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
+        CuratorFramework zk = CuratorFrameworkFactory.newClient(servers, new ExponentialBackoffRetry(100, 10));
         zk.start();
         Lock lock = new Lock(zk);
         for (Stat own = null; own == null;) {

@@ -6,8 +6,8 @@ import org.apache.zookeeper.CreateMode;
 
 public class Names {
     public static void main(String[] args) throws Exception {
-        CuratorFramework zk = CuratorFrameworkFactory.newClient(
-            "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", new ExponentialBackoffRetry(100, 10));
+        String servers = System.getenv().getOrDefault("ZOOKEEPER_HOSTS", "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
+        CuratorFramework zk = CuratorFrameworkFactory.newClient(servers, new ExponentialBackoffRetry(100, 10));
         zk.start();
         String path = zk.create().creatingParentsIfNeeded().withProtection()
             .withMode(CreateMode.PERSISTENT_SEQUENTIAL).forPath("/names/order-");

@@ -11,8 +11,8 @@ public class Registry {
     static final int RUN_SECONDS = 1;
 
     public static void main(String[] args) throws Exception {
-        CuratorFramework zk = CuratorFrameworkFactory.newClient(
-            "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", new ExponentialBackoffRetry(100, 10));
+        String servers = System.getenv().getOrDefault("ZOOKEEPER_HOSTS", "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
+        CuratorFramework zk = CuratorFrameworkFactory.newClient(servers, new ExponentialBackoffRetry(100, 10));
         zk.start();
         PersistentNode entry = new PersistentNode(
             zk, CreateMode.EPHEMERAL, false, "/services/billing", "127.0.0.1:8080".getBytes());

@@ -2,11 +2,11 @@
 #define THREADED
 #include <stdatomic.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 #include <zookeeper/zookeeper.h>
 
 enum { RUN_SECONDS = 1 };
-static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
 static atomic_int changed;  // a watch has fired, or the connection state has changed
 static void on_event(zhandle_t *zk, int type, int state, const char *path, void *context) { changed = 1; }
 
@@ -28,6 +28,8 @@ static int refresh(zhandle_t *zk) {
 }
 
 int main(void) {
+    const char *servers = getenv("ZOOKEEPER_HOSTS");
+    if (!servers) servers = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
     setlinebuf(stdout);
     zhandle_t *zk = zookeeper_init(servers, on_event, 10000, NULL, NULL, 0);
     int rc = ZCONNECTIONLOSS;

@@ -2,12 +2,12 @@
 #define THREADED
 #include <stdatomic.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 #include <zookeeper/zookeeper.h>
 
 enum { RUN_SECONDS = 1 };
-static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
 static atomic_int changed;  // a watch has fired, or the connection state has changed
 static void on_event(zhandle_t *zk, int type, int state, const char *path, void *context) { changed = 1; }
 static const char *number(const char *name) { return name + strlen(name) - 10; }
@@ -36,6 +36,8 @@ static int campaign(zhandle_t *zk, struct Stat *stat) {
 }
 
 int main(void) {
+    const char *servers = getenv("ZOOKEEPER_HOSTS");
+    if (!servers) servers = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
     setlinebuf(stdout);
     // An expired handle cannot be reused, so each attempt opens a new session.
     for (int steps = RUN_SECONDS * 10; steps > 0; usleep(100000)) {
@@ -50,6 +52,8 @@ int main(void) {
         } else {
             fprintf(stderr, "%s; retrying\n", zerror(rc));
         }
+        // Wait for a connection. Closing a disconnected handle leaves the znode in the queue until the session expires.
+        while (zoo_exists(zk, "/election", 0, NULL) == ZCONNECTIONLOSS) usleep(100000);
         zookeeper_close(zk);  // closing the session deletes the znode
     }
     return 0;

@@ -2,11 +2,11 @@
 #define THREADED
 #include <stdatomic.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 #include <zookeeper/zookeeper.h>
 
-static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
 static atomic_int changed;  // a watch has fired, or the connection state has changed
 static void on_event(zhandle_t *zk, int type, int state, const char *path, void *context) { changed = 1; }
 static const char *number(const char *name) { return name + strlen(name) - 10; }
@@ -35,12 +35,16 @@ static int acquire(zhandle_t *zk, struct Stat *stat) {
 }
 
 int main(void) {
+    const char *servers = getenv("ZOOKEEPER_HOSTS");
+    if (!servers) servers = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
     for (;; usleep(100000)) {  // an expired handle cannot be reused, so each attempt opens a new session
         zhandle_t *zk = zookeeper_init(servers, on_event, 10000, NULL, NULL, 0);
         struct Stat own;
         int rc = acquire(zk, &own);
         // The lock can be lost at any time. Send this fencing token with each write so that storage can reject stale ones.
         if (rc == ZOK) printf("the lock is mine, token %#llx\n", (unsigned long long)own.czxid);
+        // Wait for a connection. Closing a disconnected handle leaves the znode in the queue until the session expires.
+        while (zoo_exists(zk, "/lock", 0, NULL) == ZCONNECTIONLOSS) usleep(100000);
         zookeeper_close(zk);  // closing the session releases the lock
         if (rc == ZOK) return 0;
         fprintf(stderr, "%s; retrying\n", zerror(rc));

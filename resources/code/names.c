@@ -1,13 +1,14 @@
 // apt install libzookeeper-mt-dev; gcc names.c -lzookeeper_mt
 #define THREADED
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 #include <zookeeper/zookeeper.h>
 
-static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
-
 int main(void) {
+    const char *servers = getenv("ZOOKEEPER_HOSTS");
+    if (!servers) servers = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
     char path[256];
     for (;; usleep(100000)) {  // an expired handle cannot be reused, so each attempt opens a new session
         zhandle_t *zk = zookeeper_init(servers, NULL, 10000, NULL, NULL, 0);
