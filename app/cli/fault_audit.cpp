@@ -64,7 +64,7 @@ void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables
         const trace::TxnDefinition* txn = tables.find(applied->txn);
         if (!txn || !isOneOf<tree::CloseSessionTxn>(txn->entry.txn->body)) return;
         const auto ended = m_sessions.extract(txn->entry.txn->session);
-        if (ended) m_lastUseTime = record.at;
+        if (ended && !ended.mapped().isAbandoned) m_lastUseTime = record.at;
         if (!ended || ended.mapped().isClosing) return;
         std::erase_if(m_pending, [&](const PendingFault& each) { return each.session == ended.key(); });
         onActivity(record.at);
@@ -115,6 +115,8 @@ void FaultAudit::onFault(const trace::Record& record, const command::Command& co
     const bool hitsProgram = command::isProgramName(target);
     m_faults.push_back({record.at, text});
     m_lastTarget = hitsProgram ? target : std::string();
+    m_expectsReconnect =
+        hitsProgram && isOneOf<command::ExpireSession, command::ResetClient>(command) && m_cuts[target].empty();
     m_reactionTime = m_teardownTime = VirtualTime::never();
     std::erase_if(m_expiryDeadlines, [&](VirtualTime each) { return each <= record.at; });
     const auto add = [&](Need need) -> PendingFault& {
@@ -181,6 +183,7 @@ void FaultAudit::onSessionOpened(const trace::Record& record, const trace::Sessi
     session = {session.client};
     checkCuts();  // The client has been looking for a server until now.
     session = {session.client, record.node, opened.connection};
+    m_lastOpenTime = record.at;
     m_connectTime = std::min(m_connectTime, record.at);
     m_longestTimeout = std::max(m_longestTimeout, VirtualTime::ofMs(opened.timeoutMs));
     onContact(session.client);
@@ -249,6 +252,18 @@ bool FaultAudit::isArmed() const {
 bool FaultAudit::isUsingCluster(VirtualTime now) const {
     return now < m_lastUseTime + MaxReconnectTime ||
            std::ranges::any_of(m_sessions, [](const auto& each) { return !each.second.isAbandoned; });
+}
+
+bool FaultAudit::isConnected() const {
+    return std::ranges::any_of(m_sessions, [](const auto& each) { return static_cast<bool>(each.second.server); });
+}
+
+bool FaultAudit::wasConnectedAfter(VirtualTime time, VirtualTime now) const {
+    return m_lastOpenTime > time || (isConnected() ? now : m_lastUseTime) - MinReactionDelay > time;
+}
+
+bool FaultAudit::hasVanished() const {
+    return m_expectsReconnect && m_teardownTime.isNever() && !isConnected();
 }
 
 bool FaultAudit::hasUnnoticedExpiry(VirtualTime now) const {

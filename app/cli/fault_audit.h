@@ -55,6 +55,11 @@ public:
     VirtualTime settleTime() const;
     /// Returns true if the program has a session in use, or has had one a moment ago.
     bool isUsingCluster(VirtualTime now) const;
+    /// Returns true if a connection of the program has clearly outlived `time`.
+    bool wasConnectedAfter(VirtualTime time, VirtualTime now) const;
+    /// Returns true if the last fault has broken a connection, and the program is neither connected nor has closed a
+    /// session since.
+    bool hasVanished() const;
     /// Returns true if a fault has taken effect by `time`, and no `inject` command is still waiting.
     bool hasInjected(VirtualTime time) const;
     /// Returns true while an `inject` command is waiting.
@@ -90,6 +95,7 @@ private:
     void onDisconnected(VirtualTime time, const trace::ClientDisconnected& gone, const std::string& reason);
     void onContact(const std::string& client);
     void onReaction(const std::string& client, VirtualTime time);
+    bool isConnected() const;
     void checkCuts();
     void onActivity(VirtualTime time);
 
@@ -108,6 +114,8 @@ private:
     VirtualTime m_exitTime = VirtualTime::never();
     VirtualTime m_teardownTime = VirtualTime::never();  ///< Since this time, the program has only closed sessions.
     VirtualTime m_lastUseTime;                          ///< When a session or a connection of the program last ended.
+    VirtualTime m_lastOpenTime;
+    bool m_expectsReconnect = false;  ///< The last fault has broken a connection that no other fault blocks.
     VirtualTime m_longestTimeout;
     std::deque<VirtualTime> m_expiryDeadlines;  ///< When to stop waiting for each client to notice its expiry.
 };

@@ -157,6 +157,7 @@ void HeadlessRun::connectBackend() {
         if (m_localRunner && m_stage < Stage::Judging) m_localRunner->onServerPaused(server, time);
     });
     connect(backend, &Backend::messageLogged, this, [this](const Text& line) {
+        if (QuitSignals::lastSignalNumber() != 0) return;  // Ctrl+C also stops the servers.
         // The simulator logs a failed step, which the outcome reports as well.
         if (!m_scenario || !line.english.starts_with(m_scenario->file + ':'))
             printDiagnostic(QString::fromStdString(line.english));
@@ -239,8 +240,11 @@ void HeadlessRun::announce() {
     if (m_options.program.isEmpty() || m_failure) return;
     const auto output =
         m_options.printsJson ? ProgramProcess::Output::StandardError : ProgramProcess::Output::StandardOutput;
-    const auto started = m_program.start(
-        {m_options.program, {{"ZOOKEEPER_HOSTS", m_hosts}}, !m_statements, output, m_options.terminatesProgram});
+    const auto started = m_program.start({m_options.program,
+                                          {{"ZOOKEEPER_HOSTS", m_hosts}},
+                                          !m_statements,
+                                          output,
+                                          m_options.terminatesProgram || m_options.printsJson});
     if (!started.ok()) abort(exitCodeOf(started));
 }
 
@@ -270,7 +274,9 @@ Result<bool> HeadlessRun::probeProgram(const scenario::ExpectProgram& step, Virt
     const bool hasExited = time >= m_audit->exitTime() || hasOnlyHelpers;
     switch (step.condition) {
         case Injected:
-            if (hasExited && m_audit->isArmed()) return Error{{}, "the fault was never injected"};
+            if (hasExited && m_audit->isArmed())
+                return Error{{},
+                             "the fault was never injected, because the request of the inject command did not occur"};
             return m_audit->hasInjected(time);
         case Exit:
             if (m_options.program.isEmpty()) return Error{{}, "this step requires a program after --"};
@@ -336,6 +342,7 @@ void HeadlessRun::respondToQuery(StatementReader::Query query, const std::string
 }
 
 void HeadlessRun::onProgramExited() {
+    if (!m_program.isRunning()) m_firstProcessEnd = std::min(m_firstProcessEnd, now());
     if (m_program.hasProcesses()) return advance();
     if (m_localRunner) m_audit->setExitTime(now());
     awaitTrace([this] {
@@ -349,14 +356,20 @@ bool HeadlessRun::isProgramActive() const {
     return m_program.isRunning() || (m_program.hasProcesses() && m_audit->isUsingCluster(m_traceEnd));
 }
 
+/// What outlives the first process is only a helper, unless the program has kept using the cluster.
+const std::string& HeadlessRun::programFailure() const {
+    const bool hasMoved = m_program.failure().empty() && m_audit->wasConnectedAfter(m_firstProcessEnd, m_traceEnd);
+    return hasMoved ? m_program.lateFailure() : m_program.failure();
+}
+
 // --- Ending
 
 void HeadlessRun::advance() {
     // Ctrl+C also reaches the program, whose death is then no failure.
     if (m_stage != Stage::Playing || QuitSignals::lastSignalNumber() != 0) return;
     const bool willNeverConnect = m_traceEnd >= m_audit->exitTime() && m_audit->connectTime().isNever();
-    const bool hasFailed = !m_program.failure().empty() || willNeverConnect ||
-                           (m_haveStepsEnded && (m_failure || hasUnexpectedViolation()));
+    const bool hasFailed =
+        !programFailure().empty() || willNeverConnect || (m_haveStepsEnded && (m_failure || hasUnexpectedViolation()));
     const bool awaitsExit = isProgramActive() && !m_options.terminatesProgram;
     const bool awaitsReaction =
         m_program.hasProcesses() && m_uncheckedFault.empty() && m_traceEnd < m_audit->settleTime();
@@ -374,7 +387,7 @@ bool HeadlessRun::hasUnexpectedViolation() const {
 
 std::optional<trace::Verdict> HeadlessRun::findProblem() const {
     if (hasUnexpectedViolation()) return m_violation.value_or(trace::Verdict{m_traceEnd, "an invariant was violated"});
-    if (!m_program.failure().empty()) return trace::Verdict{m_traceEnd, m_program.failure()};
+    if (!programFailure().empty()) return trace::Verdict{m_traceEnd, programFailure()};
     const bool hasConnected = !m_audit->connectTime().isNever();
     if (hasConnected && !m_uncheckedFault.empty() && m_program.hasProcesses())
         return trace::Verdict{
@@ -388,6 +401,8 @@ std::optional<trace::Verdict> HeadlessRun::findProblem() const {
                                                  : "; it must connect to the servers in ZOOKEEPER_HOSTS";
     // The ephemeral znodes of a dead service still satisfy the expectations for a while.
     const bool hasDied = m_options.terminatesProgram && !m_audit->exitTime().isNever() && !m_audit->sessions().empty();
+    if (!out && !hasDied && m_options.terminatesProgram && m_stage > Stage::Playing && m_audit->hasVanished())
+        return trace::Verdict{m_traceEnd, "the program did not come back after the last fault, so it may have crashed"};
     if (out || !hasDied || m_audit->faults().empty()) return out;
     return trace::Verdict{m_traceEnd,
                           "the program exited after a fault, although --terminate expects it to keep running"};
@@ -399,17 +414,18 @@ void HeadlessRun::conclude() {
     const bool isViolated = hasUnexpectedViolation();
     std::optional<trace::Verdict> verdict = findProblem();
     RunOutcome outcome;
-    outcome.hasProgramFailed =
-        !m_program.failure().empty() || (m_options.terminatesProgram && !m_program.hasProcesses());
+    outcome.hasProgramFailed = !programFailure().empty() || (m_options.terminatesProgram && !m_program.hasProcesses());
     if (m_result && m_result->report.failure && m_result->report.completedStepCount < m_scenario->steps.size())
         outcome.failedStep =
             scenario::withoutPassword(scenario::format(m_scenario->steps[m_result->report.completedStepCount].action));
-    if (m_failure && !isViolated && m_program.failure().empty()) {
+    if (m_failure && !isViolated && programFailure().empty()) {
         verdict = m_failure;
         if (m_audit->exitTime() <= m_failure->time && !m_isExitExpected)
             verdict->message +=
                 fmt::format(" (the program had already exited at {})", m_audit->exitTime() - m_startTime);
     }
+    if (m_program.hasProcesses() && !m_program.isRunning() && !m_options.terminatesProgram && !verdict)
+        printDiagnostic(u"warning: stopping the program's background processes, which are not using the cluster"_s);
     m_program.terminate();
     if (const int number = QuitSignals::lastSignalNumber(); number != 0 && !verdict && m_options.isTest()) {
         m_result.reset();
@@ -417,6 +433,7 @@ void HeadlessRun::conclude() {
         return QCoreApplication::exit();
     }
     if (!verdict) verdict = findProblem();  // The program can also report a failure while it shuts down.
+    if (!m_failure && !programFailure().empty()) outcome.hasProgramFailed = true;
     if (m_scenario) {
         if (!m_result) m_result = {*m_scenario, {}};
         auto& [played, summary] = *m_result;

@@ -71,6 +71,7 @@ private:
     void respondToQuery(StatementReader::Query query, const std::string& argument);
     void onProgramExited();
     bool isProgramActive() const;
+    const std::string& programFailure() const;
     void onSignal();
 
     /// Ends the run if it has failed, or has nothing left to wait for.
@@ -110,6 +111,7 @@ private:
     std::optional<FaultAudit> m_audit;  ///< Set from Stage::Playing on.
     VirtualTime m_startTime;            ///< When the run began in a cluster that was already running, or 0.
     VirtualTime m_traceEnd;
+    VirtualTime m_firstProcessEnd = VirtualTime::never();
     std::multimap<VirtualTime, std::function<void()>> m_traceWaiters;
     std::vector<trace::CheckerStatus> m_checks;
 

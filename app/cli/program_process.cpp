@@ -114,11 +114,13 @@ void ProgramProcess::onExit(int pid, int status) {
     const bool wasStopped = code == SIGTERM || code == (wasKilled ? SIGKILL : 128 + SIGTERM);
     // A program often stops its helpers just before it exits. After terminate(), helpers fail for lack of their parent.
     const bool isExpected =
-        isFirst ? m_isTerminating && wasStopped : m_isTerminating || wasStopped || (wasKilled && code == SIGPIPE);
-    if (code != 0 && !isExpected && m_failure.empty())
-        m_failure = fmt::format("{}the program {} {} {}{}", isFirst ? "" : "a background process of ", m_name,
-                                wasKilled ? "was killed by signal" : "exited with code", code,
-                                m_isTerminating ? " after SIGTERM" : "");
+        isFirst ? m_isTerminating && wasStopped
+                : m_isTerminating || wasStopped || (wasKilled && (code == SIGPIPE || code == SIGINT || code == SIGHUP));
+    std::string& failure = isRunning() ? m_failure : m_lateFailure;
+    if (code != 0 && !isExpected && failure.empty())
+        failure = fmt::format("{}the program {} {} {}{}", isFirst ? "" : "a background process of ", m_name,
+                              wasKilled ? "was killed by signal" : "exited with code", code,
+                              m_isTerminating ? " after SIGTERM" : "");
     if (isFirst) m_firstPid = 0;
     if (!m_isTerminating) emit exited();
 }

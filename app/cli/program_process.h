@@ -46,9 +46,11 @@ public:
     void kill();
     /// With Output::Captured, returns the last 64 KiB of the channel.
     const QByteArray& captured(QProcess::ProcessChannel channel) const { return m_captured.at(channel); }
-    /// Returns how the first process or one that outlived it has failed, or an empty string. The usual reactions to
+    /// Returns how the first process or one of its daemons has failed, or an empty string. The usual reactions to
     /// terminate() are not failures.
     const std::string& failure() const { return m_failure; }
+    /// Like failure(), for the processes that have outlived the first one.
+    const std::string& lateFailure() const { return m_lateFailure; }
 
 signals:
     /// Emitted when the first process or a later one has exited, and when hasProcesses() becomes false.
@@ -62,6 +64,7 @@ private:
     ProgramUnderTest m_tree;  ///< The reaper and its descendants.
     std::string m_name;
     std::string m_failure;
+    std::string m_lateFailure;
     std::array<QByteArray, 2> m_captured;
     int m_firstPid = 0;  ///< 0 unless the first process is running.
     bool m_isTerminating = false;

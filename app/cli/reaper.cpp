@@ -44,16 +44,8 @@ int runReaper(int descriptor, char** program) {
     sigset_t inherited;
     ::sigfillset(&all);
     ::sigprocmask(SIG_SETMASK, &all, &inherited);
-    const ReaperReport first = startProgram(program, inherited);
-    report(first);
-    ReaperReport ended;
-    do
-        ended.pid = ::wait(&ended.status);
-    while (ended.pid > 0 && ended.pid != first.pid);
-    // The first process has had the chance to examine the children that ended before it.
-    while (::waitpid(-1, nullptr, WNOHANG) > 0) {
-    }
-    for (; ended.pid > 0; ended.pid = ::wait(&ended.status))
+    report(startProgram(program, inherited));
+    for (ReaperReport ended; (ended.pid = ::wait(&ended.status)) > 0;)
         report(ended);
     return 0;
 }

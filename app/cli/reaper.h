@@ -9,8 +9,8 @@ namespace qs::app {
 /// The command line of the reaper is: quorumscope --reap DESCRIPTOR PROGRAM [ARGUMENT...]
 inline constexpr std::string_view ReaperOption = "--reap";
 
-/// The reaper writes these to its descriptor. The first says whether the program has started, the second is the exit
-/// of its first process, and the others are the exits of the processes that have outlived that one.
+/// The reaper writes these to its descriptor. The first says whether the program has started, and the others are the
+/// exits of its first process and of the adopted ones.
 struct ReaperReport {
     int pid = 0;
     int status = 0;  ///< In the first report, 0 or an errno value. In the others, the status from waitpid().

@@ -177,6 +177,15 @@ class Simulator(Case, Rules):
 
 
 class TemporaryCluster(Case, Rules):
+    def test_crash_behind_wrapper(self):
+        steps = REGISTERED + "expire client program\nwait 1s\n"
+        crashes = python(BROKEN_SERVICE.replace("# ", "zk.add_listener(lambda _: os._exit(7))  # "))[1:]
+        self.fails("exited with code 7", steps, "--", "sh", "-c", '("$@" &); sleep 1000', "sh", *crashes)
+        self.fails("did not come back", steps, "--terminate", "--", "sh", "-c", '"$@" | cat', "sh", *crashes)
+
+    def test_helper_that_fails_afterward(self):
+        self.passes("expect leader\n", "--", "sh", "-c", '"$@"; (sleep 0.5; false) &', "sh", *python("connect().stop()")[1:])
+
     def test_cut_from_unused_server(self):
         program = "os.environ['ZOOKEEPER_HOSTS'] = os.environ['ZOOKEEPER_HOSTS'].split(',')[0]" + SERVICE
         program = program.replace("lost.wait()", "while True: zk.exists('/'); time.sleep(0.1)")
