@@ -10,19 +10,20 @@ enum { RUN_SECONDS = 1 };
 static atomic_int changed;  // a watch has fired, or the connection state has changed
 static void on_event(zhandle_t *zk, int type, int state, const char *path, void *context) { changed = 1; }
 
-// Registers this service if necessary, prints all services, and watches the list.
+// Prints all services, watches the list, and registers this service if necessary.
 static int refresh(zhandle_t *zk) {
     const char where[] = "127.0.0.1:8080";
     struct String_vector names;
     zoo_create(zk, "/services", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0);
-    int rc = zoo_create(zk, "/services/billing", where, sizeof where - 1, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL, NULL, 0);
-    if (rc == ZOK || rc == ZNODEEXISTS) rc = zoo_get_children(zk, "/services", 1, &names);
+    // Set the watch first. An entry of an earlier session can disappear at any time.
+    int rc = zoo_get_children(zk, "/services", 1, &names);
     if (rc != ZOK) return rc;
     printf("registered:");
     for (int i = 0; i < names.count; ++i) printf(" %s", names.data[i]);
     printf("\n");
     deallocate_String_vector(&names);
-    return ZOK;
+    rc = zoo_create(zk, "/services/billing", where, sizeof where - 1, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL, NULL, 0);
+    return rc == ZNODEEXISTS ? ZOK : rc;
 }
 
 int main(void) {
