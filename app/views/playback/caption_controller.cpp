@@ -59,6 +59,10 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
       m_goToLiveAction(
           makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &CaptionController::goToLive)),
       m_wasPaused(context.live.speedSetting().paused) {
+    if (context.live.capabilities().isReadOnly) {
+        m_goToLiveAction->setText(tr("&Go to end"));
+        m_goToLiveAction->setIconText(tr("Go to end"));
+    }
     m_backAction->setIcon(lineIcon(Icon::Back));
     m_forwardAction->setIcon(lineIcon(Icon::Forward));
     m_whyAction->setIcon(lineIcon(Icon::Cause));
@@ -196,6 +200,8 @@ CaptionController::CaptionParts CaptionController::describeCommand(const trace::
     const std::string& text = m_index.tables().text(command.text);
     const QString effect = effectOf(text);
     const QString brief = elidedCommandText(toQString(text));
+    if (text.starts_with("inject ") && command.source == trace::CommandSource::ExternalClient)
+        return {tr("Fault injected."), brief, {}};
     if (effect.isEmpty()) return {title(), brief, tr("No event in the ensemble caused this command.")};
     return {title(), effect, tr("Command: %1").arg(brief)};
 }

@@ -66,7 +66,7 @@ FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session, QWidget*
       m_legend(muted(wrappingLabel(nullptr))),
       m_details(new RunDetails(*m_session)),
       m_equivalent(named(new CodeSnippetBox, u"faultTestCommandLine"_s)) {
-    auto* options = named(new QPushButton(tr("Options…")), u"faultTestOptions"_s);
+    auto* options = named(new QPushButton(tr("Options...")), u"faultTestOptions"_s);
     m_command->setAccessibleName(tr("Command"));
     m_equivalent->setAccessibleName(tr("Equivalent command"));
     m_run->setCompact(true);
@@ -105,7 +105,7 @@ QWidget* FaultTestPage::createResults() {
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_legend->setText(
         tr("Each cell is one run of the program on a new cluster, with one fault. Different means that the program "
-           "reported success, but left other data or failed its check."));
+           "reported no error, but left different data or failed a check."));
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
@@ -117,11 +117,11 @@ void FaultTestPage::showOptions() {
     auto* dialog = named(new QDialog(this), u"faultTestOptionsDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Fault test options"));
-    dialog->setMinimumWidth(scaled(640));
+    dialog->setMinimumWidth(scaled(700));
     auto* form = new QFormLayout(dialog);
     QLineEdit* directory = settingField(u"directory"_s, QDir::currentPath());
     directory->setAccessibleName(tr("Working directory"));
-    auto* browse = new QPushButton(tr("Browse…"));
+    auto* browse = new QPushButton(tr("Browse..."));
     browse->setAutoDefault(false);
     connect(browse, &QPushButton::clicked, directory, [directory] {
         const QString chosen = chooseDirectory(directory, directory->accessibleName());
@@ -129,15 +129,17 @@ void FaultTestPage::showOptions() {
     });
     form->addRow(directory->accessibleName(), hbox({{directory, 1}, browse}));
     form->addRow(tr("Faults"), faultChoices());
-    form->addRow(tr("Only these requests"), settingField(u"only"_s, tr("An operation or a path, such as /lock/*")));
-    form->addRow(tr("Service znode"),
-                 settingField(u"znode"_s, tr("For a service: a znode that exists while it works")));
-    form->addRow(tr("Ready command"),
-                 settingField(u"ready"_s, tr("For a service: a command that succeeds while it works")));
-    form->addRow(tr("Check command"), settingField(u"check"_s, tr("A command that must succeed after each run")));
-    form->addRow(tr("Ignored znodes"), settingField(u"ignore"_s, tr("A path that is not compared")));
-    form->addRow(tr("Time limit"), settingField(u"timeout"_s, tr("Automatic, or a time such as 90s")));
-    form->addRow(tr("Accepted findings"), settingField(u"accepted"_s, tr("A file name")));
+    // The messages of the command refer to the options by name.
+    const auto addOption = [form](const QString& title, const QString& name, const QString& placeholder) {
+        form->addRow(u"%1 (--%2)"_s.arg(title, name), settingField(name, placeholder));
+    };
+    addOption(tr("Only these requests"), u"only"_s, tr("An operation or a path, such as /lock/*"));
+    addOption(tr("Service znode"), u"znode"_s, tr("For a service: a znode that exists while it works"));
+    addOption(tr("Ready command"), u"ready"_s, tr("For a service: a command that succeeds while it works"));
+    addOption(tr("Check command"), u"check"_s, tr("A command that must succeed after each run"));
+    addOption(tr("Ignored znodes"), u"ignore"_s, tr("A path that is not compared"));
+    addOption(tr("Time limit"), u"timeout"_s, tr("Automatic, or a time such as 90s"));
+    addOption(tr("Accepted findings"), u"accepted"_s, tr("A file name"));
     auto* allowErrors = new QCheckBox(tr("Allow the program to exit with an error"));
     allowErrors->setChecked(!faultTestSetting(u"allow-errors"_s).isEmpty());
     connect(allowErrors, &QCheckBox::toggled,

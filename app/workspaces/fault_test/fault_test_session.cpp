@@ -80,6 +80,7 @@ void FaultTestSession::readLines() {
         if (type == u"progress") m_progress = object;
         if (type == u"report") m_report = object;
         if (type == u"run" && object[u"index"].toInt() < m_runs.size()) m_runs[object[u"index"].toInt()] = object;
+        if (m_selectedRun < 0 && isFailure(outcomeOf(object))) m_selectedRun = object[u"index"].toInt();
         if (type != u"plan") continue;
         for (const auto& run : object[u"runs"].toArray())
             m_runs << run.toObject();
@@ -93,7 +94,6 @@ void FaultTestSession::onEnded() {
         const QString error = QString::fromUtf8(m_process.readAllStandardError()).remove(u"quorumscope: "_s).trimmed();
         m_report.insert(u"error", error.isEmpty() ? m_process.errorString() : error);
     }
-    if (m_selectedRun < 0) m_selectedRun = m_report.value(u"findings")[0][u"runs"][0][u"index"].toInt(-1);
     emit changed();
 }
 
@@ -108,10 +108,13 @@ QString FaultTestSession::absolutePath(const QString& file) const {
 Result<QString> FaultTestSession::accept(qsizetype run) {
     if (faultTestSetting(u"accepted"_s).isEmpty()) setFaultTestSetting(u"accepted"_s, u"accepted-findings.txt"_s);
     const QString file = absolutePath(faultTestSetting(u"accepted"_s));
-    const QString line = m_runs.at(run)[u"acceptLine"].toString();
-    QS_TRY(addAcceptedFindings(file, {line}));
+    QStringList lines;
+    for (const QJsonObject& each : runs())
+        if (each[u"point"] == runs()[run][u"point"] && each[u"title"] == runs()[run][u"title"])
+            lines << each[u"acceptLine"].toString();
+    QS_TRY(addAcceptedFindings(file, lines));
     for (QJsonObject& each : m_runs)
-        if (each.value(u"acceptLine") == line) each.insert(u"accepted", true);
+        if (lines.contains(each.value(u"acceptLine").toString())) each.insert(u"accepted", true);
     emit changed();
     return file;
 }

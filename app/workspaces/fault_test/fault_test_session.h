@@ -29,7 +29,8 @@ public:
     /// Ends the test. The results so far remain.
     void cancel() { m_process.terminate(); }
     bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
-    /// Adds a failed run to the file of accepted findings, and returns the path of that file.
+    /// Adds a failed run, and those with the same request and symptom, to the file of accepted findings, and returns
+    /// the path of that file.
     Result<QString> accept(qsizetype run);
 
     // These return the latest objects of each type. They are empty until the test has printed one.

@@ -38,7 +38,7 @@ RunDetails::RunDetails(FaultTestSession& session)
     : m_session(session),
       m_text(named(new QTextBrowser, u"faultTestDetails"_s)),
       m_open(named(new QPushButton(tr("Open recording")), u"faultTestOpen"_s)),
-      m_save(named(new QPushButton(tr("Save as a test…")), u"faultTestSave"_s)),
+      m_save(named(new QPushButton(tr("Save as a test...")), u"faultTestSave"_s)),
       m_accept(named(new QPushButton(tr("Accept")), u"faultTestAccept"_s)) {
     m_text->setAccessibleName(tr("Selected run"));
     m_text->setFrameShape(QFrame::NoFrame);
@@ -83,8 +83,7 @@ QString RunDetails::toHtml(const QJsonObject& run) const {
         out += paragraph(tr("The option %1 leaves this run out.").arg(run[u"excludedBy"].toString()));
     out += paragraph(run[u"description"].toString());
     if (isFailure(outcomeOf(run)))
-        out += paragraph(
-            tr("It failed in %1 of %n attempt(s).", nullptr, run[u"attempts"].toInt()).arg(run[u"failures"].toInt()));
+        out += paragraph(tr("It failed %1 of %2 times.").arg(run[u"failures"].toInt()).arg(run[u"attempts"].toInt()));
     QString znodes;
     for (const QJsonValue row : run[u"data"].toArray())
         znodes += htmlRow({row[u"path"].toString(), row[u"expected"].toString(), row[u"actual"].toString()}, theme.text,

@@ -412,7 +412,7 @@ void ZnodePanel::showPosition() {
         const QString format = isInferred ? tr("Inferred at zxid %1.") : tr("As of zxid %1.");
         position = at == Zxid{} ? tr("No writes yet.") : format.arg(toQString(at));
     }
-    if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
+    if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, asSentence(m_readOnly));
     // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.
     m_position->setText(m_shown ? position : m_readOnly);
     showDifferences();
