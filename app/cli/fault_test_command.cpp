@@ -28,7 +28,7 @@ namespace {
 constexpr std::size_t SequentialLearningRuns = 2;
 constexpr std::size_t ParallelLearningRuns = 3;
 constexpr std::size_t ControlRuns = 3;
-constexpr std::size_t ConfirmingRuns = 2;
+constexpr int AttemptsPerFailure = 3;
 constexpr VirtualTime DefaultLearningLimit = VirtualTime::ofMs(60'000);
 
 /// Returns the CPU time of all child processes that have exited, and of their children.
@@ -67,11 +67,15 @@ private:
     Result<void> learn();
     Result<void> plan();
     Result<void> runControls();
+    Result<void> ruleOutOtherCauses();
+    void reset(FaultRun& run);
+    void addFinalNotes();
     Result<void> accept();
     Result<void> addFaultFreeRun(const RunResult& result);
     Result<void> runWithoutFaults(const QString& stage, std::size_t count, int jobs);
-    Result<void> runWithFaults(const QString& stage, const std::function<bool(const FaultRun&)>& selects,
-                               std::size_t times = 1);
+    Result<void> runWithFaults(const QString& stage, const Work& work, int jobs);
+    /// Returns the planned runs that have not reached their fault yet.
+    Work openRuns();
     Result<void> onAttempt(FaultRun* run, const RunResult& result, const FaultTrial& trial);
     Result<void> runAll(const QString& stage, const Work& work, int jobs, const Handler& handle);
     Result<void> finishTrial(FaultRun* run, const FaultTrial& trial, const Handler& handle);
@@ -102,14 +106,7 @@ private:
 int FaultTest::exec(JunitFile& junit) {
     m_report.allowsErrors = m_test.allowsErrors;
     if (const auto error = runStages().failure()) m_report.error = QString::fromStdString(error->message());
-    if (m_baseline && !m_test.isService() && !m_baseline->variablePaths().empty()) {
-        constexpr qsizetype MaxLength = 300;
-        QStringList paths;
-        for (const std::string& path : m_baseline->variablePaths())
-            paths << QString::fromStdString(path);
-        m_report.notes << tr("These znodes differ even without faults, so they were not fully compared: %1")
-                              .arg(abbreviated(paths.join(u", "), MaxLength));
-    }
+    if (m_baseline) addFinalNotes();
     const auto saved = junit.save(m_report.toJunitXml(shellCommand(m_options.program)).toStdString());
     if (!saved.ok() && m_report.error.isEmpty()) m_report.error = QString::fromStdString(saved.error().message());
     int exitCode = m_report.findings().empty() ? 0 : ExitRefused;
@@ -138,16 +135,20 @@ Result<void> FaultTest::runStages() {
     }
     QS_TRY(learn());
     QS_TRY(plan());
-    const auto isDue = [](const FaultRun& run) { return run.plan.excludedBy.isEmpty() && run.attemptCount == 0; };
-    QS_TRY(runWithFaults(tr("Injecting faults"), isDue));
-    if (!m_report.findings().empty()) QS_TRY(runControls());
+    QS_TRY(runWithFaults(tr("Injecting faults"), openRuns(), m_jobs));
     // A race can keep a run from reaching its request.
-    QS_TRY(runWithFaults(tr("Repeating inconclusive runs"), isDue));
-    QS_TRY(runWithFaults(tr("Confirming failures"), std::bind_front(&FaultReport::counts, &m_report), ConfirmingRuns));
+    QS_TRY(runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs));
+    if (!m_report.findings().empty()) QS_TRY(runControls());
+    QS_TRY(ruleOutOtherCauses());
+    Work confirmations;
+    for (FaultRun& run : m_report.runs)
+        for (int i = run.attemptCount; i < AttemptsPerFailure && m_report.counts(run); ++i)
+            confirmations.push_back(&run);
+    QS_TRY(runWithFaults(tr("Confirming failures"), confirmations, m_jobs));
     const int missed = m_report.countOf(FaultOutcome::NotReached);
     if (missed > 0 && missed + m_report.countOf(FaultOutcome::NotRun) == std::ssize(m_report.runs))
         return plainError(
-            tr("nothing was tested: no run reached its fault, because the program behaves differently every time"));
+            tr("nothing was tested: no run reached its fault; the program may behave differently every time"));
     return m_test.acceptsFindings ? accept() : Result<void>();
 }
 
@@ -214,12 +215,70 @@ Result<void> FaultTest::runControls() {
     const Baseline before = *std::exchange(m_baseline, Baseline(m_faultFreeRuns, m_test.ignoredZnodes));
     if (before.expectations() == m_baseline->expectations() && before.variablePaths() == m_baseline->variablePaths())
         return {};
-    for (FaultRun& run : m_report.runs) {
-        if (run.judgment.differences.empty()) continue;
-        FindingFiles::discard(run);
-        publish(run = {run.plan});
+    for (FaultRun& run : m_report.runs)
+        if (!run.judgment.differences.empty()) reset(run);
+    return runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs);
+}
+
+/// Repeats one run of each finding. A hang gets more time. Any other failure runs alone, because a fault can make runs
+/// overlap that never collide without it. If the outcome changes, all runs of the finding are made again in that way.
+Result<void> FaultTest::ruleOutOtherCauses() {
+    const auto editable = [this](const FaultRun* run) {
+        return &*(m_report.runs.begin() + (run - m_report.runs.data()));
+    };
+    for (const bool isHang : {false, true}) {
+        std::vector<FaultReport::Finding> findings = m_report.findings();
+        std::erase_if(findings, [isHang](const auto& each) {
+            return (each.front()->judgment.outcome == FaultOutcome::Hang) != isHang;
+        });
+        const QString stage = isHang ? tr("Giving hangs more time") : tr("Repeating failures one at a time");
+        Work first;
+        for (const FaultReport::Finding& finding : findings)
+            first.emplace_back(editable(finding.front()))->hasDoubleLimit = isHang;
+        QS_TRY(runWithFaults(stage, first, isHang ? m_jobs : 1));
+        Work again;
+        for (const FaultReport::Finding& finding : findings)
+            if ((isHang || m_jobs > 1) && finding.front()->failureCount < finding.front()->attemptCount)
+                std::ranges::transform(finding, std::back_inserter(again), editable);
+        for (FaultRun* run : first)
+            run->hasDoubleLimit = false;
+        for (FaultRun* run : again) {
+            reset(*run);
+            run->hasDoubleLimit = isHang;
+        }
+        QS_TRY(runWithFaults(stage, again, isHang ? m_jobs : 1));
+        QStringList cleared;
+        for (const FaultRun* run : again)
+            if (!isFailure(run->judgment.outcome)) cleared << run->title();
+        const QString note = isHang ? tr("These runs timed out once, but not with more time: %1")
+                                    : tr("These runs failed once, but not alone, which suggests a race or a shared "
+                                         "file (try --jobs 1): %1");
+        if (!cleared.isEmpty()) m_report.notes << note.arg(joinedForNote(cleared));
     }
     return {};
+}
+
+void FaultTest::reset(FaultRun& run) {
+    FindingFiles::discard(run);
+    publish(run = {run.plan});
+}
+
+void FaultTest::addFinalNotes() {
+    QStringList paths;
+    for (const std::string& path : m_baseline->variablePaths())
+        if (!m_test.isService()) paths << QString::fromStdString(path);
+    if (!paths.isEmpty())
+        m_report.notes << tr("These znodes differ even without faults, so they were not fully compared: %1")
+                              .arg(joinedForNote(paths));
+    QHash<QString, bool> hasPassed;  // By fault and request.
+    for (const FaultRun& run : m_report.runs) {
+        const QString key = run.acceptanceLine().section(u' ', 1);
+        hasPassed.insert(key, hasPassed.value(key, true) && run.judgment.outcome == FaultOutcome::Passed);
+    }
+    QStringList obsolete = m_accepted;
+    obsolete.removeIf([&](const QString& line) { return !hasPassed.value(line.section(u' ', 1)); });
+    if (!obsolete.isEmpty())
+        m_report.notes << tr("These accepted findings did not occur: %1").arg(joinedForNote(obsolete));
 }
 
 Result<void> FaultTest::accept() {
@@ -227,6 +286,7 @@ Result<void> FaultTest::accept() {
     for (const FaultRun& run : m_report.runs)
         if (m_report.counts(run)) lines << run.acceptanceLine();
     QS_TRY(addAcceptedFindings(m_test.acceptedFile, lines));
+    if (!lines.isEmpty()) m_report.notes << tr("Added to %1: %2").arg(m_test.acceptedFile, joinedForNote(lines));
     for (FaultRun& run : m_report.runs)
         run.isAccepted = run.isAccepted || m_report.counts(run);
     return {};
@@ -249,7 +309,9 @@ Result<void> FaultTest::addFaultFreeRun(const RunResult& result) {
                           : tr("the program passed at first, but then failed without faults: %1").arg(result.message);
     if (!hasConnected && m_faultFreeRuns.empty()) {
         problem = tr("the program never connected; it must use the servers in ZOOKEEPER_HOSTS");
-        if (!result.message.startsWith(u"nothing was tested")) problem += u" (%1)"_s.arg(result.message);
+        if (result.ending == Failed)
+            problem =
+                tr("the program ended before it connected to the servers in ZOOKEEPER_HOSTS: %1").arg(result.message);
     } else if (result.ending == TooLarge) {
         problem =
             tr("the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it "
@@ -269,12 +331,15 @@ Result<void> FaultTest::runWithoutFaults(const QString& stage, std::size_t count
                   [this](FaultRun*, const RunResult& result, const FaultTrial&) { return addFaultFreeRun(result); });
 }
 
-Result<void> FaultTest::runWithFaults(const QString& stage, const std::function<bool(const FaultRun&)>& selects,
-                                      std::size_t times) {
-    Work work;
+Result<void> FaultTest::runWithFaults(const QString& stage, const Work& work, int jobs) {
+    return runAll(stage, work, jobs, std::bind_front(&FaultTest::onAttempt, this));
+}
+
+FaultTest::Work FaultTest::openRuns() {
+    Work out;
     for (FaultRun& run : m_report.runs)
-        if (selects(run)) work.insert(work.end(), times, &run);
-    return runAll(stage, work, m_jobs, std::bind_front(&FaultTest::onAttempt, this));
+        if (run.plan.excludedBy.isEmpty() && run.attemptCount == 0) out.push_back(&run);
+    return out;
 }
 
 Result<void> FaultTest::onAttempt(FaultRun* run, const RunResult& result, const FaultTrial& trial) {
@@ -294,8 +359,9 @@ Result<void> FaultTest::onAttempt(FaultRun* run, const RunResult& result, const 
 }
 
 VirtualTime FaultTest::limitFor(const FaultRun* run) const {
-    return run ? timeLimitFor(run->plan.inject.fault, m_slowest, m_test)
-               : m_test.timeout.value_or(DefaultLearningLimit);
+    if (!run) return m_test.timeout.value_or(DefaultLearningLimit);
+    const VirtualTime limit = timeLimitFor(run->plan.inject.fault, m_slowest, m_test);
+    return run->hasDoubleLimit && !m_test.timeout ? limit + limit : limit;
 }
 
 bool FaultTest::isInterrupted() const {

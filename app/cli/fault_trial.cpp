@@ -98,20 +98,32 @@ RunResult::Ending FaultTrial::ending() const {
     if (m_stopReason) return *m_stopReason;
     if (m_process.failure().empty()) return Succeeded;
     const QString step = verdict().value(u"failedStep").toString();
-    if (step.isEmpty() || verdict().value(u"programFailed").toBool()) return Failed;
+    if (m_options.faultTest.usesFixture || verdict().value(u"programFailed").toBool()) return Failed;
+    if (step.isEmpty()) return Succeeded;  // Only the audit has failed, and the history shows what was tested.
     return step.startsWith(u"expect exit") ? TimedOut : CheckFailed;
 }
 
+/// `quorumscope run` speaks only English, so its usual verdicts are put into the UI language here.
+QString FaultTrial::message() const {
+    if (m_options.faultTest.usesFixture) return tr("the test failed");
+    const QString text =
+        verdict().value(u"message").toString().remove(QRegularExpression(uR"(^.*/run\.scenario:\d+: )"_s));
+    for (const auto& [pattern, format] :
+         {std::pair(uR"(^the program .* exited with code (\d+)$)"_s, tr("the program exited with code %1")),
+          {uR"(^(/.*) does not exist on the leader after \w+$)"_s, tr("%1 did not exist at the time limit")},
+          {uR"(^the (--\w+) command )"_s, tr("the %1 command failed")}})
+        if (const auto match = QRegularExpression(pattern).match(text); match.hasMatch())
+            return format.arg(match.captured(1));
+    return text;
+}
+
 Result<RunResult> FaultTrial::result() const {
-    static const QRegularExpression location(uR"(^.*/run\.scenario:\d+: )"_s);
     const bool usesFixture = m_options.faultTest.usesFixture;
     const QString output =
         QString::fromUtf8(m_process.captured(QProcess::StandardError) +
                           (usesFixture ? m_process.captured(QProcess::StandardOutput) : QByteArray()));
-    const QString message =
-        usesFixture ? u"the test failed"_s : verdict().value(u"message").toString().remove(location);
     if (hasViolation() || verdict().value(u"failedStep").toString().startsWith(u"expect leader"))
-        return plainError(message);
+        return plainError(message());
     const bool hasRun = usesFixture ? QFile::exists(recordingPath())
                                     : m_stopReason || verdict().value(u"exitCode").toInt(ExitBadInput) <= ExitRefused;
     if (!hasRun) {
@@ -123,7 +135,7 @@ Result<RunResult> FaultTrial::result() const {
     trace::Recording recording = std::move(opened).value();
     auto history = readProgramHistory(recording);
     QS_TRY(history);
-    return RunResult{ending(), std::move(history).value(), message, output, VirtualTime::ofMs(elapsedMs())};
+    return RunResult{ending(), std::move(history).value(), message(), output, VirtualTime::ofMs(elapsedMs())};
 }
 
 }  // namespace qs::app

@@ -1,6 +1,7 @@
 // One run of a fault test. It plays a scenario with `quorumscope run`, exactly as a user who reproduces a finding does.
 #pragma once
 
+#include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QJsonObject>
@@ -18,6 +19,7 @@ QStringList trialCommand(const CommandLineOptions& options, const QString& scena
 std::string trialScenario(const CommandLineOptions& options, const std::string& title, const std::string& steps);
 
 class FaultTrial {
+    Q_DECLARE_TR_FUNCTIONS(FaultTrial)
 public:
     /// The trial has its own directory in `parent`. Its destruction kills its processes and deletes that directory.
     FaultTrial(const CommandLineOptions& options, const QString& parent);
@@ -37,6 +39,7 @@ public:
 private:
     QJsonObject verdict() const;
     RunResult::Ending ending() const;
+    QString message() const;
     bool isTooLarge() const;
 
     const CommandLineOptions& m_options;

@@ -41,8 +41,9 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     const std::string operation = inject.request.operation.empty() ? "ready" : inject.request.operation;
     const QString name =
         QString::fromStdString(fmt::format("{}-{}-{}", run.plan.point + 1, operation, toString(inject.fault)));
-    const std::string title = fmt::format("The program handles {} at {}{}{}", toString(inject.fault), operation,
-                                          inject.request.path.empty() ? "" : " ", inject.request.path);
+    const std::string moment =
+        inject.request.operation.empty() ? "while it is idle" : "at " + operation + ' ' + inject.request.path;
+    const std::string title = fmt::format("The program survives {} {}", toString(inject.fault), moment);
     const QString scenario = pathOf(name + u".scenario"_s);
     QS_TRY(saveFile(
         scenario,

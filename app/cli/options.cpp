@@ -368,7 +368,7 @@ void ArgumentParser::addFaultTest() {
                    "  quorumscope fault-test --faults response-lost --junit result.xml -- ./my-program\n\n"
                    "The program after \"--\" must connect to the servers in ZOOKEEPER_HOSTS. It runs once\n"
                    "for each pair of a request and a fault, each time on a new cluster. A run fails if\n"
-                   "the program leaves other data than without faults, hangs, or exits with an error.\n"
+                   "the program leaves different data, hangs, or exits with an error.\n"
                    "For a service that never exits, use --ready or --znode.\n\n"
                    "In a PATTERN, * matches any text, and # matches a number.\n\n"
                    "Exit codes:\n"
@@ -447,8 +447,9 @@ void ArgumentParser::addFaultTestLimits(cli::Command app) {
         storedBy(faults, u"a list of faults, such as request-lost,response-lost"_s));
     add("--max-runs", "N", "Try at most N pairs of a request and a fault (default: 1000)",
         cli::integer(out.maxRuns, 1, 100'000));
-    add("--shard", "I/N", "Do the Ith of N parts of the work", storedBy(shard, u"a part such as 1/4"_s));
-    add("--jobs", "N", "Do at most N runs at a time (default: four per core, because most runs wait)",
+    add("--shard", "I/N", "Split the runs into N parts, and make only those of part I",
+        storedBy(shard, u"a part such as 1/4"_s));
+    add("--jobs", "N", "Make at most N runs at a time (default: four per core, because most runs wait)",
         cli::integer(out.jobs, 1, 64));
     add("--timeout", "TIME",
         "How long the program may take (default: 60s without faults; after a fault, derived from those runs)",

@@ -76,9 +76,8 @@ void Baseline::learn(const std::string& pattern, const std::vector<ProgramHistor
     constexpr std::size_t MaxValuesPerPattern = 1000;  // Each value takes a pass over the matching znodes.
     const auto expect = [&](const std::optional<std::string>& data) {
         const std::size_t count = findZnodes(runs.front().data, pattern, data).size();
-        const bool isConstant = data != "*" && std::ranges::all_of(runs, [&](const ProgramHistory& run) {
-                                    return findZnodes(run.data, pattern, data).size() == count;
-                                });
+        const bool isConstant = std::ranges::all_of(
+            runs, [&](const ProgramHistory& run) { return findZnodes(run.data, pattern, data).size() == count; });
         if (isConstant) m_expectations.push_back({pattern, data, count});
         if (!isConstant) m_variablePaths.insert(pattern);
         return isConstant;
@@ -99,8 +98,11 @@ void Baseline::learn(const std::string& pattern, const std::vector<ProgramHistor
     std::set<std::string> values;
     for (const std::string& value : valuesIn(runs.front()))
         values.insert(generalized(value, constantWords));
-    if (values.size() > MaxValuesPerPattern) values = {"*"};
-    std::ranges::for_each(values, expect);
+    if (values.size() > MaxValuesPerPattern) {
+        m_variablePaths.insert(pattern);
+    } else {
+        std::ranges::for_each(values, expect);
+    }
 }
 
 std::string Baseline::patternOf(const std::string& path) const {
@@ -119,15 +121,16 @@ std::vector<DataDifference> Baseline::compare(const FinalData& znodes) const {
     std::vector<DataDifference> out;
     std::set<std::string_view> hasKnownData;
     for (const ZnodeCount& expected : m_expectations) {
-        const auto found = findZnodes(znodes, expected.path, expected.data);
-        for (const auto& znode : found)
+        const std::size_t count = countZnodes(znodes, expected);
+        for (const auto& znode : findZnodes(znodes, expected.path, expected.data))
             if (expected.data) hasKnownData.insert(znode->first);
-        if (found.size() != expected.count && (out.empty() || out.back().expected.path != expected.path))
-            out.push_back({expected, found.size(), m_examples.at(expected.path)});
+        if (count != expected.count && (out.empty() || out.back().expected.path != expected.path))
+            out.push_back({expected, count, m_examples.at(expected.path)});
     }
     for (DataDifference& difference : out)
         for (const auto& znode : findZnodes(znodes, difference.expected.path))
-            if (!hasKnownData.contains(znode->first)) difference.example = znode->second;
+            if (!hasKnownData.contains(znode->first))
+                difference = {difference.expected, difference.count, znode->second, true};
     std::set<std::string_view> hasKnownPath;
     const auto markKnown = [&](const std::string& pattern) {
         const auto found = findZnodes(znodes, pattern);
@@ -138,7 +141,7 @@ std::vector<DataDifference> Baseline::compare(const FinalData& znodes) const {
     for (const auto& [pattern, example] : m_examples)
         markKnown(pattern);
     for (const auto& [path, znode] : znodes) {
-        if (hasKnownPath.contains(path) || isIgnored(path)) continue;
+        if (znode.isOptional || hasKnownPath.contains(path) || isIgnored(path)) continue;
         // The general pattern also matches the next run's name, but it must not match an expected znode.
         std::string pattern = patternOf(path);
         if (!findZnodes(m_examples, pattern).empty()) pattern = masked(path).toLatin1().toStdString();

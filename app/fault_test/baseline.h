@@ -15,6 +15,7 @@ struct DataDifference {
     ZnodeCount expected;
     std::size_t count = 0;
     FinalZnode example = {};  ///< A znode with a matching path, preferably one with unexpected data.
+    bool hasUnexpectedData = false;
 };
 
 class Baseline {
@@ -29,7 +30,7 @@ public:
     std::vector<DataDifference> compare(const FinalData& znodes) const;
     /// Returns what holds after every fault-free run.
     const std::vector<ZnodeCount>& expectations() const { return m_expectations; }
-    /// Returns the patterns of the znodes whose number or entire data is variable.
+    /// Returns the patterns of the znodes whose number or data varies too much to be compared.
     const std::set<std::string>& variablePaths() const { return m_variablePaths; }
 
 private:

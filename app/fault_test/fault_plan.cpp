@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/simulation/scenario/scenario.h"
+#include "engine/trace/command/keywords.h"
 
 namespace qs::app {
 
@@ -59,8 +60,26 @@ struct Candidate {
 /// The requests of each client and pattern. Those whose watch fires also form a series of their own.
 using Series = std::map<std::tuple<std::string, RequestPattern, bool>, std::vector<Candidate>>;
 
+/// The names of concurrent sessions depend on which one connects first. Returns the patterns that are better counted
+/// over all sessions, because only one session sends them, or not always the same ones.
+std::set<RequestPattern> patternsOfAnySession(const std::vector<ProgramHistory>& runs, const RequestClasses& classes) {
+    std::map<RequestPattern, std::map<const ProgramHistory*, std::set<std::string>>> senders;
+    bool hasSeveralSessions = false;
+    for (const ProgramHistory& run : runs) {
+        for (const ProgramEvent& event : run.events) {
+            hasSeveralSessions = hasSeveralSessions || event.client != command::programName(1);
+            if (classes.contains(event.request)) senders[classes.at(event.request)][&run].insert(event.client);
+        }
+    }
+    std::set<RequestPattern> out;
+    for (const auto& [pattern, byRun] : senders)
+        for (const auto& [run, clients] : byRun)
+            if (hasSeveralSessions && (clients.size() == 1 || clients != byRun.begin()->second)) out.insert(pattern);
+    return out;
+}
+
 /// A server counts every request that matches a pattern, including those that have a narrower pattern of their own.
-Series seriesIn(const ProgramHistory& run, const RequestClasses& classes) {
+Series seriesIn(const ProgramHistory& run, const RequestClasses& classes, const std::set<RequestPattern>& unbound) {
     std::set<RequestPattern> wildcards;
     for (const auto& [request, pattern] : classes)
         if (literalPrefixOf(pattern.path) != pattern.path) wildcards.insert(pattern);
@@ -68,17 +87,20 @@ Series seriesIn(const ProgramHistory& run, const RequestClasses& classes) {
     Series out;
     for (std::size_t i = 0; i < run.events.size(); ++i) {
         const ProgramEvent& event = run.events[i];
+        const auto clientFor = [&](const RequestPattern& pattern) {
+            return unbound.contains(pattern) ? command::AnyProgramSession : event.client;
+        };
         for (const RequestPattern& pattern : wildcards)
-            if (pattern.matches(event.request)) ++counts[{event.client, pattern}];
+            if (pattern.matches(event.request)) ++counts[{clientFor(pattern), pattern}];
         const auto found = classes.find(event.request);
         if (found == classes.end()) continue;
         const RequestPattern& pattern = found->second;
-        std::uint32_t& count = counts[{event.client, pattern}];
+        std::uint32_t& count = counts[{clientFor(pattern), pattern}];
         if (!wildcards.contains(pattern)) ++count;
-        const InjectionPoint point{event.client, pattern, std::max(count, 1U),
+        const InjectionPoint point{clientFor(pattern), pattern, std::max(count, 1U),
                                    event.watch == ProgramEvent::Watch::Fired, event.write != nullptr};
-        out[{event.client, pattern, false}].push_back({i, point});
-        if (point.awaitsEvent) out[{event.client, pattern, true}].push_back({i, point});
+        out[{clientFor(pattern), pattern, false}].push_back({i, point});
+        if (point.awaitsEvent) out[{clientFor(pattern), pattern, true}].push_back({i, point});
     }
     return out;
 }
@@ -118,10 +140,11 @@ QString excludingOption(const command::Inject& inject, const FaultTestOptions& o
 std::vector<InjectionPoint> findInjectionPoints(const std::vector<ProgramHistory>& runs, const Baseline& baseline,
                                                 const FaultTestOptions& options) {
     const RequestClasses classes = classifyRequests(runs, baseline, options);
+    const std::set<RequestPattern> unbound = patternsOfAnySession(runs, classes);
     Series longest;
     Series shortest;  // A later run is most likely to reach the end of the shortest loop.
     for (const ProgramHistory& run : runs) {
-        for (const auto& [key, series] : seriesIn(run, classes)) {
+        for (const auto& [key, series] : seriesIn(run, classes, unbound)) {
             if (series.size() > longest[key].size()) longest[key] = series;
             if (shortest[key].empty() || series.size() < shortest[key].size()) shortest[key] = series;
         }

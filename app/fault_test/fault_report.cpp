@@ -18,10 +18,6 @@ QString keywordOf(auto value) {
     return QString::fromUtf8(toString(value));
 }
 
-QString runTitle(const FaultRun& run) {
-    return keywordOf(run.plan.inject.fault) + u": "_s + requestTitle(run.plan.inject);
-}
-
 QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
     QJsonArray out;
     for (const QStringList& row : rows) {
@@ -34,6 +30,15 @@ QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
 }
 
 }  // namespace
+
+QString joinedForNote(const QStringList& items) {
+    constexpr qsizetype MaxItems = 5;
+    return items.mid(0, MaxItems).join(u"; ") + (items.size() > MaxItems ? u"; …"_s : QString());
+}
+
+QString FaultRun::title() const {
+    return keywordOf(plan.inject.fault) + u" at "_s + requestTitle(plan.inject);
+}
 
 QString FaultRun::acceptanceLine() const {
     const RequestPattern& request = plan.inject.request;
@@ -68,20 +73,24 @@ int FaultReport::countOf(FaultOutcome outcome) const {
 
 QString FaultReport::headline() const {
     const auto count = static_cast<int>(findings().size());
-    return tr("%1 in %2", "findings in runs")
-        .arg(count == 0 ? tr("No findings") : tr("%n finding(s)", nullptr, count),
-             tr("%n run(s)", nullptr, static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun)));
+    const QString none = std::ranges::any_of(runs, &FaultRun::isAccepted) ? tr("No new findings") : tr("No findings");
+    const QString format = error.isEmpty() ? tr("%1 in %2", "findings in runs") : tr("Incomplete: %1 in %2");
+    return format.arg(count == 0 ? none : tr("%n finding(s)", nullptr, count),
+                      tr("%n run(s)", nullptr, static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun)));
 }
 
 QStringList FaultReport::allNotes() const {
     QStringList out = notes;
     std::map<QString, int> excluded;
     std::map<QString, int> tolerated;
+    QStringList missed;
     for (const FaultRun& run : runs) {
+        if (run.judgment.outcome == FaultOutcome::NotReached) missed << run.title();
         if (!run.plan.excludedBy.isEmpty()) ++excluded[run.plan.excludedBy];
         if (isFailure(run.judgment.outcome) && !counts(run))
             ++tolerated[run.isAccepted ? u"--accepted"_s : u"--allow-errors"_s];
     }
+    if (!missed.isEmpty()) out << tr("Not reached: %1").arg(joinedForNote(missed));
     for (const auto& [option, count] : excluded)
         out << tr("%1 left out %n run(s).", nullptr, count).arg(option);
     for (const auto& [option, count] : tolerated)
@@ -96,8 +105,8 @@ QString FaultReport::describe(const Finding& finding) {
         out << u"  "_s + tr("%1: %2 without faults, %3 with this fault").arg(row[0], row[1], row[2]);
     out << tr("Faults:");
     for (const FaultRun* run : finding)
-        out << u"  "_s + tr("%1, failed in %2 of %n attempt(s)", nullptr, run->attemptCount)
-                             .arg(runTitle(*run), QString::number(run->failureCount));
+        out << u"  "_s + tr("%1, failed %2 of %3 times")
+                             .arg(run->title(), QString::number(run->failureCount), QString::number(run->attemptCount));
     if (!first.reproduction.isEmpty()) out << tr("Reproduce: %1").arg(first.reproduction);
     if (!first.recordingFile.isEmpty())
         out << tr("Recording: %1").arg(shellCommand({u"quorumscope"_s, first.recordingFile}));
@@ -112,8 +121,10 @@ QString FaultReport::toText() const {
         out += u"%1. %2: %3\n   %4\n\n"_s.arg(QString::number(++number), outcomeTitle(judgment.outcome), judgment.title,
                                               describe(finding).replace(u'\n', u"\n   "_s));
     }
+    if (!out.isEmpty())
+        out += tr("If a finding is harmless, use --accepted, --ignore, --allow-errors or --timeout.") + u'\n';
     QStringList totals;
-    for (int i = 0; i <= static_cast<int>(FaultOutcome::NotRun); ++i)
+    for (int i = 0; i < static_cast<int>(FaultOutcome::NotRun); ++i)
         if (const int count = countOf(static_cast<FaultOutcome>(i)))
             totals << u"%1: %2"_s.arg(outcomeTitle(static_cast<FaultOutcome>(i)).toLower()).arg(count);
     return out + (allNotes() << u"%1 (%2)"_s.arg(headline(), totals.join(u", "))).join(u'\n');
@@ -198,7 +209,7 @@ QByteArray FaultReport::toJunitXml(const QString& suiteName) const {
     for (const FaultRun& run : runs) {
         const FaultOutcome outcome = run.judgment.outcome;
         const QString result = counts(run) ? u"failure"_s : outcome == FaultOutcome::Passed ? QString() : u"skipped"_s;
-        addCase(runTitle(run), result, isFailure(outcome) ? run.judgment.title : outcomeTitle(outcome),
+        addCase(run.title(), result, isFailure(outcome) ? run.judgment.title : outcomeTitle(outcome),
                 isFailure(outcome) ? describe({&run}) : run.plan.excludedBy);
     }
     if (errors > 0) addCase(u"fault-test"_s, u"error"_s, error.section(u'\n', 0, 0), error);

@@ -17,16 +17,21 @@ struct FaultRun {
     int attemptCount = 0;    ///< The attempts that have reached the fault.
     int failureCount = 0;    ///< The attempts that have failed with the same outcome.
     bool isAccepted = false;
-    QString output = {};  ///< The last lines of the program's output.
+    bool hasDoubleLimit = false;  ///< A program that seems to hang may only be slow.
+    QString output = {};          ///< The last lines of the program's output.
     // The following are set only for a failure. They are empty if the file was not kept.
     QString scenarioFile = {};
     QString recordingFile = {};
     QString outputFile = {};
     QString reproduction = {};  ///< The shell command that plays the scenario.
 
+    QString title() const;
     /// Returns the line that accepts this failure. It names no client or occurrence, which depend on timing.
     QString acceptanceLine() const;
 };
+
+/// Lists the first few items.
+QString joinedForNote(const QStringList& items);
 
 class FaultReport {
     Q_DECLARE_TR_FUNCTIONS(FaultReport)

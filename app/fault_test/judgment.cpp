@@ -9,6 +9,7 @@
 #include "app/common/plain_text.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/printable.h"
+#include "engine/trace/command/keywords.h"
 
 namespace qs::app {
 
@@ -29,13 +30,12 @@ QString shownData(std::string_view bytes) {
     return u'"' + abbreviated(shown(bytes)) + u'"';
 }
 
-/// Returns the line of a stack trace or a log that most likely names the error.
+/// Returns the line of a stack trace or a log that most likely names the error, or an empty string.
 QString errorLineOf(const QString& output) {
     constexpr qsizetype MaxLength = 240;
     static const QRegularExpression error(uR"(^(?=\S).*(?:[Ee]xception|[Ee]rror|panic|ConnectionLoss))"_s);
-    const QStringList lines = output.split(u'\n', Qt::SkipEmptyParts);
-    const QStringList errors = lines.filter(error);
-    return abbreviated((errors.isEmpty() ? lines.value(lines.size() - 1) : errors.last()).simplified(), MaxLength);
+    const QStringList errors = output.split(u'\n').filter(error);
+    return abbreviated(errors.value(errors.size() - 1).simplified(), MaxLength);
 }
 
 class Judge {
@@ -103,16 +103,17 @@ QString Judge::describeWait() const {
     const auto isConnection = [](const ProgramEvent& each) {
         return each.kind == ProgramEvent::Kind::NewSession || each.kind == ProgramEvent::Kind::Reconnected;
     };
-    if (std::ranges::none_of(m_later, isConnection)) return tr("It never connected again.");
+    if (std::ranges::none_of(m_later, isConnection)) return tr("It neither resumed its session nor opened a new one.");
     const ProgramEvent* watch = findLast([](const ProgramEvent& each) {
         return each.watch == ProgramEvent::Watch::Waiting && !isSystemPath(each.request.path);
     });
     if (!watch) return last ? tr("It had no watch. Its last request was %1.").arg(shown(last->request)) : QString();
-    const QString out = tr("Client %1 had set a watch with %2, and never received an event for it.")
+    const QString out = tr("Session \"%1\" had set a watch with %2, and never received an event for it.")
                             .arg(shown(watch->client), shown(watch->request));
     const auto znode = m_history.data.find(watch->request.path);
     if (znode == m_history.data.end() || znode->second.owner.empty()) return out;
-    return out + u' ' + tr("That znode belongs to client %1.").arg(shown(znode->second.owner));
+    if (znode->second.owner == watch->client) return out + u' ' + tr("That znode is its own.");
+    return out + u' ' + tr("That znode belongs to session \"%1\".").arg(shown(znode->second.owner));
 }
 
 QString Judge::errorTitle() const {
@@ -157,8 +158,8 @@ QString Judge::differenceTitle(const std::vector<DataDifference>& differences,
         return std::ranges::any_of(tree::pathsOf(m_request->write->body),
                                    [&](std::string_view path) { return matchesPathGlob(path, each.expected.path); });
     };
-    if (hasCommitted() && std::ranges::all_of(faultFreeRuns, hasOneWriteLess) &&
-        std::ranges::any_of(differences, isFromRequest))
+    if (hasCommitted() && m_request->request.operation != "delete" &&
+        std::ranges::all_of(faultFreeRuns, hasOneWriteLess) && std::ranges::any_of(differences, isFromRequest))
         return tr("A retry applied the write twice");
     return tr("The program left different data");
 }
@@ -166,7 +167,7 @@ QString Judge::differenceTitle(const std::vector<DataDifference>& differences,
 QStringList Judge::rowOf(const DataDifference& difference) {
     const ZnodeCount& expected = difference.expected;
     const QString path = shown(expected.path);
-    if (expected.data && difference.count < expected.count && !matchesGlob(difference.example.data, *expected.data))
+    if (expected.data && difference.hasUnexpectedData)
         return {path, shownData(*expected.data), shownData(difference.example.data)};
     const auto amount = [&](std::size_t count) {
         const QString znodes = count == 0 ? tr("no znode") : tr("%n znode(s)", nullptr, static_cast<int>(count));
@@ -195,7 +196,10 @@ std::pair<QString, QString> Judge::describe(const ProgramEvent& event) const {
     if (!event.response) results << tr("no response");
     if (results.isEmpty()) results << shown(tree::toString(*event.response));
     if (event.watch != ProgramEvent::Watch::None) results << tr("watch set");
-    return {shown(event.request) + (set && set->data ? u' ' + shownData(*set->data) : QString()), results.join(u", ")};
+    static const QRegularExpression longId(uR"(([\da-f]{4})[\da-f-]{24,})"_s);
+    return {
+        shown(event.request).replace(longId, u"\\1…"_s) + (set && set->data ? u' ' + shownData(*set->data) : QString()),
+        results.join(u", ")};
 }
 
 void Judge::listEvents(Judgment& out) const {
@@ -236,7 +240,8 @@ QString faultTitle(RequestFault fault) {
 QString requestTitle(const command::Inject& inject) {
     const QString request = inject.request.operation.empty() ? Judge::tr("ready", "a service") : shown(inject.request);
     QStringList details;
-    if (inject.client != command::programName(1)) details << shown(inject.client);
+    if (inject.client != command::programName(1) && inject.client != command::AnyProgramSession)
+        details << shown(inject.client);
     if (inject.occurrence > 1) details << Judge::tr("occurrence %1").arg(inject.occurrence);
     return details.isEmpty() ? request : u"%1 (%2)"_s.arg(request, details.join(u", "));
 }
@@ -254,7 +259,13 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const std::v
     const auto conclude = [&](FaultOutcome outcome, const QString& title, const QStringList& sentences) {
         out.outcome = outcome;
         out.title = title;
-        out.description = (QStringList{judge.describeFault()} + sentences).join(u' ').trimmed();
+        out.description =
+            (QStringList{judge.describeFault()} + sentences).join(u' ').replace(u"。 "_s, u"。"_s).trimmed();
+        if (isFailure(outcome) && run.history.hasReturnedTooLate)
+            out = {FaultOutcome::NotReached,
+                   {},
+                   Judge::tr("The client reconnected so late that its session had expired too, so this run does not "
+                             "count. A longer --session-timeout prevents that.")};
         judge.listEvents(out);
         return out;
     };

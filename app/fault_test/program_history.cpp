@@ -9,6 +9,7 @@
 #include "engine/invariants/committed_order.h"
 #include "engine/simulation/scenario/program_sessions.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/command/keywords.h"
 #include "engine/trace/command/tokens.h"
 #include "engine/trace/record/multi_operations.h"
 #include "engine/trace/recording/trace_window.h"
@@ -33,7 +34,8 @@ private:
         ConnectionId connection;
         std::optional<VirtualTime> cutOffAt;  ///< Since when a fault has kept the client away.
         bool isLost = false;                  ///< A command has expired it, or the client has replaced it.
-        FinalData ephemerals;                 ///< As they were just before the session ended.
+        bool wasCutOff = false;
+        FinalData ephemerals;  ///< As they were just before the session ended.
         /// The following members hold indices of events.
         std::deque<std::pair<std::int32_t, std::size_t>> unanswered;  ///< With their xids.
         std::map<std::int32_t, std::size_t> writes;                   ///< The uncommitted writes, by xid.
@@ -60,6 +62,7 @@ private:
     scenario::ProgramSessions m_names;
     std::map<SessionId, Session> m_sessions;
     std::vector<SessionId> m_endOrder;  ///< The sessions that have ephemeral znodes, in the order in which they ended.
+    bool m_isFaultUnderWay = false;     ///< The fault has not broken its client's connection yet.
     std::optional<command::Inject> m_armed;  ///< Its occurrence counts down.
 };
 
@@ -89,6 +92,10 @@ void HistoryReader::observe(const trace::Record& record) {
         }
     }
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) onCommand(record, *issued);
+    const auto* gone = trace::as<trace::ClientDisconnected>(record);
+    if (gone && m_out.fault && m_tables.translatableText(gone->reason).phrase == Phrase::SessionExpired &&
+        std::ranges::none_of(m_sessions, [](const auto& each) { return each.second.isLost; }))
+        m_out.hasReturnedTooLate = true;
     if (trace::as<trace::NodeKilled>(record)) {
         for (auto& [id, session] : m_sessions)
             if (session.server == record.node)
@@ -122,6 +129,10 @@ void HistoryReader::on(const trace::Record& record, const trace::SessionOpened& 
 void HistoryReader::on(const trace::Record& record, const trace::ClientDisconnected& gone, Session& session) {
     if (gone.connection != session.connection || !std::exchange(session.server, {})) return;
     if (m_tables.translatableText(gone.reason).phrase != Phrase::ClientClosed) session.cutOffAt = record.at;
+    session.wasCutOff = session.wasCutOff || session.cutOffAt;
+    if (!m_isFaultUnderWay || m_out.events[*m_out.fault].client != session.client) return;
+    m_isFaultUnderWay = false;
+    m_out.events[*m_out.fault].time = record.at;
 }
 
 void HistoryReader::on(const trace::Record& record, const trace::ClientCall& call, Session& session) {
@@ -130,7 +141,8 @@ void HistoryReader::on(const trace::Record& record, const trace::ClientCall& cal
     session.unanswered.emplace_back(call.xid, index);
     if (codec::isWriteOpcode(call.opcode)) session.writes[call.xid] = index;
     if (request.operation == "closeSession") session.server = {};  // The end of this connection is no fault.
-    if (m_armed && m_armed->client == session.client && m_armed->request.matches(request) && --m_armed->occurrence == 0)
+    if (m_armed && command::targetsClient(*m_armed, session.client) && m_armed->request.matches(request) &&
+        --m_armed->occurrence == 0)
         m_out.faultedRequest = index;
 }
 
@@ -155,6 +167,7 @@ void HistoryReader::on(const trace::Record&, const trace::WatchSet& watch, Sessi
 void HistoryReader::on(const trace::Record& record, const trace::WatchFired& event, Session& session) {
     const std::string& path = m_tables.text(event.path);
     add({Kind::WatchEvent, record.at, session.client, {{}, path}});
+    if (!session.server) return;  // The client is closing its session, and is no longer waiting.
     // Only a recursive watch fires for a path that has no watch of its own.
     std::string watched = path;
     while (!session.watches.contains(watched) && watched.size() > 1)
@@ -177,7 +190,9 @@ void HistoryReader::onCommand(const trace::Record& record, const trace::CommandI
     const auto* inject = std::get_if<command::Inject>(&*parsed);
     if (!inject || m_out.fault) return;
     if (issued.source == trace::CommandSource::ExternalClient) {
-        m_out.fault = add({Kind::Fault, record.at, inject->client});
+        m_out.fault = add({Kind::Fault, record.at,
+                           m_out.faultedRequest ? m_out.events[*m_out.faultedRequest].client : inject->client});
+        m_isFaultUnderWay = true;
     } else {
         m_armed = *inject;
     }
@@ -208,11 +223,28 @@ ProgramHistory HistoryReader::finish() && {
     });
     for (auto& [id, session] : m_sessions)
         keepEphemerals(id, session);
+    const auto isWork = [](const ProgramEvent& each) {
+        return each.response && each.request.operation != "closeSession";
+    };
+    const bool wasDone = m_out.fault && std::ranges::none_of(std::span(m_out.events).subspan(*m_out.fault), isWork);
+    std::set<std::string> laterOwners;
     // If several sessions have had the same path, the latest one counts. Session IDs do not give that order.
-    for (auto id = m_endOrder.rbegin(); id != m_endOrder.rend(); ++id)
-        if (!m_sessions.at(*id).isLost) m_out.data.merge(m_sessions.at(*id).ephemerals);
+    for (auto id = m_endOrder.rbegin(); id != m_endOrder.rend(); ++id) {
+        Session& session = m_sessions.at(*id);
+        if (session.isLost && !wasDone) continue;
+        const bool hasSuccessor = !laterOwners.insert(session.client).second;
+        for (auto& [path, znode] : session.ephemerals)
+            znode.isOptional = session.isLost || (m_out.fault && session.wasCutOff && hasSuccessor);
+        m_out.data.merge(session.ephemerals);
+    }
     m_out.data.merge(m_timedOut);
     return std::move(m_out);
+}
+
+bool matchesData(std::string_view data, std::string_view pattern) {
+    const auto isSeparator = [](char c) { return std::string_view("\"',; \t\n").find(c) != std::string_view::npos; };
+    return matchesGlob(data, pattern) &&
+           std::ranges::count_if(data, isSeparator) == std::ranges::count_if(pattern, isSeparator);
 }
 
 }  // namespace
@@ -222,16 +254,22 @@ std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const
     const std::string prefix(literalPrefixOf(path));
     std::vector<FinalData::const_iterator> out;
     for (auto each = znodes.lower_bound(prefix); each != znodes.end() && each->first.starts_with(prefix); ++each) {
-        if (matchesPathGlob(each->first, path) && (!data || matchesGlob(each->second.data, *data))) out.push_back(each);
+        if (matchesPathGlob(each->first, path) && (!data || matchesData(each->second.data, *data))) out.push_back(each);
         if (prefix == path) break;
     }
     return out;
 }
 
+std::size_t countZnodes(const FinalData& znodes, const ZnodeCount& expected) {
+    const auto found = findZnodes(znodes, expected.path, expected.data);
+    const auto certain = std::ranges::count_if(found, [](const auto& each) { return !each->second.isOptional; });
+    return std::clamp(expected.count, static_cast<std::size_t>(certain), found.size());
+}
+
 Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected) {
     constexpr std::size_t MaxShownBytes = 200;
     const auto shown = [](const std::string& data) { return command::quote(data.substr(0, MaxShownBytes)); };
-    const std::size_t count = findZnodes(znodes, expected.path, expected.data).size();
+    const std::size_t count = countZnodes(znodes, expected);
     if (count == expected.count) return {};
     if (const auto all = findZnodes(znodes, expected.path); all.size() == 1 && count == 0)
         return Error{{},

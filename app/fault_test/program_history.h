@@ -26,13 +26,17 @@ struct ProgramEvent {
 struct FinalZnode {
     std::string data;
     std::string owner = {};  ///< The client of an ephemeral znode, or empty.
+    /// A correct program may or may not have this ephemeral znode. It has started over in a new session after the
+    /// fault, or had nothing left to do when it lost the znode.
+    bool isOptional = false;
 };
 /// The znodes at the end of a run, by path. This includes the ephemeral znodes that a session owned when the program
 /// closed it or exited, because an orphaned znode disappears with its session. It leaves out /zookeeper, empty
 /// containers, and the znodes of the sessions that the program has lost.
 using FinalData = std::map<std::string, FinalZnode>;
 
-/// Returns the znodes that match the patterns. See matchesPathGlob() and matchesGlob().
+/// Returns the znodes that match the patterns. See matchesPathGlob(). In data, * stands for one value, so it matches
+/// no quote, comma, semicolon or white space.
 std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const std::string& path,
                                                   const std::optional<std::string>& data = {});
 
@@ -43,6 +47,8 @@ struct ZnodeCount {
     std::size_t count = 0;
     bool operator==(const ZnodeCount&) const = default;
 };
+/// Returns the number of matching znodes. Optional ones count only as far as they are expected.
+std::size_t countZnodes(const FinalData& znodes, const ZnodeCount& expected);
 /// Fails if another number of znodes matches.
 Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected);
 /// Returns true for /zookeeper and its descendants.
@@ -53,6 +59,7 @@ struct ProgramHistory {
     FinalData data = {};
     std::optional<std::size_t> fault = {};           ///< The index of the first fault of an `inject` command.
     std::optional<std::size_t> faultedRequest = {};  ///< The index of the request that has triggered that fault.
+    bool hasReturnedTooLate = false;  ///< After the fault, a client came back to a session that had timed out.
     VirtualTime endTime = {};
     std::int64_t startUnixMs = 0;  ///< The wall-clock time at time 0.
 };

@@ -478,13 +478,6 @@ The current branch is kept, with everything that the clients have done.</numerus
             <numerusform>%1 covers %n failed runs.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1, failed in %2 of %n attempt(s)</source>
-        <translation>
-            <numerusform>%1, failed in %2 of %n attempt</numerusform>
-            <numerusform>%1, failed in %2 of %n attempts</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>FaultTest</name>
@@ -842,16 +835,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n znode differs between the two nodes</numerusform>
             <numerusform>%n znodes differ between the two nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>RunDetails</name>
-    <message numerus="yes">
-        <source>It failed in %1 of %n attempt(s).</source>
-        <translation>
-            <numerusform>It failed in %1 of %n attempt.</numerusform>
-            <numerusform>It failed in %1 of %n attempts.</numerusform>
         </translation>
     </message>
 </context>

@@ -1089,6 +1089,18 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1 sent this request.</source>
         <translation>%1 发送了该请求。</translation>
     </message>
+    <message>
+        <source>&amp;Go to end</source>
+        <translation>跳到末尾(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Go to end</source>
+        <translation>跳到末尾</translation>
+    </message>
+    <message>
+        <source>Fault injected.</source>
+        <translation>已注入故障。</translation>
+    </message>
 </context>
 <context>
     <name>CaptionFormatter</name>
@@ -7032,12 +7044,6 @@ Select one of the last two items in the Partition menu.</source>
         <source>Faults:</source>
         <translation>故障：</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, failed in %2 of %n attempt(s)</source>
-        <translation>
-            <numerusform>%1，%n 次尝试中失败 %2 次</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Reproduce: %1</source>
         <translation>复现：%1</translation>
@@ -7049,6 +7055,26 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Output:    %1</source>
         <translation>输出：%1</translation>
+    </message>
+    <message>
+        <source>No new findings</source>
+        <translation>未发现新问题</translation>
+    </message>
+    <message>
+        <source>Incomplete: %1 in %2</source>
+        <translation>未完成：%2，%1</translation>
+    </message>
+    <message>
+        <source>Not reached: %1</source>
+        <translation>未触发：%1</translation>
+    </message>
+    <message>
+        <source>%1, failed %2 of %3 times</source>
+        <translation>%1，%3 次中失败 %2 次</translation>
+    </message>
+    <message>
+        <source>If a finding is harmless, use --accepted, --ignore, --allow-errors or --timeout.</source>
+        <translation>如果某个问题无害，可使用 --accepted、--ignore、--allow-errors 或 --timeout。</translation>
     </message>
 </context>
 <context>
@@ -7068,10 +7094,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Confirming failures</source>
         <translation>正在确认失败</translation>
-    </message>
-    <message>
-        <source>nothing was tested: no run reached its fault, because the program behaves differently every time</source>
-        <translation>未进行任何测试：程序每次的行为都不同，没有一次运行触发了故障</translation>
     </message>
     <message>
         <source>Running without faults</source>
@@ -7145,13 +7167,41 @@ Select one of the last two items in the Partition menu.</source>
             <numerusform>%1（已发现 %n 个问题）</numerusform>
         </translation>
     </message>
+    <message>
+        <source>nothing was tested: no run reached its fault; the program may behave differently every time</source>
+        <translation>未进行任何测试：没有一次运行触发了故障；程序每次的行为可能都不同</translation>
+    </message>
+    <message>
+        <source>Giving hangs more time</source>
+        <translation>正在延长挂起运行的时限</translation>
+    </message>
+    <message>
+        <source>Repeating failures one at a time</source>
+        <translation>正在逐个重复失败的运行</translation>
+    </message>
+    <message>
+        <source>These runs timed out once, but not with more time: %1</source>
+        <translation>以下运行曾超时一次，但延长时限后没有超时：%1</translation>
+    </message>
+    <message>
+        <source>These runs failed once, but not alone, which suggests a race or a shared file (try --jobs 1): %1</source>
+        <translation>以下运行曾失败一次，但单独运行时没有失败，可能存在竞态或共用文件（可尝试 --jobs 1）：%1</translation>
+    </message>
+    <message>
+        <source>These accepted findings did not occur: %1</source>
+        <translation>以下已接受的问题没有出现：%1</translation>
+    </message>
+    <message>
+        <source>Added to %1: %2</source>
+        <translation>已添加到 %1：%2</translation>
+    </message>
+    <message>
+        <source>the program ended before it connected to the servers in ZOOKEEPER_HOSTS: %1</source>
+        <translation>程序在连接 ZOOKEEPER_HOSTS 中的服务器之前就已结束：%1</translation>
+    </message>
 </context>
 <context>
     <name>FaultTestPage</name>
-    <message>
-        <source>Options…</source>
-        <translation>选项…</translation>
-    </message>
     <message>
         <source>Command</source>
         <translation>命令</translation>
@@ -7169,20 +7219,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>进度</translation>
     </message>
     <message>
-        <source>Each cell is one run of the program on a new cluster, with one fault. Different means that the program reported success, but left other data or failed its check.</source>
-        <translation>每个单元格表示程序在新集群上的一次运行，其中注入一个故障。“结果不同”表示程序报告成功，但留下的数据不同或未通过检查。</translation>
-    </message>
-    <message>
         <source>Fault test options</source>
         <translation>故障测试选项</translation>
     </message>
     <message>
         <source>Working directory</source>
         <translation>工作目录</translation>
-    </message>
-    <message>
-        <source>Browse…</source>
-        <translation>浏览…</translation>
     </message>
     <message>
         <source>Faults</source>
@@ -7281,12 +7323,43 @@ Select one of the last two items in the Partition menu.</source>
         <source>The working directory is %1.</source>
         <translation>工作目录为 %1。</translation>
     </message>
+    <message>
+        <source>Options...</source>
+        <translation>选项...</translation>
+    </message>
+    <message>
+        <source>Each cell is one run of the program on a new cluster, with one fault. Different means that the program reported no error, but left different data or failed a check.</source>
+        <translation>每个单元格表示程序在新集群上的一次运行，其中注入一个故障。“结果不同”表示程序没有报错，但留下的数据不同或未通过检查。</translation>
+    </message>
+    <message>
+        <source>Browse...</source>
+        <translation>浏览...</translation>
+    </message>
 </context>
 <context>
     <name>FaultTestSession</name>
     <message>
         <source>the working directory %1 does not exist</source>
         <translation>工作目录 %1 不存在</translation>
+    </message>
+</context>
+<context>
+    <name>FaultTrial</name>
+    <message>
+        <source>the test failed</source>
+        <translation>测试失败</translation>
+    </message>
+    <message>
+        <source>the program exited with code %1</source>
+        <translation>程序的退出码为 %1</translation>
+    </message>
+    <message>
+        <source>%1 did not exist at the time limit</source>
+        <translation>到达时间限制时 %1 仍不存在</translation>
+    </message>
+    <message>
+        <source>the %1 command failed</source>
+        <translation>%1 命令失败</translation>
     </message>
 </context>
 <context>
@@ -8196,32 +8269,20 @@ Select one of the last two items in the Partition menu.</source>
         <translation>它仍在发送请求，最后一个是 %1。</translation>
     </message>
     <message>
-        <source>It never connected again.</source>
-        <translation>它再也没有连接。</translation>
-    </message>
-    <message>
         <source>It had no watch. Its last request was %1.</source>
         <translation>它没有 Watch，最后一个请求是 %1。</translation>
     </message>
     <message>
-        <source>Client %1 had set a watch with %2, and never received an event for it.</source>
-        <translation>客户端 %1 通过 %2 设置了 Watch，但始终没有收到事件。</translation>
-    </message>
-    <message>
-        <source>That znode belongs to client %1.</source>
-        <translation>该 znode 属于客户端 %1。</translation>
-    </message>
-    <message>
         <source>A retry got NodeExists for the program&apos;s own znode</source>
-        <translation>重试因程序自己的 znode 而得到 NodeExists</translation>
+        <translation>重试返回 NodeExists，但该 znode 正是程序自己创建的</translation>
     </message>
     <message>
         <source>A retry got BadVersion after the program&apos;s own write</source>
-        <translation>重试因程序自己的写入而得到 BadVersion</translation>
+        <translation>程序的写入已生效，重试返回 BadVersion</translation>
     </message>
     <message>
         <source>A retry got NoNode after the program&apos;s own delete</source>
-        <translation>重试因程序自己的删除而得到 NoNode</translation>
+        <translation>程序的删除已生效，重试返回 NoNode</translation>
     </message>
     <message>
         <source>The program failed</source>
@@ -8357,7 +8418,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>It printed: %1</source>
-        <translation>它输出了：%1</translation>
+        <translation>错误输出：%1</translation>
     </message>
     <message>
         <source>The program hangs</source>
@@ -8386,6 +8447,26 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The program exited with code 0 and left the same data.</source>
         <translation>程序的退出码为 0，且留下的数据相同。</translation>
+    </message>
+    <message>
+        <source>It neither resumed its session nor opened a new one.</source>
+        <translation>它既没有恢复会话，也没有建立新会话。</translation>
+    </message>
+    <message>
+        <source>Session &quot;%1&quot; had set a watch with %2, and never received an event for it.</source>
+        <translation>会话“%1”通过 %2 设置了 Watch，但始终没有收到事件。</translation>
+    </message>
+    <message>
+        <source>That znode is its own.</source>
+        <translation>该 znode 正是它自己创建的。</translation>
+    </message>
+    <message>
+        <source>That znode belongs to session &quot;%1&quot;.</source>
+        <translation>该 znode 属于会话“%1”。</translation>
+    </message>
+    <message>
+        <source>The client reconnected so late that its session had expired too, so this run does not count. A longer --session-timeout prevents that.</source>
+        <translation>客户端重连太晚，会话也已过期，因此本次运行不计入结果。增大 --session-timeout 可以避免这种情况。</translation>
     </message>
 </context>
 <context>
@@ -14337,10 +14418,6 @@ token (czxid) %4</source>
         <translation>打开录制文件</translation>
     </message>
     <message>
-        <source>Save as a test…</source>
-        <translation>保存为测试…</translation>
-    </message>
-    <message>
         <source>Accept</source>
         <translation>接受</translation>
     </message>
@@ -14371,12 +14448,6 @@ token (czxid) %4</source>
     <message>
         <source>The option %1 leaves this run out.</source>
         <translation>选项 %1 排除了此次运行。</translation>
-    </message>
-    <message numerus="yes">
-        <source>It failed in %1 of %n attempt(s).</source>
-        <translation>
-            <numerusform>%n 次尝试中失败 %1 次。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Znode</source>
@@ -14417,6 +14488,14 @@ token (czxid) %4</source>
     <message>
         <source>Failed: %1</source>
         <translation>失败：%1</translation>
+    </message>
+    <message>
+        <source>Save as a test...</source>
+        <translation>保存为测试...</translation>
+    </message>
+    <message>
+        <source>It failed %1 of %2 times.</source>
+        <translation>%2 次中失败 %1 次。</translation>
     </message>
 </context>
 <context>

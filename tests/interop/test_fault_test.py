@@ -55,6 +55,24 @@ class Findings(FaultTestCase):
         program = "port = socket.socket(socket.AF_UNIX); port.bind('\\0' + os.getcwd()); time.sleep(2); " + CORRECT % "b''"
         self.assertIn("one at a time", self.report(0, LOST, "--max-runs=1", *python(program))["notes"][0])
 
+    def test_runs_that_collide_only_after_a_fault(self):
+        program = """
+zk = connect()
+try: zk.exists('/a'), zk.exists('/b')
+except Exception: os.mkdir('busy'), time.sleep(2), os.rmdir('busy')
+"""
+        self.assertEqual(self.report(0, LOST, *python(program))["counts"]["passed"], 2)
+
+    def test_starting_over_in_a_new_session(self):
+        self.report(0, "--faults=request-lost", *python("""
+for done in False, False:
+    zk = connect()
+    try: done = zk.create('/lock-', ephemeral=True, sequence=True) and zk.exists('/')
+    except Exception: zk.retry(zk.exists, '/')
+    zk.stop()
+    if done: break
+"""))
+
 
 class UnsuitablePrograms(FaultTestCase):
     def refuses(self, text, *arguments):
@@ -98,16 +116,18 @@ class Frontends(FaultTestCase):
             from kazoo.client import KazooClient
 
             @pytest.mark.fault_test(faults=["response-lost"], only=["setData"], jobs=1)
-            @pytest.mark.parametrize("amount", [0, 1])
+            @pytest.mark.parametrize("amount", [0, 1, None])
             def test_add(zookeeper, amount):
+                if amount is None:
+                    pytest.skip()
                 zk = KazooClient(zookeeper.hosts, command_retry={"max_tries": -1})
                 zk.start(100)
                 zk.Counter("/counter").__add__(amount)
                 zookeeper.wait_for_znode("/counter")
                 zk.stop()
         """)
-        output = self.expect(1, *PYTEST, "test_counter.py")
-        self.check_report({"test_add[0]": "passed", "test_add[1]": "failure: .*" + TWICE})
+        output = self.expect(1, *PYTEST, "--rootdir", ".", "--", ".")
+        self.check_report({"test_add[0]": "passed", "test_add[None]": "skipped", "test_add[1]": "failure: .*" + TWICE})
         self.assertIn('has the data "2"', self.expect(1, *shlex.split(re.search("Reproduce: (.*)", output)[1])))
 
     def test_window(self):

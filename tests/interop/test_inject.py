@@ -63,6 +63,9 @@ print([(other.create(path), seen.get()) for path in ("/a", "/b")])
 """)
         self.assertIn("[('/a', '/a'), ('/b', 'SUSPENDED')]", output)
 
+    def test_any_session(self):
+        self.assertIn("failed 1 value 0", self.play(0, "inject request-lost client program#* on setData /a-# occurrence=2", WRITER))
+
     def test_request_that_never_comes(self):
         self.assertIn("never fired", self.play(1, "inject request-lost client program#2 on setData /a-# occurrence=2", WRITER))
 

@@ -1,6 +1,7 @@
 #include "app/backend/local/fault_injector.h"
 
 #include "engine/base/phrases.h"
+#include "engine/trace/command/keywords.h"
 
 namespace qs::app {
 
@@ -32,6 +33,7 @@ Result<Text> FaultInjector::start(const command::Inject& inject, trace::CommandS
     if (isImmediate && !m_names.nodeOf(inject.client))
         return Error{{}, makeText<Phrase::ClientNotConnected>(inject.client)};
     m_command = inject;
+    m_client = inject.client;
     m_source = source;
     m_requestCount = 0;
     record(source);
@@ -60,12 +62,13 @@ LostMessage FaultInjector::onGateReached(NodeId server, ConnectionId connection)
         m_timer.start(0);
     }
     const ConnectionId traced = m_trace.collector().mergedConnection(server, connection);
-    if (m_stage != Stage::Counting || !m_names.isConnected(traced) || m_names.nameOf(traced) != m_command.client ||
-        ++m_requestCount < m_command.occurrence)
+    if (m_stage != Stage::Counting || !m_names.isConnected(traced) ||
+        !command::targetsClient(m_command, m_names.nameOf(traced)) || ++m_requestCount < m_command.occurrence)
         return LostMessage::None;
     m_stage = Stage::Selected;
     m_selected = {server, connection};
-    m_sessionTimeout = m_names.sessionTimeoutOf(m_command.client);
+    m_client = m_names.nameOf(traced);
+    m_sessionTimeout = m_names.sessionTimeoutOf(m_client);
     m_servers.holdRequests({});
     return lostMessageOf(m_command.fault);
 }
@@ -82,9 +85,9 @@ void FaultInjector::fire() {
     if (canFire) record(trace::CommandSource::ExternalClient);
     if (fault == Outage) return crash(m_servers.membership().allMembers(), outageDuration(m_sessionTimeout));
     // The end of the session closes the connection. Until then, the client must not reconnect.
-    if (fault == SessionExpired && m_execute(command::ExpireSession{m_command.client, {}}, m_source).ok()) return;
+    if (fault == SessionExpired && m_execute(command::ExpireSession{m_client, {}}, m_source).ok()) return;
     if (fault == LeaderCrash && canFire) crash(NodeSet::of(m_servers.leader()), LeaderDowntime);
-    (void)m_execute(command::ResetClient{m_command.client}, m_source);  // The crash may have closed the connection.
+    (void)m_execute(command::ResetClient{m_client}, m_source);  // The crash may have closed the connection.
 }
 
 void FaultInjector::crash(NodeSet servers, VirtualTime downtime) {

@@ -47,6 +47,7 @@ private:
     trace::CommandSource m_source = trace::CommandSource::User;
     std::uint32_t m_requestCount = 0;
     std::pair<NodeId, ConnectionId> m_selected;
+    std::string m_client;  ///< The client that the fault hits.
     VirtualTime m_sessionTimeout;
     NodeSet m_crashed;
     QTimer m_timer;  ///< Commands cannot run while the trace is being published, or inside another command.

@@ -41,4 +41,10 @@ inline constexpr std::array<std::pair<std::string_view, ClientVerb>, 15> ClientV
      {"addwatch", ClientVerb::AddWatch},
      {"removewatches", ClientVerb::RemoveWatches}}};
 
+/// The client of an `inject` command that counts the requests of all sessions of the program under test.
+inline constexpr const char* AnyProgramSession = "program#*";
+inline bool targetsClient(const Inject& inject, const std::string& client) {
+    return inject.client == client || (inject.client == AnyProgramSession && isProgramName(client));
+}
+
 }  // namespace qs::command

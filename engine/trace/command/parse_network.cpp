@@ -2,6 +2,7 @@
 #include "engine/trace/command/parser.h"
 
 #include "engine/base/enum_names.h"
+#include "engine/trace/command/keywords.h"
 
 namespace qs::command {
 
@@ -115,8 +116,8 @@ Command Parser::inject() {
     const auto kind = parseEnum<RequestFault>(name.text);
     if (!kind) fail(name, Phrase::ExpectRequestFault);
     if (const Token word = keyword("client"); word.text != "client") fail(word, "client");
-    Inject out{kind.value_or(RequestFault::RequestLost), clientName()};
-    if (atEnd() && !needsRequest(out.fault)) return out;
+    Inject out{kind.value_or(RequestFault::RequestLost), consume(AnyProgramSession) ? AnyProgramSession : clientName()};
+    if (atEnd() && !needsRequest(out.fault) && out.client != AnyProgramSession) return out;
     if (const Token word = keyword("on OPERATION PATH"); word.text != "on") fail(word, "on OPERATION PATH");
     const Token operation = keyword(Phrase::ExpectSelectableOperation);
     if (std::ranges::count(SelectableOperations, operation.text) == 0)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -32,8 +33,12 @@ def run_fault_test(item: Any, options: Sequence[str], output: Path) -> subproces
     config = item.config
     directory = config.invocation_params.dir
     file = os.path.relpath(getattr(item, "path", None) or item.fspath, directory)
-    pytest = [sys.executable, "-m", "pytest", file + "::" + item.nodeid.partition("::")[2],
-              *(str(each) for each in config.invocation_params.args if each not in config.args)]
+    name = re.sub(r"@[^]]*$", "", item.nodeid.partition("::")[2])  # pytest-xdist appends the test's group.
+    backward = [str(each) for each in reversed(config.invocation_params.args) if each != "--"]
+    for path in config.option.file_or_dir:  # An earlier, equal argument is the value of an option.
+        if path in backward:
+            backward.remove(path)
+    pytest = [sys.executable, "-m", "pytest", f"{file}::{name}", *reversed(backward)]
     if hasattr(config, "workerinput"):
         pytest.append("-n0")
     shutil.rmtree(output, ignore_errors=True)

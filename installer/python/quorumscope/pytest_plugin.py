@@ -99,11 +99,17 @@ def pytest_runtest_setup(item: Any) -> None:
     if item.config.option.zookeeper_accept and marker.kwargs.get("accepted"):
         options.append("--accept")
     done = run_fault_test(item, options, _recording_path(item).with_suffix(""))
-    item._quorumscope_has_findings = done.returncode != 0
-    if done.returncode == 0:
+    run_test = type(item).runtest
+
+    def run_and_report() -> None:  # A failure during the setup would count as an error, and not as a failed test.
+        __tracebackhide__ = True
+        run_test(item)  # If the test skips or fails without faults, that is the better explanation.
+        item._quorumscope_has_findings = done.returncode != 0
+        if done.returncode != 0:
+            pytest.fail(done.stdout + (done.stderr if done.returncode != 1 else ""), pytrace=False)
         item.add_report_section("call", "fault test", done.stdout)
-    else:  # Failing here would report an error in the setup, and not a failed test.
-        item.runtest = lambda: pytest.fail(done.stdout + (done.stderr if done.returncode != 1 else ""), pytrace=False)
+
+    item.runtest = run_and_report
 
 
 @pytest.hookimpl(hookwrapper=True)

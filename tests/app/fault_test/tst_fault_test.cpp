@@ -111,6 +111,24 @@ private slots:
         QCOMPARE(differences(state("1", "70"), state("1", "71"), {}), 1U);
     }
 
+    void wildcardHidesNoSecondValue() {
+        QCOMPARE(differences({{"/l", {"[abc]"}}}, {{"/l", {"[xyz]"}}}, {{"/l", {"[def,def]"}}}), 1U);
+    }
+
+    void doesNotDependOnOrderOfConnecting() {
+        std::vector<ProgramHistory> runs(2, {{request("exists", "/a")}});
+        runs[1].events[0].client = "program#2";
+        const auto points = findInjectionPoints(runs, Baseline(runs), {});
+        QVERIFY(points.size() == 1 && points[0].client == "program#*");
+    }
+
+    void secondFaultIsNoFinding() {
+        const std::vector<ProgramHistory> runs(1);
+        const RunResult result{RunResult::Ending::Failed,
+                               {.events = {fault()}, .fault = 0, .hasReturnedTooLate = true}};
+        QVERIFY(judge({}, result, runs, Baseline(runs), true).outcome == FaultOutcome::NotReached);
+    }
+
     void ignoresSequenceNumbersButCountsZnodes() {
         const FinalData one{{"/q/n-0000000000", {"x"}}};
         QCOMPARE(differences(one, one, {{"/q/n-0000000001", {"x"}}}), 0U);
