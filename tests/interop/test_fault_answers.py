@@ -1,10 +1,13 @@
 """Checks that `quorumscope fault-test` finds known bugs in the recipes of kazoo and Curator, that each finding's
 scenario reproduces it on our servers and on Apache's, and that correct recipes have no findings."""
 
+import re
+import sys
+
 from curator import java, javac
 from fault_testing import FaultTestCase, recipe
 from harness import main
-from user_project import HERE
+from user_project import HERE, PYTEST, ROOT, ci_examples, ci_page
 
 CONNECTION_FAULTS = "--faults=request-lost,response-lost,disconnect"
 
@@ -55,6 +58,18 @@ class KnownAnswers(FaultTestCase):
 
     def test_idempotent_create(self):
         self.finds_nothing(self.curator("idempotent"))
+
+
+class Guide(FaultTestCase):
+    def test_examples_print_what_is_shown(self):
+        for name, text in ci_examples("fault-test").items():
+            self.write(name, text)
+        shown = re.search(r"-- python3 counter.py\n(.*?)```", ci_page(name="fault-test"), re.S)[1]
+        self.assertIn(shown, (ROOT / "README.md").read_text(encoding="utf-8"))
+        output = self.expect(1, "quorumscope", "fault-test", "--", sys.executable, "counter.py")
+        for part in shown.split("   ...\n"):
+            self.assertIn(part, output)
+        self.assertIn("A retry applied the write twice", self.expect(1, *PYTEST))
 
 
 if __name__ == "__main__":

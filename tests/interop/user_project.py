@@ -19,13 +19,13 @@ PYTEST = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "-p", 
           "--strict-markers", "--basetemp=pytest-temp", "--junitxml=report.xml"]
 
 
-def ci_page(language="en"):
-    return (ROOT / f"resources/guide/{language}/ci.md").read_text(encoding="utf-8")
+def ci_page(language="en", name="ci"):
+    return (ROOT / f"resources/guide/{language}/{name}.md").read_text(encoding="utf-8")
 
 
-def ci_examples():
-    """Returns the example files on the guide's CI page, keyed by file name."""
-    return dict(re.findall("^`([^`/]+)`:\n\n```\n(.*?)```$", ci_page(), re.M | re.S))
+def ci_examples(name="ci"):
+    """Returns the example files on one of the guide's pages about testing, keyed by file name."""
+    return dict(re.findall("^`([^`/]+)`:\n\n```\n(.*?)```$", ci_page(name=name), re.M | re.S))
 
 
 class ProjectCase(unittest.TestCase):
