@@ -75,6 +75,8 @@ void FaultAudit::observe(const trace::Record& record, const trace::SegmentTables
         checkCuts();
     } else if (const auto* change = trace::as<trace::FaultChanged>(record)) {
         onEffect(record, *change);
+    } else if (trace::establishesLeader(record)) {
+        onActivity(record.at);  // Otherwise, the verdict would depend on which server the client has chosen.
     } else if (trace::as<trace::NodeStarted>(record)) {
         onEffect(record, {FaultKind::Dead, false, record.node});
     } else if (trace::as<trace::NodeKilled>(record)) {
@@ -264,6 +266,11 @@ bool FaultAudit::wasConnectedAfter(VirtualTime time, VirtualTime now) const {
 
 bool FaultAudit::hasVanished() const {
     return m_expectsReconnect && m_teardownTime.isNever() && !isConnected();
+}
+
+bool FaultAudit::hasLostClient() const {
+    const auto isAway = [](const auto& each) { return !each.second.server && !each.second.isClosing; };
+    return !m_faults.empty() && (hasVanished() || std::ranges::any_of(m_sessions, isAway));
 }
 
 bool FaultAudit::hasUnnoticedExpiry(VirtualTime now) const {

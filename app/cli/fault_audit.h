@@ -4,8 +4,8 @@
 // program.
 // - A cut of a client must include the client's server, or be active while the client looks for a server.
 // - Any other fault needs a session that the program is still using, or must last until the program connects.
-// - An expiry must also have ended the session, and a lasting fault must coincide with a request, a lost connection
-//   or a ping.
+// - An expiry must also have ended the session, and a lasting fault must coincide with a request, a lost connection,
+//   a change of leader or a ping.
 #pragma once
 
 #include <deque>
@@ -60,6 +60,8 @@ public:
     /// Returns true if the last fault has broken a connection, and the program is neither connected nor has closed a
     /// session since.
     bool hasVanished() const;
+    /// Returns true if there has been a fault, and a client is away without having closed its session.
+    bool hasLostClient() const;
     /// Returns true if a fault has taken effect by `time`, and no `inject` command is still waiting.
     bool hasInjected(VirtualTime time) const;
     /// Returns true while an `inject` command is waiting.

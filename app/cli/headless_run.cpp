@@ -343,6 +343,12 @@ void HeadlessRun::respondToQuery(StatementReader::Query query, const std::string
 
 void HeadlessRun::onProgramExited() {
     if (!m_program.isRunning()) m_firstProcessEnd = std::min(m_firstProcessEnd, now());
+    // A shell leaves orphans whose exit codes mean nothing. A daemon matters if a client has gone with it.
+    if (const std::string failure = m_program.takeDaemonFailure(); !failure.empty()) {
+        awaitTrace([this, failure] {
+            if (m_audit->hasLostClient()) m_daemonFailure = failure;
+        });
+    }
     if (m_program.hasProcesses()) return advance();
     if (m_localRunner) m_audit->setExitTime(now());
     awaitTrace([this] {
@@ -358,6 +364,7 @@ bool HeadlessRun::isProgramActive() const {
 
 /// What outlives the first process is only a helper, unless the program has kept using the cluster.
 const std::string& HeadlessRun::programFailure() const {
+    if (!m_daemonFailure.empty()) return m_daemonFailure;
     const bool hasMoved = m_program.failure().empty() && m_audit->wasConnectedAfter(m_firstProcessEnd, m_traceEnd);
     return hasMoved ? m_program.lateFailure() : m_program.failure();
 }

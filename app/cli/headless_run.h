@@ -133,9 +133,10 @@ private:
     std::optional<scenario::ScenarioResult> m_result;
     std::optional<trace::Verdict> m_failure;    ///< The first failed step or statement, or the first `fail`.
     std::optional<trace::Verdict> m_violation;  ///< The first violation of an invariant.
-    std::string m_uncheckedFault;               ///< With --terminate, the last fault if no waiting step follows it.
-    command::NodeBindings m_nodeNames;          ///< The names that the steps bind. Their values are arbitrary.
-    bool m_isExitExpected = false;              ///< An `expect exit` step has completed.
+    std::string m_daemonFailure;
+    std::string m_uncheckedFault;       ///< With --terminate, the last fault if no waiting step follows it.
+    command::NodeBindings m_nodeNames;  ///< The names that the steps bind. Their values are arbitrary.
+    bool m_isExitExpected = false;      ///< An `expect exit` step has completed.
     bool m_haveStepsEnded = false;
     bool m_hasEnsembleFailed = false;
     int m_exitCode = 0;

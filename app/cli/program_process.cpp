@@ -116,7 +116,7 @@ void ProgramProcess::onExit(int pid, int status) {
     const bool isExpected =
         isFirst ? m_isTerminating && wasStopped
                 : m_isTerminating || wasStopped || (wasKilled && (code == SIGPIPE || code == SIGINT || code == SIGHUP));
-    std::string& failure = isRunning() ? m_failure : m_lateFailure;
+    std::string& failure = isFirst ? m_failure : isRunning() ? m_daemonFailure : m_lateFailure;
     if (code != 0 && !isExpected && failure.empty())
         failure = fmt::format("{}the program {} {} {}{}", isFirst ? "" : "a background process of ", m_name,
                               wasKilled ? "was killed by signal" : "exited with code", code,

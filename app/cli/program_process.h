@@ -46,11 +46,13 @@ public:
     void kill();
     /// With Output::Captured, returns the last 64 KiB of the channel.
     const QByteArray& captured(QProcess::ProcessChannel channel) const { return m_captured.at(channel); }
-    /// Returns how the first process or one of its daemons has failed, or an empty string. The usual reactions to
+    /// Returns how the first process has failed, or an empty string. The usual reactions to
     /// terminate() are not failures.
     const std::string& failure() const { return m_failure; }
     /// Like failure(), for the processes that have outlived the first one.
     const std::string& lateFailure() const { return m_lateFailure; }
+    /// Like failure(), for a daemon that has exited before the first process, and since the last call.
+    std::string takeDaemonFailure() { return std::exchange(m_daemonFailure, {}); }
 
 signals:
     /// Emitted when the first process or a later one has exited, and when hasProcesses() becomes false.
@@ -65,6 +67,7 @@ private:
     std::string m_name;
     std::string m_failure;
     std::string m_lateFailure;
+    std::string m_daemonFailure;
     std::array<QByteArray, 2> m_captured;
     int m_firstPid = 0;  ///< 0 unless the first process is running.
     bool m_isTerminating = false;

@@ -44,7 +44,9 @@ int runReaper(int descriptor, char** program) {
     sigset_t inherited;
     ::sigfillset(&all);
     ::sigprocmask(SIG_SETMASK, &all, &inherited);
-    report(startProgram(program, inherited));
+    const ReaperReport started = startProgram(program, inherited);
+    ::setpgid(0, 0);  // The cleanup finds the orphans through this process, even after SIGKILL to the group.
+    report(started);
     for (ReaperReport ended; (ended.pid = ::wait(&ended.status)) > 0;)
         report(ended);
     return 0;

@@ -98,9 +98,10 @@ class ExtensionCases {
             assertTrue(zookeeper.leader().isEmpty());
             zookeeper.restart(first, second);
             zookeeper.waitForServer(first);
-            zookeeper.freeze(first);
-            assertThrows(QuorumscopeException.class, () -> zookeeper.within(Duration.ofMillis(300)).waitForServer(first));
+            zookeeper.freeze(first);  // The client is idle, so the fault must last until its next ping.
+            assertThrows(QuorumscopeException.class, () -> zookeeper.within(Duration.ofSeconds(4)).waitForServer(first));
             zookeeper.thaw(first);
+            zookeeper.execute("expect converged within 60s");
             int third = zookeeper.waitForLeader();
             zookeeper.partition(third);
             assertNotEquals(third, zookeeper.waitForLeaderOtherThan(third));

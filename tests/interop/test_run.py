@@ -183,8 +183,8 @@ class TemporaryCluster(Case, Rules):
         self.fails("exited with code 7", steps, "--", "sh", "-c", '("$@" &); sleep 1000', "sh", *crashes)
         self.fails("did not come back", steps, "--terminate", "--", "sh", "-c", '"$@" | cat', "sh", *crashes)
 
-    def test_helper_that_fails_afterward(self):
-        self.passes("expect leader\n", "--", "sh", "-c", '"$@"; (sleep 0.5; false) &', "sh", *python("connect().stop()")[1:])
+    def test_helpers_that_fail(self):
+        self.passes("expect leader\n", "--", "sh", "-c", '(false &); "$@"; (sleep 0.5; false) &', "sh", *python("connect().stop()")[1:])
 
     def test_cut_from_unused_server(self):
         program = "os.environ['ZOOKEEPER_HOSTS'] = os.environ['ZOOKEEPER_HOSTS'].split(',')[0]" + SERVICE
