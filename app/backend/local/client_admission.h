@@ -26,6 +26,7 @@ public:
     }
     /// Processes the next trace records, and admits the clients that no longer have to wait.
     void update(const trace::Batch& batch);
+    FaultInjector& injector() { return m_injector; }
 
 private:
     struct WaitingClient {

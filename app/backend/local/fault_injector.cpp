@@ -43,14 +43,14 @@ Result<Text> FaultInjector::start(const command::Inject& inject, trace::CommandS
         return makeText<Phrase::Injected>();
     }
     m_stage = Stage::Counting;
-    m_servers.holdRequests(inject.request);
+    m_servers.applySetting(control::HoldRequests{inject.request});
     return makeText<Phrase::WillInject>(inject.client);
 }
 
 bool FaultInjector::cancel() {
     if (m_stage == Stage::Down) m_timer.start(0);
     if (!armedCommand()) return isBusy();
-    m_servers.holdRequests({});
+    m_servers.applySetting(control::HoldRequests{});
     if (m_stage == Stage::Selected) m_servers.admit(m_selected.first, {m_selected.second});
     m_stage = Stage::Idle;
     return true;
@@ -69,7 +69,7 @@ LostMessage FaultInjector::onGateReached(NodeId server, ConnectionId connection)
     m_selected = {server, connection};
     m_client = m_names.nameOf(traced);
     m_sessionTimeout = m_names.sessionTimeoutOf(m_client);
-    m_servers.holdRequests({});
+    m_servers.applySetting(control::HoldRequests{});
     return lostMessageOf(m_command.fault);
 }
 

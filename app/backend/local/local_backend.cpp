@@ -210,7 +210,7 @@ void LocalBackend::setReadTracing(bool on) {
 
 void LocalBackend::updateReadTracing() {
     const bool on = m_userTracesReads || (m_runs && m_runs->isTestRunning());
-    m_servers.setReadTracing(on);
+    m_servers.applySetting(control::SetReadTracing{on});
     // The signal follows once the servers have executed the command. A server that is late will execute it eventually.
     const auto announce = [this, on](auto...) { emit serverSignals.readTracingChanged(on); };
     m_responses.enqueue(announce, announce);

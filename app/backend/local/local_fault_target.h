@@ -23,7 +23,6 @@ public:
     ExternalClientNames& externalNames() { return m_external; }
     /// Takes the next step of the pending membership changes.
     void advanceMembership();
-    FaultInjector& injector() { return m_injector; }
     ClientAdmission& admission() { return m_admission; }
     /// Names and admits external clients, and applies client faults to new sessions.
     void trackClients(const trace::Batch& batch);

@@ -248,9 +248,9 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
     s.pausedFor.invalidate();
     s.isStoppedExternally = false;
     if (!m_trigger.events.empty()) faults.emplace_back(m_trigger);
-    if (m_tracesReads) faults.emplace_back(control::SetReadTracing{true});
+    for (const auto& [type, setting] : m_settings)
+        faults.push_back(setting);
     faults.emplace_back(control::RequireAdmission{});
-    faults.emplace_back(control::HoldRequests{m_heldRequests});
     s.ports.release();
     m_trace.onServerStarting(server);
     const Result<void> started = s.process->start(faults);
@@ -322,10 +322,10 @@ void ServerSupervisor::send(NodeId server, const control::ControlCommand& contro
     if (!child.isFrozen()) m_responses.expectAck(server, sequence);
 }
 
-void ServerSupervisor::setReadTracing(bool on) {
-    m_tracesReads = on;
+void ServerSupervisor::applySetting(const control::ControlCommand& setting) {
+    m_settings[setting.index()] = setting;
     for (const auto& [server, s] : m_servers)
-        send(server, control::SetReadTracing{on});
+        send(server, setting);
 }
 
 void ServerSupervisor::setTrigger(const control::SetTrigger& trigger) {
@@ -341,12 +341,6 @@ void ServerSupervisor::resume(NodeId server) {
     if (found == m_servers.end() || !found->second.process->isAlive()) return;
     found->second.pausedFor.invalidate();
     found->second.process->sendCommand(control::Resume{});
-}
-
-void ServerSupervisor::holdRequests(const RequestPattern& pattern) {
-    m_heldRequests = pattern;
-    for (const auto& [server, s] : m_servers)
-        send(server, control::HoldRequests{pattern});
 }
 
 bool ServerSupervisor::admit(NodeId server, const control::AdmitClient& admission) {

@@ -63,15 +63,13 @@ public:
     void detectStopSignals();
     /// Does nothing if the server is dead or has been removed.
     void send(NodeId server, const control::ControlCommand& controlCommand);
-    /// Also applies to servers that start later.
-    void setReadTracing(bool on);
+    /// Sends the command to all servers, including those that start later. It replaces the last one of its type.
+    void applySetting(const control::ControlCommand& setting);
     /// Also applies to servers that start later.
     void setTrigger(const control::SetTrigger& trigger);
     void resume(NodeId server);
     /// Returns false if the server is too busy to receive the command, so that the caller must try again.
     bool admit(NodeId server, const control::AdmitClient& admission);
-    /// Also applies to servers that start later.
-    void holdRequests(const RequestPattern& pattern);
     /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
     void applyBackpressure();
     /// Handles the trace records and status reports that the servers have sent so far.
@@ -125,10 +123,9 @@ private:
     LocalTraceSource& m_trace;
     ResponseQueue& m_responses;
     control::SetTrigger m_trigger;
-    RequestPattern m_heldRequests;
+    std::map<std::size_t, control::ControlCommand> m_settings;  ///< By the index of their type.
     NodeId m_leader;
     bool m_hasServed = false;
-    bool m_tracesReads = false;
     std::optional<VirtualTime> m_killedAt;  ///< Monotonic time of the signal. Set only during kill() and stop().
     trace::ExitKind m_exitKind = trace::ExitKind::Crash;  ///< Shutdown only during stop().
     QTimer m_logTimer{this};

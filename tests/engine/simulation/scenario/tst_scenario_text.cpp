@@ -276,7 +276,7 @@ private slots:
         row("unknown verb", "wait 1s\nkil 3\n",
             "f.scenario:2:1: expected kill, stop, restart, poweroff, freeze, thaw, cut, heal, delay, disk, hold, "
             "release, slow, skew, drift, clog, deliver, drop, duplicate, reset, fire, add-server, remove-server, "
-            "propose, conn, client, name or "
+            "propose, conn, client, name, inject or "
             "recipe, found \"kil\"");
         row("bad node", "kill x\n",
             "f.scenario:1:6: expected a node (1 to 63, leader, followers, follower, observers, minority, "
@@ -329,7 +329,8 @@ private slots:
         row("bad zxid", "on 1 logged zxid=five\n", "f.scenario:1:13: expected zxid=EPOCH:COUNTER, found \"zxid=five\"");
         row("unknown expectation", "expect rain\n",
             "f.scenario:1:8: expected leader, no leader, committed, response, responses, role, present, absent, sync, "
-            "fired, converged, epoch, voters, chosen, nothing chosen, learned, ballots or violation, found \"rain\"");
+            "fired, converged, epoch, voters, injected, exit, ready, check, final, chosen, nothing chosen, learned, "
+            "ballots or violation, found \"rain\"");
         row("relative path", "expect committed path=x\n", "f.scenario:1:18: expected path=/..., found \"path=x\"");
         row("unknown result", "expect response c NoNod\n",
             "f.scenario:1:19: expected ok, ConnectionLoss, refused or an error name such as NoNode, found \"NoNod\"");
