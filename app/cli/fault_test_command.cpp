@@ -237,9 +237,13 @@ Result<void> FaultTest::ruleOutOtherCauses() {
             first.emplace_back(editable(finding.front()))->hasDoubleLimit = isHang;
         QS_TRY(runWithFaults(stage, first, isHang ? m_jobs : 1));
         Work again;
-        for (const FaultReport::Finding& finding : findings)
-            if ((isHang || m_jobs > 1) && finding.front()->failureCount < finding.front()->attemptCount)
+        for (const FaultReport::Finding& finding : findings) {
+            // Without another explanation, a failure that does not recur is a race, and remains a finding.
+            const FaultRun& run = *finding.front();
+            const bool isExplained = isHang ? run.wasSlow : m_jobs > 1 && !run.judgment.hasKnownCause;
+            if (isExplained && run.failureCount < run.attemptCount)
                 std::ranges::transform(finding, std::back_inserter(again), editable);
+        }
         for (FaultRun* run : first)
             run->hasDoubleLimit = false;
         for (FaultRun* run : again) {
@@ -251,8 +255,8 @@ Result<void> FaultTest::ruleOutOtherCauses() {
         for (const FaultRun* run : again)
             if (!isFailure(run->judgment.outcome)) cleared << run->title();
         const QString note = isHang ? tr("These runs timed out once, but not with more time: %1")
-                                    : tr("These runs failed once, but not alone, which suggests a race or a shared "
-                                         "file (try --jobs 1): %1");
+                                    : tr("These runs failed once and then passed alone. To tell a race from a shared "
+                                         "file, use --jobs 1: %1");
         if (!cleared.isEmpty()) m_report.notes << note.arg(joinedForNote(cleared));
     }
     return {};
@@ -350,6 +354,7 @@ Result<void> FaultTest::onAttempt(FaultRun* run, const RunResult& result, const 
         run->output = lastLinesOf(result.output);
         run->isAccepted = m_accepted.contains(run->acceptanceLine());
     }
+    run->wasSlow = result.duration.us > limitFor(run).us / 4;
     if (judgment.outcome != FaultOutcome::NotReached) ++run->attemptCount;
     if (isFailure(judgment.outcome) && judgment.outcome == run->judgment.outcome) ++run->failureCount;
     if (isFirst && isFailure(judgment.outcome))
@@ -369,7 +374,7 @@ bool FaultTest::isInterrupted() const {
            (m_options.ownerPid != 0 && !isProcessRunning(m_owner));
 }
 
-/// Stops at the first error, and kills the runs that are under way.
+/// Stops at the first error, and kills the runs that are in progress.
 Result<void> FaultTest::runAll(const QString& stage, const Work& work, int jobs, const Handler& handle) {
     constexpr int WakeUpIntervalMs = 20;
     QTimer wakeUp;

@@ -85,7 +85,10 @@ QStringList FaultReport::allNotes() const {
     std::map<QString, int> tolerated;
     QStringList missed;
     for (const FaultRun& run : runs) {
-        if (run.judgment.outcome == FaultOutcome::NotReached) missed << run.title();
+        if (run.judgment.outcome == FaultOutcome::NotReached)
+            missed << (run.judgment.events.isEmpty()
+                           ? run.title()
+                           : tr("%1 (the session expired too; raise --session-timeout)").arg(run.title()));
         if (!run.plan.excludedBy.isEmpty()) ++excluded[run.plan.excludedBy];
         if (isFailure(run.judgment.outcome) && !counts(run))
             ++tolerated[run.isAccepted ? u"--accepted"_s : u"--allow-errors"_s];

@@ -18,6 +18,7 @@ struct FaultRun {
     int failureCount = 0;    ///< The attempts that have failed with the same outcome.
     bool isAccepted = false;
     bool hasDoubleLimit = false;  ///< A program that seems to hang may only be slow.
+    bool wasSlow = false;         ///< The last attempt has taken more than a quarter of its time limit.
     QString output = {};          ///< The last lines of the program's output.
     // The following are set only for a failure. They are empty if the file was not kept.
     QString scenarioFile = {};

@@ -50,6 +50,7 @@ public:
 
     QString describeFault() const;
     QString describeWait() const;
+    // These two return an empty string unless the recording proves a known pattern.
     QString errorTitle() const;
     QString differenceTitle(const std::vector<DataDifference>& differences,
                             const std::vector<ProgramHistory>& faultFreeRuns) const;
@@ -134,7 +135,7 @@ QString Judge::errorTitle() const {
         return tr("A retry got BadVersion after the program's own write");
     if (isLast && code == tree::ErrorCode::NoNode && m_request->request.operation == "delete")
         return tr("A retry got NoNode after the program's own delete");
-    return tr("The program failed");
+    return {};
 }
 
 QString Judge::differenceTitle(const std::vector<DataDifference>& differences,
@@ -161,7 +162,7 @@ QString Judge::differenceTitle(const std::vector<DataDifference>& differences,
     if (hasCommitted() && m_request->request.operation != "delete" &&
         std::ranges::all_of(faultFreeRuns, hasOneWriteLess) && std::ranges::any_of(differences, isFromRequest))
         return tr("A retry applied the write twice");
-    return tr("The program left different data");
+    return {};
 }
 
 QStringList Judge::rowOf(const DataDifference& difference) {
@@ -258,21 +259,25 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const std::v
     Judgment out;
     const auto conclude = [&](FaultOutcome outcome, const QString& title, const QStringList& sentences) {
         out.outcome = outcome;
-        out.title = title;
+        out.hasKnownCause = !out.title.isEmpty();
+        if (!out.hasKnownCause) out.title = title;
         out.description =
             (QStringList{judge.describeFault()} + sentences).join(u' ').replace(u"。 "_s, u"。"_s).trimmed();
-        if (isFailure(outcome) && run.history.hasReturnedTooLate)
-            out = {FaultOutcome::NotReached,
-                   {},
-                   Judge::tr("The client reconnected so late that its session had expired too, so this run does not "
-                             "count. A longer --session-timeout prevents that.")};
+        if (isFailure(outcome) && run.history.hasReturnedTooLate) {
+            out.description += u' ' + Judge::tr(
+                                          "The client reconnected so late that its session expired too. A longer "
+                                          "--session-timeout prevents that.");
+            // After an outage, that depends on the random backoff of the client, so it would be a finding at random.
+            if (inject.fault == RequestFault::Outage) out = {FaultOutcome::NotReached, {}, out.description};
+        }
         judge.listEvents(out);
         return out;
     };
     const QString verdict = Judge::tr("Result: %1.").arg(run.message);
     if (run.ending == Failed) {
+        out.title = judge.errorTitle();
         const QString line = errorLineOf(run.output);
-        return conclude(FaultOutcome::Error, judge.errorTitle(),
+        return conclude(FaultOutcome::Error, Judge::tr("The program failed"),
                         {verdict, line.isEmpty() ? line : Judge::tr("It printed: %1").arg(line)});
     }
     if (run.ending == TimedOut || run.ending == TooLarge) {
@@ -282,7 +287,8 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const std::v
             {Judge::tr("The program was still running %1 s later.").arg(waited.ms() / 1000), judge.describeWait()});
     }
     if (!isService) out.differences = baseline.compare(run.history.data);
-    const QString title = !out.differences.empty() ? judge.differenceTitle(out.differences, faultFreeRuns)
+    if (!out.differences.empty()) out.title = judge.differenceTitle(out.differences, faultFreeRuns);
+    const QString title = !out.differences.empty() ? Judge::tr("The program left different data")
                           : isService              ? Judge::tr("The service did not recover")
                                                    : Judge::tr("The check failed");
     out.differences.resize(std::min(out.differences.size(), MaxDifferences));

@@ -40,8 +40,9 @@ struct RunResult {
 
 struct Judgment {
     FaultOutcome outcome = FaultOutcome::NotRun;
-    QString title = {};        ///< Empty unless the outcome is a failure.
-    QString description = {};  ///< Full sentences.
+    QString title = {};          ///< Empty unless the outcome is a failure.
+    QString description = {};    ///< Full sentences.
+    bool hasKnownCause = false;  ///< The title names a pattern that the recording proves.
     std::vector<DataDifference> differences = {};
     QList<QStringList> data = {};    ///< The differences as rows: the znode, without faults, and with this fault.
     QList<QStringList> events = {};  ///< The events around the fault as rows: the time, the client, what, the result.

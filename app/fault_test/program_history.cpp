@@ -62,7 +62,7 @@ private:
     scenario::ProgramSessions m_names;
     std::map<SessionId, Session> m_sessions;
     std::vector<SessionId> m_endOrder;  ///< The sessions that have ephemeral znodes, in the order in which they ended.
-    bool m_isFaultUnderWay = false;     ///< The fault has not broken its client's connection yet.
+    bool m_isFaultPending = false;      ///< The fault has not broken its client's connection yet.
     std::optional<command::Inject> m_armed;  ///< Its occurrence counts down.
 };
 
@@ -130,8 +130,8 @@ void HistoryReader::on(const trace::Record& record, const trace::ClientDisconnec
     if (gone.connection != session.connection || !std::exchange(session.server, {})) return;
     if (m_tables.translatableText(gone.reason).phrase != Phrase::ClientClosed) session.cutOffAt = record.at;
     session.wasCutOff = session.wasCutOff || session.cutOffAt;
-    if (!m_isFaultUnderWay || m_out.events[*m_out.fault].client != session.client) return;
-    m_isFaultUnderWay = false;
+    if (!m_isFaultPending || m_out.events[*m_out.fault].client != session.client) return;
+    m_isFaultPending = false;
     m_out.events[*m_out.fault].time = record.at;
 }
 
@@ -192,7 +192,7 @@ void HistoryReader::onCommand(const trace::Record& record, const trace::CommandI
     if (issued.source == trace::CommandSource::ExternalClient) {
         m_out.fault = add({Kind::Fault, record.at,
                            m_out.faultedRequest ? m_out.events[*m_out.faultedRequest].client : inject->client});
-        m_isFaultUnderWay = true;
+        m_isFaultPending = true;
     } else {
         m_armed = *inject;
     }
@@ -218,15 +218,17 @@ void HistoryReader::keepEphemerals(SessionId id, Session& session) {
 }
 
 ProgramHistory HistoryReader::finish() && {
+    constexpr VirtualTime MaxTimeToExit = VirtualTime::ofMs(2000);
     m_tree.forEach([this](std::string_view path, const tree::Znode& znode) {
         if (isPartOfFinalData(path, znode)) m_out.data[std::string(path)] = {dataOf(znode)};
     });
     for (auto& [id, session] : m_sessions)
         keepEphemerals(id, session);
     const auto isWork = [](const ProgramEvent& each) {
-        return each.response && each.request.operation != "closeSession";
+        return each.kind == Kind::NewSession || (each.response && each.request.operation != "closeSession");
     };
-    const bool wasDone = m_out.fault && std::ranges::none_of(std::span(m_out.events).subspan(*m_out.fault), isWork);
+    const bool wasDone = m_out.fault && m_out.endTime < m_out.events[*m_out.fault].time + MaxTimeToExit &&
+                         std::ranges::none_of(std::span(m_out.events).subspan(*m_out.fault), isWork);
     std::set<std::string> laterOwners;
     // If several sessions have had the same path, the latest one counts. Session IDs do not give that order.
     for (auto id = m_endOrder.rbegin(); id != m_endOrder.rend(); ++id) {

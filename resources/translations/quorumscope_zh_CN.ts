@@ -7076,6 +7076,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>If a finding is harmless, use --accepted, --ignore, --allow-errors or --timeout.</source>
         <translation>如果某个问题无害，可使用 --accepted、--ignore、--allow-errors 或 --timeout。</translation>
     </message>
+    <message>
+        <source>%1 (the session expired too; raise --session-timeout)</source>
+        <translation>%1（会话也已过期，请增大 --session-timeout）</translation>
+    </message>
 </context>
 <context>
     <name>FaultTest</name>
@@ -7184,10 +7188,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>以下运行曾超时一次，但延长时限后没有超时：%1</translation>
     </message>
     <message>
-        <source>These runs failed once, but not alone, which suggests a race or a shared file (try --jobs 1): %1</source>
-        <translation>以下运行曾失败一次，但单独运行时没有失败，可能存在竞态或共用文件（可尝试 --jobs 1）：%1</translation>
-    </message>
-    <message>
         <source>These accepted findings did not occur: %1</source>
         <translation>以下已接受的问题没有出现：%1</translation>
     </message>
@@ -7198,6 +7198,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>the program ended before it connected to the servers in ZOOKEEPER_HOSTS: %1</source>
         <translation>程序在连接 ZOOKEEPER_HOSTS 中的服务器之前就已结束：%1</translation>
+    </message>
+    <message>
+        <source>These runs failed once and then passed alone. To tell a race from a shared file, use --jobs 1: %1</source>
+        <translation>以下运行曾失败一次，单独运行时则通过。如需区分竞态和共用文件，请使用 --jobs 1：%1</translation>
     </message>
 </context>
 <context>
@@ -8465,8 +8469,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>该 znode 属于会话“%1”。</translation>
     </message>
     <message>
-        <source>The client reconnected so late that its session had expired too, so this run does not count. A longer --session-timeout prevents that.</source>
-        <translation>客户端重连太晚，会话也已过期，因此本次运行不计入结果。增大 --session-timeout 可以避免这种情况。</translation>
+        <source>The client reconnected so late that its session expired too. A longer --session-timeout prevents that.</source>
+        <translation>客户端重连太晚，会话也已过期。增大 --session-timeout 可以避免这种情况。</translation>
     </message>
 </context>
 <context>

@@ -7,7 +7,7 @@ import sys
 from curator import java, javac
 from fault_testing import FaultTestCase, recipe
 from harness import main
-from user_project import HERE, PYTEST, ROOT, ci_examples, ci_page
+from user_project import HERE, PYTEST, ci_examples, ci_page
 
 CONNECTION_FAULTS = "--faults=request-lost,response-lost,disconnect"
 
@@ -65,7 +65,7 @@ class Guide(FaultTestCase):
         for name, text in ci_examples("fault-test").items():
             self.write(name, text)
         shown = re.search(r"-- python3 counter.py\n(.*?)```", ci_page(name="fault-test"), re.S)[1]
-        self.assertIn(shown, (ROOT / "README.md").read_text(encoding="utf-8"))
+        self.assertIn(shown, (HERE / "../../README.md").read_text(encoding="utf-8"))
         output = self.expect(1, "quorumscope", "fault-test", "--", sys.executable, "counter.py")
         for part in shown.split("   ...\n"):
             self.assertIn(part, output)

@@ -63,6 +63,15 @@ except Exception: os.mkdir('busy'), time.sleep(2), os.rmdir('busy')
 """
         self.assertEqual(self.report(0, LOST, *python(program))["counts"]["passed"], 2)
 
+    def test_proven_failure_need_not_recur(self):
+        report = self.report(1, LOST, *python("""
+zk = connect()
+try: zk.create('/item-', sequence=True)
+except Exception:
+    if not os.path.exists('once'): os.mkdir('once'), zk.retry(zk.create, '/item-', sequence=True)
+"""))
+        self.assertEqual(self.failed_run(report, TWICE, "response-lost", "create")["failures"], 1)
+
     def test_starting_over_in_a_new_session(self):
         self.report(0, "--faults=request-lost", *python("""
 for done in False, False:

@@ -122,11 +122,13 @@ private slots:
         QVERIFY(points.size() == 1 && points[0].client == "program#*");
     }
 
-    void secondFaultIsNoFinding() {
+    void expiryAfterOutageIsInconclusive() {
         const std::vector<ProgramHistory> runs(1);
         const RunResult result{RunResult::Ending::Failed,
                                {.events = {fault()}, .fault = 0, .hasReturnedTooLate = true}};
-        QVERIFY(judge({}, result, runs, Baseline(runs), true).outcome == FaultOutcome::NotReached);
+        QVERIFY(judge({RequestFault::Outage, {}}, result, runs, Baseline(runs), true).outcome ==
+                FaultOutcome::NotReached);
+        QVERIFY(judge({}, result, runs, Baseline(runs), true).outcome == FaultOutcome::Error);
     }
 
     void ignoresSequenceNumbersButCountsZnodes() {
