@@ -30,7 +30,8 @@ void ProgramSessions::observe(const trace::Record& record, const trace::Tables& 
 }
 
 void ProgramSessions::onCommand(std::uint64_t seq, const std::string& text) {
-    if (!text.starts_with("name ") && !text.starts_with("expire ")) return;  // Requests are frequent, and can be large.
+    // Requests are frequent, and can be large.
+    if (!text.starts_with("name ") && !text.starts_with("expire ") && !text.starts_with("reset ")) return;
     const auto parsed = command::parse(text);
     if (!parsed) return;
     const auto* named = std::get_if<command::NameClient>(&*parsed);
@@ -40,6 +41,10 @@ void ProgramSessions::onCommand(std::uint64_t seq, const std::string& text) {
     if (named) {
         m_connecting[named->connection] = client;
         m_expiries.erase(client);
+    } else if (const auto* reset = std::get_if<command::ResetClient>(&*parsed)) {
+        // A busy server may report the end of the connection only after the next step has begun.
+        for (auto& [id, session] : m_sessions)
+            if (session.client == client && reset->afterBytes == 0) session.server = {};
     } else {
         m_expiries[client].commandSeq = seq;
     }
