@@ -165,7 +165,10 @@ Result<void> FaultTest::learn() {
     const auto differs = [this](const ProgramHistory& run) {
         return !m_test.isService() && !m_baseline->compare(run.data).empty();
     };
-    bool collides = !runWithoutFaults(tr("Checking that runs do not collide"), ParallelLearningRuns, m_jobs).ok();
+    const Result<void> parallel =
+        runWithoutFaults(tr("Checking that runs do not collide"), ParallelLearningRuns, m_jobs);
+    if (m_hasViolation) return parallel;
+    bool collides = !parallel.ok();
     if (collides || std::ranges::any_of(m_faultFreeRuns, differs)) {
         // The difference may also be a variation that the first runs have not shown.
         const std::vector<ProgramHistory> all = m_faultFreeRuns;
@@ -209,7 +212,7 @@ Result<void> FaultTest::plan() {
 /// A failure is a finding only if it needs the fault. These runs also show what changes with time, such as a date.
 Result<void> FaultTest::runControls() {
     const Result<void> passed = runWithoutFaults(tr("Running without faults again"), ControlRuns, m_jobs);
-    if (!passed.ok() && !isInterrupted())
+    if (!passed.ok() && !isInterrupted() && !m_hasViolation)
         m_report.notes << tr("The program also fails without faults, so these findings may be false.");
     QS_TRY(passed);
     const Baseline before = *std::exchange(m_baseline, Baseline(m_faultFreeRuns, m_test.ignoredZnodes));
@@ -223,9 +226,7 @@ Result<void> FaultTest::runControls() {
 /// Repeats one run of each finding. A hang gets more time. Any other failure runs alone, because a fault can make runs
 /// overlap that never collide without it. If the outcome changes, all runs of the finding are made again in that way.
 Result<void> FaultTest::ruleOutOtherCauses() {
-    const auto editable = [this](const FaultRun* run) {
-        return &*(m_report.runs.begin() + (run - m_report.runs.data()));
-    };
+    const auto editable = [this](const FaultRun* run) { return m_report.runs.data() + (run - m_report.runs.data()); };
     for (const bool isHang : {false, true}) {
         std::vector<FaultReport::Finding> findings = m_report.findings();
         std::erase_if(findings, [isHang](const auto& each) {

@@ -130,7 +130,8 @@ QString FaultReport::toText() const {
     for (int i = 0; i < static_cast<int>(FaultOutcome::NotRun); ++i)
         if (const int count = countOf(static_cast<FaultOutcome>(i)))
             totals << u"%1: %2"_s.arg(outcomeTitle(static_cast<FaultOutcome>(i)).toLower()).arg(count);
-    return out + (allNotes() << u"%1 (%2)"_s.arg(headline(), totals.join(u", "))).join(u'\n');
+    const QString summary = totals.isEmpty() ? headline() : u"%1 (%2)"_s.arg(headline(), totals.join(u", "));
+    return out + (allNotes() << summary).join(u'\n');
 }
 
 QJsonObject FaultReport::toJson(const FaultRun& run) const {

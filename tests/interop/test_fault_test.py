@@ -7,7 +7,7 @@ import signal
 import subprocess
 
 from fault_testing import FaultTestCase, python, recipe
-from harness import DEADLINE, main, require
+from harness import DEADLINE, free_block, main, require
 from user_project import PYTEST
 from window import Window
 
@@ -140,7 +140,7 @@ class Frontends(FaultTestCase):
         self.assertIn('has the data "2"', self.expect(1, *shlex.split(re.search("Reproduce: (.*)", output)[1])))
 
     def test_window(self):
-        window = Window(self, self.environment, "--servers", "3")
+        window = Window(self, self.environment, "--servers", "3", "--port", str(free_block(3)))
         window.send("@tab debug", "@click showFaultTest", "@click faultTestOptions", "@type faultTest-only setData",
                     "@type faultTest-directory %s" % self.folder, "@click outage", "@click leader-crash",
                     "@type faultTest-command sleep 1000", "@click faultTestRun")
