@@ -96,7 +96,7 @@ endfunction()
 # engine_protocols_zab. The application has one library per top-level directory: app/views/topology is in app_views.
 # Two modules are kept apart from their siblings, because they need Qt GUI and the command line must not load it.
 function(qs_library_of module result)
-  string(REGEX MATCH "^engine/.*|^app/(common/theme|model/run|[a-z]+)" directory ${module})
+  string(REGEX MATCH "^engine/.*|^app/(common/theme|model/run|[a-z_]+)" directory ${module})
   string(REPLACE "/" "_" ${result} ${directory})
   return(PROPAGATE ${result})
 endfunction()

@@ -94,7 +94,7 @@ set(sweeps "tst_(captions_fit|clipped_labels|compare_report|external_text|frames
 # executable, such as test_engine_protocols. Its first argument selects the test file to run. Each file has its own
 # namespace.
 get_property(modules GLOBAL PROPERTY QS_MODULES)
-list(TRANSFORM modules REPLACE "^([a-z]+/[a-z]+).*" "\\1" OUTPUT_VARIABLE directories)
+list(TRANSFORM modules REPLACE "^([a-z]+/[a-z_]+).*" "\\1" OUTPUT_VARIABLE directories)
 list(REMOVE_DUPLICATES directories)
 foreach(directory ${directories})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${directory}/tst_*.cpp)
@@ -108,7 +108,7 @@ foreach(directory ${directories})
   string(REGEX MATCH "^[a-z]+" side ${directory})
   string(REPLACE "/" "_" program test_${directory})
   set(labels ${side})
-  if(directory MATCHES "^app/(backend|cli|model)$")
+  if(directory MATCHES "^app/(backend|cli|fault_test|model)$")
     list(APPEND labels headless)
   endif()
   set(declarations "")
