@@ -9,6 +9,7 @@
 #include "app/cli/trace_file.h"
 #include "app/common/plain_text.h"
 #include "app/common/save_file.h"
+#include "app/model/store/text.h"
 #include "engine/base/format.h"
 
 namespace qs::app {
@@ -52,7 +53,7 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     run.reproduction = shellCommand(trialCommand(m_options, scenario));
     if (m_savedBytes > MaxSavedBytes) return {};
     const VirtualTime time = result.history.events[*result.history.fault].time;
-    const QString message = run.judgment.title + u". "_s + run.judgment.description;
+    const QString message = asSentence(run.judgment.title) + u' ' + run.judgment.description;
     const auto copy =
         keepRecording(recording, name, trace::Verdict{time, message.toStdString(), {{time, command::format(inject)}}});
     QS_TRY(copy);

@@ -1101,6 +1101,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Fault injected.</source>
         <translation>已注入故障。</translation>
     </message>
+    <message>
+        <source>Go to the end of the recording (Ctrl+End)</source>
+        <translation>跳到录制的末尾（Ctrl+End）</translation>
+    </message>
 </context>
 <context>
     <name>CaptionFormatter</name>
@@ -7338,6 +7342,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Browse...</source>
         <translation>浏览...</translation>
+    </message>
+    <message>
+        <source>Session timeout</source>
+        <translation>会话超时</translation>
     </message>
 </context>
 <context>

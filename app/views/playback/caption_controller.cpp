@@ -59,10 +59,6 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
       m_goToLiveAction(
           makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &CaptionController::goToLive)),
       m_wasPaused(context.live.speedSetting().paused) {
-    if (context.live.capabilities().isReadOnly) {
-        m_goToLiveAction->setText(tr("&Go to end"));
-        m_goToLiveAction->setIconText(tr("Go to end"));
-    }
     m_backAction->setIcon(lineIcon(Icon::Back));
     m_forwardAction->setIcon(lineIcon(Icon::Forward));
     m_whyAction->setIcon(lineIcon(Icon::Cause));
@@ -111,6 +107,11 @@ void CaptionController::refreshNow() {
     if (isNewCaption && !m_noticeTimer.isActive()) dismissNotice();
     m_backAction->setEnabled(log.previousCaptionCursor(seq).has_value());
     refreshForward();
+    if (m_live.capabilities().isReadOnly) {
+        m_goToLiveAction->setText(tr("&Go to end"));
+        m_goToLiveAction->setIconText(tr("Go to end"));
+        m_goToLiveAction->setToolTip(tr("Go to the end of the recording (Ctrl+End)"));
+    }
     m_goToLiveAction->setEnabled(!m_index.isLive());
     const bool caused = displayedCause() != 0;
     m_whyAction->setEnabled(caused);

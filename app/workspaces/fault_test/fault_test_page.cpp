@@ -139,6 +139,7 @@ void FaultTestPage::showOptions() {
     addOption(tr("Check command"), u"check"_s, tr("A command that must succeed after each run"));
     addOption(tr("Ignored znodes"), u"ignore"_s, tr("A path that is not compared"));
     addOption(tr("Time limit"), u"timeout"_s, tr("Automatic, or a time such as 90s"));
+    addOption(tr("Session timeout"), u"session-timeout"_s, u"4s"_s);
     addOption(tr("Accepted findings"), u"accepted"_s, tr("A file name"));
     auto* allowErrors = new QCheckBox(tr("Allow the program to exit with an error"));
     allowErrors->setChecked(!faultTestSetting(u"allow-errors"_s).isEmpty());
@@ -159,6 +160,7 @@ void FaultTestPage::refresh() {
     const QString error = report[u"error"].toString();
     m_run->setPlainText(isRunning ? tr("Cancel") : report.isEmpty() ? tr("Run", "a test") : tr("Run again"));
     m_run->setLineIcon(isRunning ? Icon::Close : Icon::Resume);
+    m_run->setFont(uiFont(FontSize::Button));
     m_run->setPrimary(!isRunning);
     m_run->setEnabled(isRunning || !m_command->text().trimmed().isEmpty());
     m_headline->setFont(uiFont(FontSize::Heading, true));

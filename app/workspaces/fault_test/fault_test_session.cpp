@@ -26,8 +26,8 @@ void setFaultTestSetting(const QString& name, const QString& value) {
 
 QStringList faultTestArguments() {
     QStringList out{u"fault-test"_s};
-    for (const QString& name :
-         {u"znode"_s, u"ready"_s, u"check"_s, u"ignore"_s, u"only"_s, u"faults"_s, u"timeout"_s, u"accepted"_s})
+    for (const QString& name : {u"znode"_s, u"ready"_s, u"check"_s, u"ignore"_s, u"only"_s, u"faults"_s, u"timeout"_s,
+                                u"session-timeout"_s, u"accepted"_s})
         if (const QString value = faultTestSetting(name); !value.isEmpty()) out << u"--"_s + name << value;
     if (!faultTestSetting(u"allow-errors"_s).isEmpty()) out << u"--allow-errors"_s;
     const QString command = faultTestSetting(u"command"_s);
