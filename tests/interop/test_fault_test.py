@@ -153,6 +153,7 @@ class Frontends(FaultTestCase):
         window.send("@click faultTestAccept", "@click faultTestOpen")
         window.shows("verdictMessage", TWICE)
         window.shows("requestTable", "set /counter")
+        window.shows("sentencePresent", "Go to end")
         window.send("@click showFaultTest")
         window.shows("faultTestGrid", "setData /counter|Passed|Accepted|")
         self.assertIn("different response-lost setData", (self.folder / "accepted-findings.txt").read_text())

@@ -97,6 +97,7 @@ QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
     button->setFocusPolicy(Qt::TabFocus);
     const auto refresh = [button, action] {
         button->setEnabled(action->isEnabled());
+        button->setText(action->iconText());
         button->setToolTip(action->toolTip());
     };
     connect(action, &QAction::changed, button, refresh);
