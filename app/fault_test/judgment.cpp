@@ -293,7 +293,10 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const std::v
                                                    : Judge::tr("The check failed");
     out.differences.resize(std::min(out.differences.size(), MaxDifferences));
     std::ranges::transform(out.differences, std::back_inserter(out.data), Judge::rowOf);
-    if (run.ending == CheckFailed) return conclude(FaultOutcome::Different, title, {verdict});
+    // A check such as "the PID file exists" still holds after a crash. The run's audit notices that the session is
+    // gone.
+    const bool hasVanished = inject.request.operation.empty() && !run.message.isEmpty();
+    if (run.ending == CheckFailed || hasVanished) return conclude(FaultOutcome::Different, title, {verdict});
     if (!out.differences.empty())
         return conclude(FaultOutcome::Different, title,
                         {Judge::tr("The program exited with code 0, but its data differs.")});

@@ -33,7 +33,7 @@ struct RunResult {
     };
     Ending ending = Ending::Succeeded;
     ProgramHistory history;
-    QString message = {};  ///< The verdict of `quorumscope run`, unless the run has succeeded.
+    QString message = {};  ///< The verdict of `quorumscope run`, or empty if that has passed.
     QString output = {};   ///< The end of the program's output.
     VirtualTime duration = {};
 };

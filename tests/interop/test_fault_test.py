@@ -51,6 +51,11 @@ class Findings(FaultTestCase):
     def test_background_process(self):
         self.report(1, *ONE_FINDING[:3], "sh", "-c", '"$@" &', "sh", *ONE_FINDING[3:])
 
+    def test_service_that_crashes_behind_wrapper(self):
+        crashes = python("connect().add_listener(lambda _: os._exit(3)); signal.pause()")[1:]
+        report = self.report(1, "--ready=true", "--faults=session-expired", "--", "sh", "-c", '"$@"; sleep 1000', "sh", *crashes)
+        self.failed_run(report, "The service did not recover", "session-expired", "ready")
+
     def test_colliding_runs(self):
         program = "port = socket.socket(socket.AF_UNIX); port.bind('\\0' + os.getcwd()); time.sleep(2); " + CORRECT % "b''"
         self.assertIn("one at a time", self.report(0, LOST, "--max-runs=1", *python(program))["notes"][0])
