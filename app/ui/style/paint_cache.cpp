@@ -31,12 +31,13 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
     QImage* image = images.object(name);
     if (!image) {
         image = new QImage(qCeil(exact.width()) + 1, qCeil(exact.height()) + 1, QImage::Format_ARGB32_Premultiplied);
-        image->setDevicePixelRatio(ratio);
         image->fill(Qt::transparent);
         QPainter cache(image);
+        cache.scale(ratio, ratio);  // A painter would ignore a device pixel ratio below 1.
         cache.setRenderHint(QPainter::Antialiasing);
         paint(cache, {QPointF(Overhang, Overhang) + QPointF(halfPixels) / (2 * ratio), box.size()});
         cache.end();
+        image->setDevicePixelRatio(ratio);
         if (!images.insert(name, image, image->sizeInBytes())) return;
     }
     painter.drawImage(toDevice.inverted().map(QPointF(corner)), *image);
