@@ -143,6 +143,8 @@ qt_add_resources(app_common scenarios PREFIX / BASE ${CMAKE_SOURCE_DIR}/resource
 target_link_libraries(app_ui PRIVATE Qt6::Svg)
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 qt_add_resources(app_ui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
+file(GLOB fonts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/fonts/*.otf)
+qt_add_resources(app_ui fonts PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${fonts})
 
 qt_add_resources(app_views export PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/export/steps.html)

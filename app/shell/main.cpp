@@ -1,6 +1,5 @@
 // The entry point of quorumscope-gui, which opens the window or renders a file. Users start it through quorumscope.
 #include <QApplication>
-#include <QFontMetrics>
 #include <QPixmap>
 #include <algorithm>
 
@@ -13,6 +12,7 @@
 #include "app/shell/live_window.h"
 #include "app/shell/settings_file.h"
 #include "app/shell/snapshot_window.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/learn/worksheet.h"
@@ -64,22 +64,11 @@ int printWorksheet(const CommandLineOptions& options) {
     return exitCodeOf(saveWorksheet(*scenario, options.worksheetPath), 1);
 }
 
-/// Returns whether the installed fonts can render the UI in `language`. Checking the list of font families is not
-/// enough, because it contains aliases such as "Sans Serif" even if no font is installed.
-bool hasFontFor(const QString& language) {
-    const LanguageManager choice(language);
-    const QString translatedSample = LanguageManager::availableLanguages().first().second;
-    const QFontMetrics metrics(QApplication::font());
-    return std::ranges::all_of(translatedSample, [&](QChar letter) { return metrics.inFont(letter); });
-}
-
 /// Renders a report, an export, a worksheet or a screenshot. Needs no display.
 int render(int argc, char** argv, const CommandLineOptions& options) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
-    if (!hasFontFor(options.language))
-        return failWith(
-            "no font is installed for this language; on Debian, install fonts-dejavu-core and fonts-noto-cjk");
+    installFonts();
     if (!options.reportPath.isEmpty()) return report(options);
     if (options.subcommand == Subcommand::Export) return runExport(options);
     return options.worksheetPath.isEmpty() ? renderScreenshot(options) : printWorksheet(options);

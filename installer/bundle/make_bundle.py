@@ -100,6 +100,7 @@ def assemble(toolchain, tree, root):
     bundle.copy("share/qt6/translations/qtbase_zh_CN.qm", data / "translations/qtbase_zh_CN.qm")
     bundle.add_licenses(root / "share/licenses", "bin/quorumscope-gui links Qt Charts, so it is covered by GPL-3.0.\n")
     (root / "bin/qt.conf").write_text(QT_CONF)
+    shutil.copy(HERE.parent.parent / "resources/fonts/OFL.txt", root / "share/licenses")
     shutil.copy(HERE / "fonts.conf", data / "fonts")
     for name in "README.txt", "install-desktop-entry":
         shutil.copy(HERE / name, root)

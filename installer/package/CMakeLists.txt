@@ -76,7 +76,7 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
     WORLD_READ WORLD_EXECUTE)
 # dpkg-shlibdeps finds the linked libraries. CPACK_DEBIAN_PACKAGE_DEPENDS lists what the GUI loads at run time: the SVG
-# icon plugin, the DIGEST-MD5 plugin, Qt's translations, and fonts. Without a Chinese font, the Chinese UI shows empty
+# icon plugin, the DIGEST-MD5 plugin, Qt's translations, and fonts. Without a Chinese font, rare characters in data are
 # boxes. WenQuanYi Micro Hei is listed first because it is small (1.6 MB, compared with 56 MB for Noto). apt installs it
 # only if none of the other fonts is installed.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)

@@ -155,19 +155,18 @@ class Results(Case):
             self.assertEqual(execute([SIM, "run", self.passing, "--trace-json", "/dev/stdout"], stdout=log).returncode, 0)
         self.assertIn("ok: ", self.out.read_text())
 
-    def test_reports_missing_font(self):
-        latin = execute(["fc-match", "-f", "%{file}", "DejaVu Sans"]).stdout
-        (self.folder / "latin").mkdir()
-        (self.folder / "latin/font.ttf").symlink_to(latin)
-        for fonts, language in ("none", "en"), ("latin", "zh_CN"):
-            config = self.write("fonts.conf", "<fontconfig><dir>%s</dir><cachedir>%s</cachedir></fontconfig>"
-                                % (self.folder / fonts, self.folder / "cache"))
-            for command in self.commands(self.passing, LESSON, COMPARISON)[2:5]:
-                with self.subTest(command, language=language):
-                    done = execute(command + ["--language", language], env=dict(os.environ, FONTCONFIG_FILE=str(config)))
-                    self.assertEqual(done.returncode, 2, done.stderr)
-                    self.assertIn("no font", done.stderr)
-                    self.assertFalse(self.out.exists())
+    def test_needs_no_system_font(self):
+        config = self.write("fonts.conf", "<fontconfig><dir>%s</dir><cachedir>%s</cachedir></fontconfig>"
+                            % (self.folder / "none", self.folder / "cache"))
+        for language in "en", "zh_CN":
+            pictures = []
+            for fonts in {}, {"FONTCONFIG_FILE": str(config)}:
+                done = execute([PROGRAM, "export", self.passing, self.folder / "view.svg", "--language", language],
+                               env=dict(os.environ, **fonts))
+                self.assertEqual(done.returncode, 0, done.stderr)
+                pictures.append((self.folder / "view.svg").read_text())
+            self.assertIn("<text", pictures[0])
+            self.assertEqual(*pictures)
 
 
 if __name__ == "__main__":

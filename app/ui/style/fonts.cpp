@@ -1,14 +1,18 @@
 #include "app/ui/style/fonts.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QFontDatabase>
 #include <QFontInfo>
 #include <QPainter>
+#include <QTextBoundaryFinder>
 #include <QWidget>
 #include <algorithm>
 #include <cmath>
 
 #include "app/ui/style/event_watcher.h"
+
+using namespace Qt::StringLiterals;
 
 namespace qs::app {
 
@@ -23,24 +27,24 @@ void setApplicationFontSize(qreal pixels) {
     QApplication::setFont(font);
 }
 
-/// Uses a Simplified Chinese font for characters that the default fonts lack. By default, Qt picks the Japanese variant
-/// of a CJK font collection, which positions colons and question marks incorrectly for Chinese.
-void preferSimplifiedChineseFonts() {
-    const QStringList simplified{QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Noto Sans SC"),
-                                 QStringLiteral("Source Han Sans SC"), QStringLiteral("WenQuanYi Micro Hei")};
-    for (const QString& family :
-         {QApplication::font().family(), QFontDatabase::systemFont(QFontDatabase::FixedFont).family(),
-          QStringLiteral("DejaVu Sans Mono"), QStringLiteral("monospace")})
-        // The family may be an alias such as "Sans Serif". Keep the font it resolves to as the first choice.
-        QFont::insertSubstitutions(family, QStringList{QFontInfo(QFont(family)).family()} + simplified);
-}
-
 }  // namespace
 
 void installFonts() {
-    preferSimplifiedChineseFonts();
-    setApplicationFontSize(BaseFontPixels * std::clamp(QFontInfo(QApplication::font()).pixelSize() / BaseFontPixels,
-                                                       1.0, MaxDesktopScale));
+    if (QApplication::font().family() == InterfaceFontFamily) return;
+    for (const QFileInfo& file : QDir(u":/fonts"_s).entryInfoList())
+        QFontDatabase::addApplicationFont(file.filePath());
+    // For a rare character, Qt would pick the Japanese variant of the system's font.
+    const QStringList chinese{u"Quorumscope Sans SC"_s, u"Noto Sans CJK SC"_s};
+    for (const QString& family :
+         {QFontDatabase::systemFont(QFontDatabase::FixedFont).family(), u"DejaVu Sans Mono"_s, u"monospace"_s})
+        // The family may be an alias. Keep the font it resolves to as the first choice.
+        QFont::insertSubstitutions(family, QStringList{QFontInfo(QFont(family)).family()} + chinese);
+
+    QFont font(QStringList{InterfaceFontFamily} + chinese);
+    font.setHintingPreference(QFont::PreferVerticalHinting);  // Widths must not depend on the system or on the zoom.
+    const qreal desktopScale = QFontInfo(QApplication::font()).pixelSize() / BaseFontPixels;
+    font.setPixelSize(qRound(BaseFontPixels * std::clamp(desktopScale, 1.0, MaxDesktopScale)));
+    QApplication::setFont(font);
 }
 
 qreal fontScale() {
@@ -58,12 +62,24 @@ QFont uiFont(FontSize size, bool bold) {
     return font;
 }
 
+QString elideWords(const QString& text, const QFont& font, qreal width) {
+    const QFontMetricsF metrics(font);
+    // Callers round widths to whole pixels.
+    if (metrics.horizontalAdvance(text) <= width + 1) return text;
+    QString cut = metrics.elidedText(text, Qt::ElideRight, width);
+    QTextBoundaryFinder words(QTextBoundaryFinder::Line, text.left(cut.size() + 1));
+    words.setPosition(cut.size());
+    const qsizetype end = words.toPreviousBoundary();
+    return end > 1 ? text.left(end).trimmed() + u'…' : cut;
+}
+
 qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt::TextElideMode elision) {
     const QFontMetricsF metrics(painter.font(), painter.device());
     QString shown = text;
     qreal width = metrics.horizontalAdvance(shown);
     if (elision != Qt::ElideNone && width > box.width() + 1) {
-        shown = metrics.elidedText(text, elision, box.width() + 1);
+        shown = elision == Qt::ElideRight ? elideWords(text, painter.font(), box.width())
+                                          : metrics.elidedText(text, elision, box.width() + 1);
         width = metrics.horizontalAdvance(shown);
     }
     painter.drawText(QPointF(box.left(), box.center().y() + (metrics.ascent() - metrics.descent()) / 2), shown);

@@ -21,8 +21,11 @@ enum class FontSize : int {
     Heading = 20,
 };
 
-/// Sets the application font to the desktop font, with its size clamped to between 1 and 1.5 times 13 pixels. Must be
-/// called once, before any widget is created.
+/// Inter with tabular figures. See resources/fonts/make_fonts.py.
+inline const QString InterfaceFontFamily = QStringLiteral("Quorumscope Sans");
+
+/// Makes the bundled font the application font. It gets the size of the desktop font, clamped to between 1 and 1.5
+/// times 13 pixels. Must be called before any widget is created.
 void installFonts();
 /// Returns the UI scale factor: the application font size divided by 13 pixels.
 qreal fontScale();
@@ -33,6 +36,9 @@ QFont uiFont(FontSize size, bool bold = false);
 QFont scaledFont(const QFont& font, qreal factor);
 /// Calls `handler` whenever the font of `widget` changes, which is when sizes from scaled() become stale.
 void onFontChange(QWidget* widget, std::function<void()> handler);
+
+/// Replaces the words that do not fit in `width` pixels with an ellipsis. Only a first word that is too wide is cut.
+QString elideWords(const QString& text, const QFont& font, qreal width);
 
 /// Draws one line of text at the left edge of `box`, centered vertically, and returns its width. This is faster than
 /// the overloads of QPainter::drawText() that take a rectangle.

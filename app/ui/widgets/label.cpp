@@ -7,6 +7,7 @@
 #include <QToolTip>
 
 #include "app/common/plain_text.h"
+#include "app/ui/style/fonts.h"
 
 namespace qs::app {
 
@@ -97,8 +98,7 @@ void Label::paintEvent(QPaintEvent* event) {
     QPainter painter(this);
     drawFrame(&painter);
     const QRect inside = contentsRect().marginsRemoved(QMargins() + margin());
-    const QString shown =
-        wordWrap() ? shownText() : fontMetrics().elidedText(shownText(), Qt::ElideRight, inside.width());
+    const QString shown = wordWrap() ? shownText() : elideWords(shownText(), font(), inside.width());
     const int flags =
         static_cast<int>(alignment()) | (wordWrap() ? Qt::TextWordWrap : 0) | (buddy() ? Qt::TextShowMnemonic : 0);
     style()->drawItemText(&painter, inside, flags, palette(), isEnabled(), shown, foregroundRole());
