@@ -23,10 +23,10 @@ struct Theme {
     QColor textOnAccent;
     QColor selectionBackground;
 
-    QColor leaderNode;
+    QColor leaderNode;  ///< Amber, which is reserved for leaders and their proposals.
     QColor followerNode;
     QColor observerNode;
-    QColor lookingNode;
+    QColor lookingNode;  ///< Blue-violet, the color of elections.
     QColor downNode;
     QColor frozenNode;
 
@@ -38,15 +38,17 @@ struct Theme {
     QColor request;  ///< forwarded requests and responses
     QColor heartbeat;
 
-    QColor statusOk;     ///< color of an invariant that holds
-    QColor statusError;  ///< color of a violated invariant or an active fault
-    QColor statusIdle;   ///< color of an invariant that has not been exercised yet
+    QColor statusOk;       ///< color of an invariant that holds
+    QColor statusError;    ///< color of a violated invariant or an active fault
+    QColor statusWarning;  ///< color of an unknown outcome or a degraded service
+    QColor statusIdle;     ///< color of an invariant that has not been exercised yet
 
     /// Pale background variants of the role, status and client colors.
     QColor leaderTint;
     QColor followerTint;
     QColor lookingTint;
     QColor okTint;
+    QColor warningTint;
     QColor errorTint;
     QColor clientTint;
     /// Backgrounds for the sides of a partition: has quorum, electing a leader, and no quorum.

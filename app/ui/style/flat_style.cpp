@@ -44,20 +44,35 @@ constexpr int LabelGap = 8;
 
 QColor borderColor(const QStyleOption& option) {
     if (!(option.state & QStyle::State_Enabled)) return option.palette.color(QPalette::Mid);
-    return option.palette.color(option.state & QStyle::State_HasFocus ? QPalette::Highlight : QPalette::Dark);
+    return option.palette.color(option.state & QStyle::State_HasFocus ? QPalette::Link : QPalette::Dark);
+}
+
+bool isDefaultButton(const QStyleOption& option) {
+    const auto* button = qstyleoption_cast<const QStyleOptionButton*>(&option);
+    return button && button->features.testFlag(QStyleOptionButton::DefaultButton) &&
+           (option.state & QStyle::State_Enabled);
 }
 
 void paintButton(QPainter& painter, const QStyleOption& option) {
     const bool down = option.state & (QStyle::State_Sunken | QStyle::State_On);
     const bool over = (option.state & QStyle::State_MouseOver) && (option.state & QStyle::State_Enabled);
-    const auto* button = qstyleoption_cast<const QStyleOptionButton*>(&option);
-    const bool isDefault = button && button->features.testFlag(QStyleOptionButton::DefaultButton);
-    const QPalette& colors = option.palette;
-    const auto fill = down ? QPalette::Midlight : over ? QPalette::AlternateBase : QPalette::Base;
-    const QColor line =
-        isDefault && (option.state & QStyle::State_Enabled) ? colors.color(QPalette::Highlight) : borderColor(option);
     const bool focused = option.state & QStyle::State_HasFocus;
-    paintRoundedBox(painter, option.rect, colors.color(fill), line, isDefault || focused ? 2 : 1);
+    const QPalette& colors = option.palette;
+    if (isDefaultButton(option)) {
+        const QColor fill = colors.color(QPalette::Link).darker(down || over ? 106 : 100);
+        paintRoundedBox(painter, option.rect, fill, fill);
+        if (focused) paintRoundedBox(painter, option.rect.adjusted(2, 2, -2, -2), fill, colors.color(QPalette::Base));
+        return;
+    }
+    // The round corners of a segment are outside the button where it has a neighbor.
+    const auto joined = option.styleObject && !focused
+                            ? option.styleObject->property(JoinedEdgesProperty).value<Qt::Edges>()
+                            : Qt::Edges();
+    const auto overhang = [joined](Qt::Edge edge) { return joined.testFlag(edge) ? qCeil(Radius) + 1 : 0; };
+    const auto fill = down ? QPalette::Midlight : over ? QPalette::AlternateBase : QPalette::Base;
+    paintRoundedBox(painter, option.rect.adjusted(-overhang(Qt::LeftEdge), 0, overhang(Qt::RightEdge), 0),
+                    colors.color(fill), borderColor(option), focused ? 2 : 1);
+    if (joined.testFlag(Qt::LeftEdge)) painter.fillRect(0, 0, 1, option.rect.height(), borderColor(option));
 }
 
 /// A frameless tool button has a background only while it is pressed, checked, hovered or focused.
@@ -69,8 +84,7 @@ void paintToolButton(QPainter& painter, const QStyleOption& option) {
     if (!(option.state & QStyle::State_AutoRaise)) return paintButton(painter, option);
     if (!active && !over && !focused) return;
     const QColor fill = option.palette.color(active ? QPalette::Midlight : QPalette::AlternateBase);
-    paintRoundedBox(painter, option.rect, fill, focused ? option.palette.color(QPalette::Highlight) : fill,
-                    focused ? 2 : 1);
+    paintRoundedBox(painter, option.rect, fill, focused ? option.palette.color(QPalette::Link) : fill, focused ? 2 : 1);
 }
 
 /// Outlines check boxes and radio buttons in dark themes, where Fusion's outline is too dark to see.
@@ -97,7 +111,7 @@ void paintTab(QPainter& painter, const QStyleOption& option) {
     if (over) painter.fillRect(option.rect, option.palette.color(QPalette::AlternateBase));
     QRect line = option.rect;
     line.setTop(line.bottom() - 1);
-    if (selected) painter.fillRect(line, option.palette.color(QPalette::Highlight));
+    if (selected) painter.fillRect(line, option.palette.color(QPalette::Link));
 }
 
 void paintMenuBarItem(QPainter& painter, const QStyleOptionMenuItem& item, const QStyle& style) {
@@ -217,7 +231,9 @@ void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const
         button.icon.paint(&painter, iconBox, Qt::AlignCenter, enabled ? QIcon::Normal : QIcon::Disabled);
     const QRect text(left + icon.width() + gap, button.rect.y(), textWidth + 1, button.rect.height());
     style.drawItemText(&painter, text, Qt::AlignCenter | Qt::TextShowMnemonic, button.palette, enabled, button.text,
-                       QPalette::ButtonText);
+                       isDefaultButton(button)           ? QPalette::HighlightedText
+                       : button.state & QStyle::State_On ? QPalette::Link
+                                                         : QPalette::ButtonText);
 }
 
 bool isToolTip(const QObject* object) {
@@ -340,8 +356,12 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
                 return paintMenuBarItem(*painter, *item, *this);
             break;
         case CE_MenuItem:
-            if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option); item && !item->icon.isNull())
-                return drawMenuItem(*item, *painter, widget);
+            if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option)) {
+                QStyleOptionMenuItem shown = *item;
+                shown.palette.setColor(QPalette::Highlight, item->palette.color(QPalette::Midlight));
+                shown.palette.setColor(QPalette::HighlightedText, item->palette.color(QPalette::Text));
+                return QProxyStyle::drawControl(element, &shown, painter, widget);
+            }
             break;
         case CE_PushButtonLabel:
             if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option);
@@ -371,16 +391,6 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             break;
     }
     QProxyStyle::drawControl(element, option, painter, widget);
-}
-
-/// Fusion does not recolor the icon of a selected menu item. Recolor it to match the highlighted text.
-void FlatStyle::drawMenuItem(const QStyleOptionMenuItem& item, QPainter& painter, const QWidget* widget) const {
-    QStyleOptionMenuItem shown = item;
-    const bool isSelected = (item.state & State_Selected) && (item.state & State_Enabled);
-    const int side = pixelMetric(PM_SmallIconSize, &item, widget);
-    if (isSelected)
-        shown.icon = QIcon(item.icon.pixmap({side, side}, painter.device()->devicePixelRatioF(), QIcon::Selected));
-    QProxyStyle::drawControl(CE_MenuItem, &shown, &painter, widget);
 }
 
 void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionComplex* option, QPainter* painter,
@@ -444,8 +454,8 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
         if (hasArrow(*tool)) out.rwidth() += scaled(ArrowSize) + 4;
         if (!(tool->state & State_AutoRaise)) out.setHeight(std::max(out.height(), scaled(ControlHeight)));
     }
-    if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option); button && !button->icon.isNull())
-        out.rwidth() += LabelGap;
+    if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option); button && type == CT_PushButton)
+        out.setWidth(std::max(out.width(), size.width() + scaled(20) + (button->icon.isNull() ? 0 : LabelGap / 2)));
     if (type == CT_MenuBarItem) out = {size.width() + scaled(MenuGap), std::max(out.height(), scaled(MenuHeight))};
     if (type == CT_MenuItem) {
         const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option);

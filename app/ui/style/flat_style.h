@@ -11,6 +11,9 @@ class QStyleOptionMenuItem;
 
 namespace qs::app {
 
+/// The property of a button in a segmented control. It holds the Qt::Edges at which the button has a neighbor.
+inline constexpr char JoinedEdgesProperty[] = "joinedEdges";
+
 class FlatStyle : public QProxyStyle {
     Q_OBJECT
 public:
@@ -34,9 +37,6 @@ public:
                   QStyleHintReturn* data) const override;
     QIcon standardIcon(StandardPixmap icon, const QStyleOption* option, const QWidget* widget) const override;
     int pixelMetric(PixelMetric metric, const QStyleOption* option, const QWidget* widget) const override;
-
-private:
-    void drawMenuItem(const QStyleOptionMenuItem& item, QPainter& painter, const QWidget* widget) const;
 };
 
 /// Paints a button background: a rounded rectangle with a thin outline.

@@ -52,10 +52,9 @@ public:
     explicit LineIconEngine(Icon icon) : m_icon(icon) {}
     void paint(QPainter* painter, const QRect& rect, QIcon::Mode mode, QIcon::State) override {
         const auto group = mode == QIcon::Disabled ? QPalette::Disabled : QPalette::Active;
-        const auto role = mode == QIcon::Selected ? QPalette::HighlightedText : QPalette::ButtonText;
         const qreal side = std::min(rect.width(), rect.height());
         const QRectF box(QRectF(rect).center() - QPointF(side, side) / 2, QSizeF(side, side));
-        paintIcon(*painter, m_icon, box, QGuiApplication::palette().color(group, role));
+        paintIcon(*painter, m_icon, box, QGuiApplication::palette().color(group, QPalette::ButtonText));
     }
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override {
         QPixmap out(size);

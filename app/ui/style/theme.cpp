@@ -59,6 +59,10 @@ void applyTheme(const Theme& theme) {
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
         p.setColor(QPalette::Disabled, role, disabled);
     QApplication::setPalette(p);
+    // A selected row looks like a checked button.
+    p.setColor(QPalette::Highlight, theme.selectionBackground);
+    p.setColor(QPalette::HighlightedText, theme.text);
+    QApplication::setPalette(p, "QAbstractItemView");
 }
 
 QFont monospaceFont(const QFont& base) {

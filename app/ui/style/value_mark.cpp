@@ -16,8 +16,8 @@ constexpr qreal SegmentGap = 6;
 }  // namespace
 
 QColor valueColor(int number, const Theme& theme) {
-    if (number == 0) return theme.observerNode;
-    return number == 1 ? theme.leaderNode : theme.request;
+    if (number == 0) return theme.lookingNode;
+    return number == 1 ? theme.sync : theme.request;
 }
 
 QColor valueFill(int number, const Theme& theme) {

@@ -34,8 +34,7 @@ public:
         bar.setTop(bar.bottom() - 2);
         painter->fillRect(bar, option.palette.color(QPalette::Mid));
         bar.setWidth(static_cast<int>(bar.width() * std::clamp(fraction.toDouble(), 0.0, 1.0)));
-        const bool selected = (option.state & QStyle::State_Selected) != 0;
-        painter->fillRect(bar, option.palette.color(selected ? QPalette::HighlightedText : QPalette::Highlight));
+        painter->fillRect(bar, option.palette.color(QPalette::Link));
     }
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         return QStyledItemDelegate::sizeHint(option, index) + QSize(0, 4);

@@ -132,7 +132,7 @@ QColor statusColor(CardResponseStatus sign, const Theme& theme) {
         case CardResponseStatus::Failure:
             return theme.statusError;
         case CardResponseStatus::Unknown:
-            return theme.lookingNode;
+            return theme.statusWarning;
         case CardResponseStatus::Pending:
         case CardResponseStatus::Outdated:
             break;

@@ -33,7 +33,7 @@ SideStyle styleOf(SideStatus state, const Theme& theme) {
         case SideStatus::LostLeader:
             return {theme.lookingNode, theme.electingSideBackground, Icon::Clock};
         case SideStatus::ReadOnly:
-            return {theme.lookingNode, theme.electingSideBackground, Icon::Watch};
+            return {theme.statusWarning, theme.warningTint, Icon::Watch};
         case SideStatus::CannotCommit:
         case SideStatus::CannotAcknowledge:
         case SideStatus::NoQuorum:

@@ -38,7 +38,7 @@ public:
         const LogEntry& entry = m_rows.at(index.row());
         if (role == Qt::BackgroundRole && entry.level != LogEntry::Level::Info) {
             const Theme theme = themeOf(QApplication::palette());
-            return entry.level == LogEntry::Level::Warn ? theme.lookingTint : theme.errorTint;
+            return entry.level == LogEntry::Level::Warn ? theme.warningTint : theme.errorTint;
         }
         const QString source =
             entry.server ? ClusterLogView::tr("server %1").arg(entry.server.value) : ClusterLogView::tr("cluster");

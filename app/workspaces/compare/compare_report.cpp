@@ -190,7 +190,7 @@ private:
         };
         return u"<p>%1</p>\n"_s.arg(
             entry(light.statusOk, light.okTint, tr("Green: all running nodes respond.")) +
-            entry(light.lookingNode, light.lookingTint, tr("Yellow: some nodes serve only reads.")) +
+            entry(light.statusWarning, light.warningTint, tr("Yellow: some nodes serve only reads.")) +
             entry(light.statusError, light.errorTint,
                   tr("Red: at least one running node does not respond, or all nodes are down.")) +
             tr("Time runs from left to right and ends at the blue line.").toHtmlEscaped());

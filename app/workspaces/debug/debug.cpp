@@ -1,11 +1,10 @@
 #include "app/workspaces/debug/debug.h"
 
-#include <QButtonGroup>
 #include <QCoreApplication>
-#include <QToolButton>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/segmented_control.h"
 #include "app/ui/widgets/unavailable_page.h"
 #include "app/workspaces/debug/connect_string_bar.h"
 #include "app/workspaces/fault_test/fault_test_page.h"
@@ -39,17 +38,17 @@ private:
     /// Each page has its own switch, so that the switch needs no row of its own.
     QWidget* createSwitch(bool isOnFaultTest) {
         auto* out = new QWidget;
-        QToolButton* ensemble =
-            makeToolButton(u"showDebugEnsemble"_s, m_isRecording ? Debug::tr("Recording") : Debug::tr("Live"),
-                           Debug::tr("Show the sessions and requests of this ensemble"), out);
-        QToolButton* test = makeToolButton(u"showFaultTest"_s, Debug::tr("Fault test"),
-                                           Debug::tr("Try every fault at every request of a program"), out);
-        QToolButton* current = isOnFaultTest ? test : ensemble;
-        current->setCheckable(true);
-        current->setChecked(true);
-        (new QButtonGroup(out))->addButton(current);
-        connect(isOnFaultTest ? ensemble : test, &QToolButton::clicked, this, [=, this] { showPage(!isOnFaultTest); });
-        hbox(out, {16, 0, 0, 0}, {ensemble, test})->setSpacing(2);
+        auto* pages = new SegmentedControl;
+        pages->addSegment(u"showDebugEnsemble"_s, m_isRecording ? Debug::tr("Recording") : Debug::tr("Live"),
+                          Debug::tr("Show the sessions and requests of this ensemble"));
+        pages->addSegment(u"showFaultTest"_s, Debug::tr("Fault test"),
+                          Debug::tr("Try every fault at every request of a program"));
+        pages->setCurrentIndex(isOnFaultTest);
+        connect(pages, &SegmentedControl::activated, this, [=, this](int page) {
+            pages->setCurrentIndex(isOnFaultTest);  // Each page has its own control.
+            showPage(page == 1);
+        });
+        hbox(out, {16, 0, 0, 0}, {pages});
         const auto setHeight = [out] { out->setFixedHeight(scaled(ConnectStringBar::Height)); };
         setHeight();
         onFontChange(out, setHeight);

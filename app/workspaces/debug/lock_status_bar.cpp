@@ -83,7 +83,7 @@ void LockStatusBar::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     QPainter p(this);
     p.fillRect(rect(), theme.background);
-    if (m_showsWarning) p.fillRect(0, 0, 4, height(), theme.lookingNode);
+    if (m_showsWarning) p.fillRect(0, 0, 4, height(), theme.statusWarning);
 }
 
 }  // namespace qs::app

@@ -42,7 +42,7 @@ std::pair<QColor, std::optional<Icon>> styleOf(CardResponseStatus sign, const Th
         case CardResponseStatus::Unknown:
             return {theme.statusError, Icon::Question};
         case CardResponseStatus::Pending:
-            return {theme.lookingNode, Icon::Clock};
+            return {theme.statusWarning, Icon::Clock};
         case CardResponseStatus::Outdated:
             break;
     }

@@ -101,7 +101,7 @@ private:
                             cell.data().toString());
         const auto [symbol, color, fill] =
             outcome == Different ? std::tuple(Icon::Fault, theme.statusError, theme.errorTint)
-            : outcome == Hang    ? std::tuple(Icon::Clock, theme.leaderNode, theme.leaderTint)
+            : outcome == Hang    ? std::tuple(Icon::Clock, theme.statusWarning, theme.warningTint)
                                  : std::tuple(Icon::Close, theme.text, theme.background);
         drawRoundedRect(p, Qt::NoPen, fill, box, Radius);
         const qreal width = p.fontMetrics().horizontalAdvance(cell.data().toString()) + 4;

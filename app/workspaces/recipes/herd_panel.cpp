@@ -105,7 +105,7 @@ protected:
             const int barSpace = width() - label - scaled(34);
             const QRect bar(label, line.center().y() - scaled(6), std::max(4, barSpace * number / maxCount),
                             scaled(13));
-            p.fillRect(bar, row == 0 ? theme.statusOk : theme.leaderNode);
+            p.fillRect(bar, row == 0 ? theme.statusOk : theme.statusWarning);
         }
     }
 

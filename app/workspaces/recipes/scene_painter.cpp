@@ -147,7 +147,7 @@ private:
     void drawSessionTimeout(const RecipeCard& card, const QRectF& line, const QColor& color) {
         const QFont small = uiFont(FontSize::Small);
         const qreal end =
-            drawTextLine(line, card.sessionText, small, card.isExpiring ? m_theme.lookingNode : m_theme.mutedText);
+            drawTextLine(line, card.sessionText, small, card.isExpiring ? m_theme.statusWarning : m_theme.mutedText);
         if (!card.remainingTimeoutFraction) return;
         const qreal height = scaled(6);
         QRectF bar(line.left(), line.bottom() - height / 2, line.width(), height);
@@ -157,7 +157,7 @@ private:
         }
         drawRoundedRect(m_p, Qt::NoPen, m_theme.border, bar, 2);
         bar.setWidth(bar.width() * *card.remainingTimeoutFraction);
-        m_p.setBrush(card.isExpiring ? m_theme.lookingNode : color);
+        m_p.setBrush(card.isExpiring ? m_theme.statusWarning : color);
         m_p.drawRoundedRect(bar, 2, 2);
     }
 
@@ -179,7 +179,7 @@ private:
             case RecipeCard::Style::Good:
                 return m_theme.statusOk;
             case RecipeCard::Style::Stale:
-                return m_theme.lookingNode;
+                return m_theme.statusWarning;
             case RecipeCard::Style::Error:
                 return m_theme.statusError;
             case RecipeCard::Style::Waiting:

@@ -11,8 +11,7 @@ namespace {
 /// Nodes 1 to 7 each have their own color. Higher IDs reuse the colors with different dash patterns.
 QPen nodePen(int sid, const Theme& t) {
     static constexpr std::array Styles{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine};
-    const std::array hues{t.followerNode, t.leaderNode,  t.commit,    t.request,
-                          t.observerNode, t.lookingNode, t.frozenNode};
+    const std::array hues{t.followerNode, t.accent, t.commit, t.request, t.observerNode, t.statusWarning, t.frozenNode};
     const auto number = static_cast<std::size_t>(std::max(sid - 1, 0));
     return QPen(hues[number % hues.size()], 1.6, Styles[number / hues.size() % Styles.size()]);
 }
@@ -25,12 +24,12 @@ QPen penOf(const CurveStyle& style, const Theme& theme) {
         case CurveStyle::Kind::Commit:
             return QPen(theme.commit, 1.6);
         case CurveStyle::Kind::Request: {
-            const std::array hues{theme.request, theme.lookingNode, theme.statusError};
+            const std::array hues{theme.request, theme.statusWarning, theme.statusError};
             const auto variant = static_cast<std::size_t>(style.variant);
             return QPen(hues.at(variant), 1.6, Quantiles.at(variant));
         }
         case CurveStyle::Kind::Election:
-            return QPen(theme.leaderNode, 1.6);
+            return QPen(theme.lookingNode, 1.6);
         case CurveStyle::Kind::Outstanding:
             return QPen(theme.proposal, 2, Qt::DashDotDotLine);
         case CurveStyle::Kind::Node:

@@ -136,7 +136,7 @@ void ServerLogPanel::appendLine(const QString& line) {
     const bool atEnd = bar->value() == bar->maximum();
     QTextCharFormat format;
     if (line.contains(u" ERROR "_s)) format.setForeground(themeOf(palette()).statusError);
-    if (line.contains(u" WARN "_s)) format.setForeground(themeOf(palette()).leaderNode);
+    if (line.contains(u" WARN "_s)) format.setForeground(themeOf(palette()).statusWarning);
     QTextCursor end(m_view->document());
     end.movePosition(QTextCursor::End);
     if (!m_view->document()->isEmpty()) end.insertBlock();

@@ -145,7 +145,7 @@ void HistoryBar::paintActivity(QPainter& p) const {
         if ((!columns[i].hasFault && !columns[i].hasElection) || symbol.left() < freeFrom) continue;
         freeFrom = symbol.right();
         paintIcon(p, columns[i].hasFault ? Icon::Fault : Icon::Topology, symbol,
-                  columns[i].hasFault ? theme.statusError : theme.leaderNode);
+                  columns[i].hasFault ? theme.statusError : theme.lookingNode);
     }
 }
 

@@ -213,7 +213,7 @@ QColor TraceZnodeSource::markColor(const std::string& path) const {
         case DifferenceKind::None:
             return m_theme.mutedText;
         default:
-            return m_theme.leaderNode;
+            return m_theme.statusWarning;
     }
 }
 

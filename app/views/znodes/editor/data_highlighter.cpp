@@ -34,7 +34,7 @@ void DataHighlighter::setDataFormat(DataFormat format) {
     m_format = format;
     m_nameColor = theme.accent;
     m_stringColor = theme.statusOk;
-    m_literalColor = theme.lookingNode;
+    m_literalColor = theme.statusWarning;
     m_commentColor = theme.mutedText;
     if (document()->characterCount() > MaxHighlightedLength) return;
     const QSignalBlocker quiet(m_editor);  // Qt reports new colors as a change of the text.
