@@ -53,7 +53,8 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
         if (!view.session) continue;
         const std::string& name =
             view.isExternal ? requests.externalName(view.session) : requests.builtInClientNameOf(view.session);
-        const PlacedClient client{view.node, name, connection, view.connectedSince, false, view.isExternal};
+        PlacedClient client{view.node, name, connection, view.connectedSince, false, view.isExternal};
+        client.hasResponseInFlight = view.hasResponseInFlight;
         names.insert(name);
         // A frozen node keeps the old connection of a client that has reconnected elsewhere, possibly with a new
         // session.

@@ -37,6 +37,7 @@ struct PlacedClient {
     /// a response since the loss.
     std::optional<VirtualTime> sessionLostAt = {};
     ClientWatches watches = {};  ///< Set by findWatches().
+    bool hasResponseInFlight = false;
 };
 
 /// The client that a user action applies to.

@@ -261,7 +261,6 @@ private:
         out.firstSeq = m_r.seq;
         out.firstRecordTime = m_r.at;
         out.lastSeq = m_r.seq;
-        out.lastRecordTime = m_r.at;
         out.node = m_r.node;
         if (m_r.node) out.nodes.insert(m_r.node);
         return out;

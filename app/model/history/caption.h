@@ -113,8 +113,7 @@ struct Caption {
     /// Sequence number of the last message that the node sent while handling the captioned event. It equals
     /// `record.seq` if the node sent no message.
     std::uint64_t lastSeq = 0;
-    VirtualTime lastRecordTime;  ///< The time of record `lastSeq`.
-    int recordCount = 1;         ///< The number of trace records that the caption covers.
+    int recordCount = 1;  ///< The number of trace records that the caption covers.
     NodeId node;
     /// The second node involved in the event. Depending on `kind`, it is a candidate, a leader, or the node that last
     /// served a session.

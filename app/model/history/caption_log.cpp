@@ -200,7 +200,6 @@ void CaptionLog::extendToMessage(const trace::Record& sent) {
     if (sent.node != captioned.node || sent.cause != captioned.cause || sent.at - captioned.at > MaxStepDuration)
         return;
     newest.lastSeq = sent.seq;
-    newest.lastRecordTime = sent.at;
 }
 
 /// Appends the caption `found`. A recent caption that describes the same kind of event is merged into it if that
@@ -276,15 +275,15 @@ Cursor CaptionLog::cursorFor(const Caption& caption) const {
     const trace::Narration* narration = lastNarration(caption.lastSeq);
     const bool hasNarration =
         narration && narration->precedingSeq >= caption.record.seq;  // the narration would hide the caption
-    return hasNarration ? Cursor{caption.record.at, caption.record.seq}
-                        : Cursor{caption.lastRecordTime, caption.lastSeq};
+    const std::uint64_t seq = m_records->endOfStep(hasNarration ? caption.record.seq : caption.lastSeq);
+    return {m_records->at(seq).at, seq};
 }
 
 std::optional<Cursor> CaptionLog::previousCaptionCursor(std::uint64_t seq) const {
     const Caption* caption = captionAt(seq);
     const trace::Narration* narration = lastNarration(seq);
     const std::uint64_t here = std::max(caption ? caption->record.seq : 0, narration ? narration->precedingSeq : 0);
-    return here > 0 ? lastStop(here - 1) : std::nullopt;
+    return here > 0 ? lastStop(m_records->startOfStep(here) - 1) : std::nullopt;
 }
 
 std::optional<Cursor> CaptionLog::nextCaptionCursor(std::uint64_t seq) const {
@@ -293,7 +292,7 @@ std::optional<Cursor> CaptionLog::nextCaptionCursor(std::uint64_t seq) const {
     std::uint64_t next = std::numeric_limits<std::uint64_t>::max();
     if (caption != m_captions.end()) next = caption->record.seq;
     if (narration != m_narrations.end()) next = std::min(next, narration->precedingSeq);
-    return next == std::numeric_limits<std::uint64_t>::max() ? std::nullopt : lastStop(next);
+    return next == std::numeric_limits<std::uint64_t>::max() ? std::nullopt : lastStop(m_records->endOfStep(next));
 }
 
 }  // namespace qs::app

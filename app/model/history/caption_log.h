@@ -38,8 +38,8 @@ public:
     /// nullopt if there is none.
     std::optional<Cursor> previousCaptionCursor(std::uint64_t seq) const;
     std::optional<Cursor> nextCaptionCursor(std::uint64_t seq) const;
-    /// Returns the cursor position at which to show the caption. It is just after the node sent the messages triggered
-    /// by the captioned event.
+    /// Returns the cursor position at which to show the caption. It ends the step in which the node sent the messages
+    /// triggered by the captioned event.
     Cursor cursorFor(const Caption& caption) const;
 
     static constexpr std::size_t MaxCaptions = 20'000;

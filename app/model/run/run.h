@@ -29,11 +29,16 @@ struct Run {
         index.applyUpdate(update);
         finishBatch(update.batch);
     }
-    /// Moves the index to the cursor of the view state.
+    /// Moves the index to the cursor of the view state. A cursor inside a step moves to the end of that step. A cursor
+    /// on a command stays before the command's effects.
     void seekToCursor() {
-        if (const std::optional<Cursor>& cursor = viewState.cursor()) return index.seekTo(*cursor);
-        index.goLive();
+        if (!viewState.cursor()) return index.goLive();
+        Cursor cursor = *viewState.cursor();
+        if (!trace::as<trace::CommandIssued>(index.records().at(cursor.recordSeq)))
+            cursor.recordSeq = index.records().endOfStep(cursor.recordSeq);
+        index.seekTo(cursor);
     }
+
     /// Returns the sequence number of the newest record that has ever been applied.
     std::uint64_t newestSeq() const { return m_newestSeq; }
 

@@ -142,6 +142,16 @@ void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid remov
     }
 }
 
+void ClusterState::trackResponse(const trace::Record& r) {
+    if (const auto* sent = trace::as<trace::ClientReturn>(r)) {
+        if (const auto client = m_clients.find(sent->connection); client != m_clients.end())
+            client->second.hasResponseInFlight = !client->second.isExternal;
+    } else if (const auto* received = trace::as<trace::ResponseReceived>(r)) {
+        for (auto& [connection, client] : m_clients)
+            if (client.session == received->session) client.hasResponseInFlight = false;
+    }
+}
+
 void ClusterState::noteWrite(trace::TxnRef txn) {
     forEachChangeBackward(*m_tables->txn(txn), [this](const tree::TxnBody& change) {
         const std::string_view path = tree::pathOf(change);
@@ -196,6 +206,7 @@ void ClusterState::apply(const trace::Record& r) {
     m_faults.apply(r, tables);
     m_faults.advance(m_now);
     if (trace::MembershipTracker::isRelevant(r)) return changeMembership(r);
+    trackResponse(r);
     const auto found = m_nodes.find(r.node);
     NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
     std::visit(overload{

@@ -91,7 +91,8 @@ struct ClientConnectionState {
     SessionId session;  ///< Null until the handshake completes.
     bool isExternal = false;
     std::int32_t timeoutMs = 0;
-    VirtualTime connectedSince;  ///< When the session was established on this connection.
+    VirtualTime connectedSince;        ///< When the session was established on this connection.
+    bool hasResponseInFlight = false;  ///< Whether a built-in client has yet to receive the last response.
 };
 
 /// Returns whether the transaction creates a session. Session creation is implicit, so it is not reported as a write.
@@ -157,6 +158,7 @@ private:
     void endProcess(NodeState& node, trace::ExitKind how);
     void loseDisk(NodeState& node);
     void replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored);
+    void trackResponse(const trace::Record& r);
     void noteWrite(trace::TxnRef txn);
     void onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e);
     void hold(std::uint64_t sent, VirtualTime at);

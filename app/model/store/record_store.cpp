@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.h"
+#include "engine/base/overload.h"
 
 namespace qs::app {
 
@@ -52,6 +53,28 @@ std::uint64_t RecordStore::lastSeqAt(VirtualTime time) const {
 
 std::uint64_t RecordStore::proposalSeqOf(trace::TxnRef txn) const {
     return txn.index < m_txns.size() ? m_txns[txn.index].proposalSeq : 0;
+}
+
+bool RecordStore::continuesStep(std::uint64_t seq) const {
+    if (seq <= firstSeq() || seq > lastSeq()) return false;
+    const trace::Record& record = at(seq);
+    const trace::Record& previous = at(seq - 1);
+    if (record.at != previous.at ||
+        isOneOf<trace::CommandIssued, trace::MessageReceived, trace::TimerFired>(record.event))
+        return false;
+    return record.node == previous.node || record.cause == previous.cause || at(record.cause).at == record.at;
+}
+
+std::uint64_t RecordStore::startOfStep(std::uint64_t seq) const {
+    while (continuesStep(seq))
+        --seq;
+    return seq;
+}
+
+std::uint64_t RecordStore::endOfStep(std::uint64_t seq) const {
+    while (continuesStep(seq + 1))
+        ++seq;
+    return seq;
 }
 
 }  // namespace qs::app

@@ -36,6 +36,10 @@ public:
     const trace::Record* after(std::uint64_t seq) const;
     /// Returns the sequence number of the last record at or before `time`, but at least firstSeq() - 1.
     std::uint64_t lastSeqAt(VirtualTime time) const;
+    /// A step is everything that a node does for one input, or that one command does. The states inside a step never
+    /// exist for an observer. These functions return the first and the last record of the step that contains `seq`.
+    std::uint64_t startOfStep(std::uint64_t seq) const;
+    std::uint64_t endOfStep(std::uint64_t seq) const;
     /// Returns the sequence number of the first record that proposes `txn`, or 0.
     std::uint64_t proposalSeqOf(trace::TxnRef txn) const;
     /// Returns the number of transactions in the history up to and including `txn`.
@@ -47,6 +51,7 @@ private:
         std::int64_t position = 0;
     };
 
+    bool continuesStep(std::uint64_t seq) const;
     const trace::Record& retainedAt(std::uint64_t seq) const;
     void indexProposals(const std::vector<trace::Record>& records);
 

@@ -5,6 +5,7 @@
 #include <QKeyEvent>
 #include <algorithm>
 
+#include "app/common/slow_motion.h"
 #include "app/model/clients/client_info.h"
 #include "app/model/history/caption_causes.h"
 #include "app/model/store/command_sink.h"
@@ -12,6 +13,8 @@
 #include "app/model/text/caption_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/ui/style/icons.h"
+#include "app/views/common/message_style.h"
+#include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
@@ -163,12 +166,51 @@ CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const 
                 {}};
     const CaptionText text = app::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
+    const QString title = tr("%1.", "a title before its sentence").arg(text.title);
+    if (CaptionParts step = stepText(*caption); !step.title.isEmpty()) {
+        step.explanation = violationText.isEmpty() ? tr("Before that: %1 %2").arg(title, text.summary) : violationText;
+        return step;
+    }
     // Omit the explanation if the Paxos view already shows the same text as its headline.
     const bool isHeadline =
         traitsOf(m_index.settings().protocol).hasRoles && text.explanation == presenterOf(m_index).statusText(m_index);
     const QString why = isHeadline || m_state.isAwaitingPrediction() ? QString() : text.explanation;
-    return {tr("%1.", "a title before its sentence").arg(text.title), text.summary,
-            violationText.isEmpty() ? why : violationText};
+    return {title, text.summary, violationText.isEmpty() ? why : violationText};
+}
+
+CaptionController::CaptionParts CaptionController::stepText(const Caption& latest) const {
+    const RecordStore& records = m_index.records();
+    const quint64 last = m_index.shownState().seq();
+    const bool isStopped =
+        m_index.isLive() ? m_live.speedSetting().paused : m_state.cursor().value_or(Cursor()).recordSeq != 0;
+    if (!isStopped || records.at(last).at != m_index.now() || m_state.shownRecipe() ||
+        traitsOf(m_index.settings().protocol).hasRoles)
+        return {};
+    const trace::Record& input = records.at(records.startOfStep(last));
+    if (input.seq <= latest.lastSeq || slow_motion::isHeartbeatOrTimerRecord(input)) return {};
+
+    CaptionParts out;
+    const QString node = toQString(input.node);
+    if (const auto* received = trace::as<trace::MessageReceived>(input)) {
+        const auto* sent = trace::as<trace::MessageSent>(records.at(received->sent));
+        out.title = tr("Node %1 receives %2 from node %3.")
+                        .arg(node, sent ? messageLabel(*sent) : messageName(received->kind), toQString(received->from));
+    } else if (isOneOf<trace::Persisted, trace::SlotAccepted, trace::VersionStored>(input.event)) {
+        out.title = tr("Node %1 finishes a disk write.").arg(node);
+    } else if (trace::as<trace::ClientCall>(input)) {
+        out.title = tr("Node %1 receives a client's request.").arg(node);
+    } else if (trace::as<trace::ResponseReceived>(input)) {
+        out.title = tr("The client receives the response.");
+    }
+    for (quint64 seq = input.seq + 1; seq <= last; ++seq) {
+        const trace::Record& effect = records.at(seq);
+        if (const auto* sent = trace::as<trace::MessageSent>(effect))
+            out.description = tr("It sends %1.").arg(messageLabel(*sent));
+        if (trace::as<trace::TxnLogged>(effect)) out.description = tr("It appends the transaction to its log.");
+        if (trace::as<trace::Applied>(effect)) out.description = tr("It applies the transaction.");
+        if (trace::as<trace::ClientReturn>(effect)) out.description = tr("It responds to the client.");
+    }
+    return out;
 }
 
 /// Describes the latest violation up to record `seq`. Returns an empty string if all invariants hold.
@@ -263,7 +305,17 @@ const trace::CommandIssued* CaptionController::displayedCommand() const {
 
 quint64 CaptionController::displayedCause() const {
     const Caption* shown = displayedCommand() ? nullptr : shownCaption(m_index.shownState().seq());
-    return shown ? causeSeqOf(*shown, m_index.captions(), m_index.records()) : 0;
+    const RecordStore& records = m_index.records();
+    while (shown) {
+        // A caption in the same step has no position of its own, so continue with its cause.
+        const quint64 cause = causeSeqOf(*shown, m_index.captions(), records);
+        const Caption* earlier = m_index.captions().unmergedCaptionAt(cause);
+        if (!earlier || earlier == shown || earlier->record.seq != cause ||
+            records.endOfStep(cause) < shown->record.seq)
+            return cause;
+        shown = earlier;
+    }
+    return 0;
 }
 
 /// Moves to `cursor` and selects the event that the caption there describes, rather than the messages sent after the
@@ -271,7 +323,8 @@ quint64 CaptionController::displayedCause() const {
 void CaptionController::goTo(const Cursor& cursor) {
     dismissNotice();
     const Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
-    m_state.selectRecord(caption && caption->lastSeq == cursor.recordSeq ? caption->record.seq : cursor.recordSeq);
+    m_state.selectRecord(caption && m_index.captions().cursorFor(*caption) == cursor ? caption->record.seq
+                                                                                     : cursor.recordSeq);
     m_state.setCursor(cursor);
 }
 

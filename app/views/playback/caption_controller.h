@@ -58,6 +58,9 @@ private:
     const Caption* shownCaption(quint64 seq) const;
     CaptionParts currentText() const;
     CaptionParts eventText(quint64 seq) const;
+    /// Describes the step at which the user has stopped, if it follows the caption `latest`. Otherwise the title is
+    /// empty.
+    CaptionParts stepText(const Caption& latest) const;
     QString latestViolationText(quint64 seq) const;
     CaptionParts describeCommand(const trace::CommandIssued& command) const;
     QString effectOf(const std::string& text) const;

@@ -45,6 +45,14 @@ quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
     return 0;
 }
 
+void HistoryPlayer::step() {
+    stop();
+    const RecordStore& records = m_index.records();
+    const quint64 next = records.endOfStep(nextNotableRecord(m_index.shownState().seq()));
+    m_state.selectRecord(0);
+    m_state.setCursor(next == 0 ? std::nullopt : std::optional(Cursor{records.at(next).at, next}));
+}
+
 double HistoryPlayer::speed(quint64 eventSeq, VirtualTime next) {
     const SpeedSettings& pace = m_live.speedSetting();
     if (!pace.autoSlowMotion) return pace.factor;

@@ -22,6 +22,8 @@ public:
     /// Starts the replay. The user must be viewing history.
     void play();
     void stop();
+    /// Moves the cursor past the next step that the views show, or goes live if there is none.
+    void step();
     /// Advances the replay by `wallUs` microseconds of wall-clock time. A timer calls this during playback.
     void advance(qint64 wallUs);
 

@@ -281,7 +281,11 @@ void PlaybackController::pauseIfNewCaption() {
 }
 
 void PlaybackController::step() {
-    if (!canControlTime() || leaveHistory()) return;
+    if (!m_index.isLive()) {
+        m_isPausedForHistory = false;
+        return m_historyPlayer->step();
+    }
+    if (!canControlTime()) return;
     if (!speedSetting().paused) return setPaused(true);
     if (speedSetting().manualDelivery && traitsOf(m_index.settings().protocol).hasRoles) return stepManually();
     emit stepMessageRequested();

@@ -45,7 +45,7 @@ public slots:
     void setManualDelivery(bool on);
     /// Pauses the run, or advances to the next message if the run is already paused. During manual delivery, virtual
     /// time does not advance, and a Paxos run performs the step returned by nextStep(). If the user is viewing history,
-    /// returns to the live state instead.
+    /// moves the cursor by one step instead.
     void step();
     /// Runs until the next caption, then pauses.
     void runToNextCaption();

@@ -206,6 +206,8 @@ std::optional<ClientMessage> messageInFlight(const PlacedClient& client, Virtual
         const ClientMessage connectResponse{out.kind, {}, client.connectedSince};
         out = {ClientMessage::Kind::Request, requestText(*last, false).section(u' ', 0, 0).toUpper(),
                std::max(last->requestedAt, connectResponse.arrivesAt())};
+    } else if (!client.hasResponseInFlight) {
+        return {};
     }
     return out.sentAt <= now && now < out.arrivesAt() ? std::optional(out) : std::nullopt;
 }
@@ -246,11 +248,13 @@ std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, c
     }
     std::vector<ClientCard> out;
     for (const auto& [node, i] : chosen) {
+        const std::optional<ClientMessage> message = messageInFlight(clients[i], context.now);
+        // The client does not know the outcome until the response has arrived.
+        if (message) clients[i].lastRequest->respondedAt = VirtualTime::never();
         out.push_back(cardOf(clients[i], context));
         showWatches(out.back(), clients[i], context.now);
         const bool isNotifying = out.back().message && context.now < out.back().message->arrivesAt();
-        if (const auto message = messageInFlight(clients[i], context.now); message && !isNotifying)
-            out.back().message = message;
+        if (message && !isNotifying) out.back().message = message;
         out.back().otherClientCount = count[node] - 1;
         clients[i].name.clear();
         clients[i].node = {};
