@@ -80,10 +80,9 @@ bool isWrite(command::ClientVerb verb) {
     return verb == Create || verb == Set || verb == Delete || verb == Multi || verb == SetAcl;
 }
 
-/// Returns true if the client was refused and has since connected to a server.
+/// Returns true if the client was refused, and its service has been restored since.
 bool hasRecovered(const PlacedClient& client) {
-    return client.connection && client.lastRequest->cancelReason &&
-           client.connectedSince > client.lastRequest->respondedAt;
+    return client.lastRequest->cancelReason && client.connectedSince > client.lastRequest->respondedAt;
 }
 
 CardResponseStatus statusOf(const RequestOutcome& last) {

@@ -61,6 +61,16 @@ bool exchangeMessages(const NodeState& a, const NodeState& b) {
     return (a.role == trace::Role::Leading && b.leader == a.id) || (b.role == trace::Role::Leading && a.leader == b.id);
 }
 
+/// Sets `connectedSince` to the time at which the client's node first served again after the last response. A later
+/// outage must not make an old failure look current.
+void noteFirstRecovery(PlacedClient& client, const TraceIndex& index) {
+    if (!client.lastRequest || !index.nodes().contains(client.node)) return;
+    const VirtualTime failedAt = client.sessionLostAt.value_or(client.lastRequest->respondedAt);
+    for (const NodeSpan* span = &index.intervals().spanAt(client.node, index.shownState().seq());
+         span->seq > 0 && span->startTime > failedAt; span = &index.intervals().spanAt(client.node, span->seq - 1))
+        if (span->isServing && !span->isFrozen) client.connectedSince = span->startTime;
+}
+
 bool touches(DirectedLink item, NodeId a, NodeId b) {
     if (!item.second) return item.first == a || item.first == b;
     return item == DirectedLink{a, b} || item == DirectedLink{b, a};
@@ -138,6 +148,8 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     addLinks(s, index, state, focus);
     std::vector<PlacedClient> clients = clientsAt(index.shownState(), requests);
     findWatches(clients, index.shownState(), index.clientIndex(), index.tables());
+    for (PlacedClient& client : clients)
+        noteFirstRecovery(client, index);
     const auto isLost = [&](Zxid zxid) { return presenter.hasLostWrite(zxid, index); };
     s.cards = extractClientCards(clients, {index.now(), focus.isPaused, isLost, index.shownState().lastCutTime()},
                                  state.selectedNode());
