@@ -183,6 +183,7 @@ private:
                 [&](const trace::ResourceWritten& e) { return isLate(e) ? make(CaptionKind::RecipeStep) : none(); },
                 [&](const trace::ClientChanged&) { return make(CaptionKind::RecipeStep); },
                 [](const trace::InFamily<trace::SlotEvents> auto&) { return none(); },
+                [&](const trace::VersionStored& e) { return stored(e); },
                 [](const trace::InFamily<trace::StoreEvents> auto&) { return none(); },
                 [](const trace::InFamily<UncaptionedEvents> auto&) { return none(); },
                 [&](const trace::MessageDuplicated& e) { return message(CaptionKind::MessageDuplicated, e.sent); },
@@ -400,6 +401,12 @@ private:
             return out;
         }
         return none();
+    }
+
+    std::optional<Caption> stored(const trace::VersionStored& e) const {
+        std::optional<Caption> out = make(CaptionKind::WriteLost);
+        out->lostWrite = m_before.writeLostBy(m_r.node, e);
+        return out->lostWrite ? out : none();
     }
 
     std::optional<Caption> abandoned() const {

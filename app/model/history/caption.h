@@ -29,6 +29,7 @@ enum class CaptionKind : std::uint8_t {
     SessionMoved,       ///< A session moved from `otherNode` to `node`, or resumed after losing responses.
     ReadServed,         ///< `node` responded to a read from a built-in client.
     WriteAcknowledged,  ///< `node`, a server of an AP store, acknowledged a write from a built-in client.
+    WriteLost,          ///< `node`, a server of an AP store, discarded `lostWrite` for a concurrent write.
     RequestAbandoned,   ///< A built-in client abandoned a request to `node`.
     WatchFired,
     ResponsesLost,  ///< Client connections to `node` closed with writes still pending.
@@ -149,6 +150,7 @@ struct Caption {
         /// Whether a built-in client sent the write, for FirstProposal, ProposalWithoutQuorum and Committed captions.
         false;
     PaxosStepInfo paxos = {};
+    trace::TxnRef lostWrite;
     /// The znode path for a ReadServed or WriteAcknowledged caption, or the command that started the client for a
     /// ClientAdded caption.
     trace::TextRef text;

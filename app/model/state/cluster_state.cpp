@@ -128,13 +128,33 @@ void ClusterState::loseDisk(NodeState& node) {
 }
 
 /// Removes the version `removed` of the znode that `txn` writes. Adds `txn` as a version if `isStored` is true.
+std::map<Epoch, Zxid> ClusterState::writesKnownAtOriginOf(trace::TxnRef txn) const {
+    // The epoch field of a version's zxid holds the server that accepted the write.
+    const NodeId origin{static_cast<decltype(NodeId::value)>(m_tables->zxid(txn).epoch().value)};
+    const auto* versions = node(origin).versions.find(std::string(tree::pathOf(m_tables->txn(txn)->body)));
+    return versions ? versions->back().knownWrites : std::map<Epoch, Zxid>();
+}
+
+trace::TxnRef ClusterState::writeLostBy(NodeId id, const trace::VersionStored& stored) const {
+    const auto* versions = node(id).versions.find(std::string(tree::pathOf(m_tables->txn(stored.txn)->body)));
+    if (!versions || m_store.keepsSiblings) return {};
+    return writesKnownAtOriginOf(stored.txn)[stored.replaced.epoch()] < stored.replaced ? versions->back().txn
+                                                                                        : trace::TxnRef();
+}
+
 void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored) {
     const std::string path(tree::pathOf(m_tables->txn(txn)->body));
     const std::vector<StoredVersion>* before = node.versions.find(path);
     std::vector<StoredVersion> versions = before ? *before : std::vector<StoredVersion>();
     std::erase_if(versions,
                   [&](const StoredVersion& each) { return each.txn == txn || m_tables->zxid(each.txn) == removed; });
-    if (isStored) versions.push_back({txn, m_now});
+    if (isStored) {
+        std::map<Epoch, Zxid> known = before ? before->back().knownWrites : std::map<Epoch, Zxid>();
+        known[m_tables->zxid(txn).epoch()] = m_tables->zxid(txn);
+        for (const auto& [server, write] : writesKnownAtOriginOf(txn))
+            known[server] = std::max(known[server], write);
+        versions.push_back({txn, m_now, known});
+    }
     if (versions.empty()) {
         node.versions.erase(path);
     } else {

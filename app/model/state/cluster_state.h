@@ -33,6 +33,8 @@ struct TimerState {
 struct StoredVersion {
     trace::TxnRef txn;
     VirtualTime storedAt;
+    /// A version vector: for each server, its latest write to this znode that the node knows of, even indirectly.
+    std::map<Epoch, Zxid> knownWrites = {};
 };
 
 struct NodeState : trace::LogPosition {
@@ -136,6 +138,9 @@ public:
     bool isLeaderless() const { return traitsOf(m_protocol).isLeaderless(); }
     /// Returns the AP store's configuration, such as how many nodes take part in a request.
     const StoreRules& storeRules() const { return m_store; }
+    /// Returns the write that a node discards by last-writer-wins when it applies `stored`, or 0. A write that the
+    /// winner's server knew of is merely overwritten, and does not count.
+    trace::TxnRef writeLostBy(NodeId id, const trace::VersionStored& stored) const;
     /// Returns the Paxos state. It contains no nodes if the ensemble runs another protocol.
     const PaxosState& paxos() const { return m_paxos; }
     /// Returns the ZAB state. It contains no proposals if the ensemble runs another protocol.
@@ -157,6 +162,7 @@ private:
     void changeMembership(const trace::Record& r);
     void endProcess(NodeState& node, trace::ExitKind how);
     void loseDisk(NodeState& node);
+    std::map<Epoch, Zxid> writesKnownAtOriginOf(trace::TxnRef txn) const;
     void replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored);
     void trackResponse(const trace::Record& r);
     void noteWrite(trace::TxnRef txn);

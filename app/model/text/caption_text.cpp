@@ -67,6 +67,8 @@ public:
                 return {tr("Acknowledged"),
                         tr("Node %1 accepted a write to %2.").arg(node(), TxnText::elidedPath(m_tables.text(m_c.text))),
                         status()};
+            case CaptionKind::WriteLost:
+                return writeLost();
             case CaptionKind::RequestAbandoned:
                 return abandoned();
             case CaptionKind::WatchFired:
@@ -335,6 +337,16 @@ private:
         if (m_index.shownState().isLeaderless())
             return {tr("Read"), tr("Node %1 responded to a read of %2.").arg(node(), path), status()};
         return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::describeValue(path, m_c.data)), why};
+    }
+
+    CaptionText writeLost() const {
+        const auto describe = [this](trace::TxnRef txn) { return TxnText::describeBriefly(m_tables.txn(txn)->body); };
+        // With a larger write quorum, a stored write may never have been acknowledged.
+        return {m_index.settings().storeRules.writeQuorum == 1 ? tr("An acknowledged write is lost")
+                                                               : tr("A write is lost"),
+                tr("Node %1 replaces %2 with %3.")
+                    .arg(node(), describe(m_c.lostWrite), describe(m_c.event<trace::VersionStored>().txn)),
+                tr("The writes were concurrent, and the later timestamp wins (last-writer-wins).")};
     }
 
     /// Describes a request that the client abandoned. The text uses the past tense because it may still be shown after
