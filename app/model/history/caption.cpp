@@ -502,6 +502,14 @@ private:
         for (const auto& [peer, peerVote] : m_before.node(m_r.node).zab.peerVotes) {
             if (peerVote.leader == m_r.node && m_before.membership().voters.contains(peer)) out->nodes.insert(peer);
         }
+        auto& [winner, runnerUp] = out->comparison;
+        winner = m_before.node(m_r.node).zab.vote;
+        for (const NodeId voter : out->nodes.nodes()) {
+            const VoteState& rival = m_before.node(voter).zab.candidacy;
+            if (voter != m_r.node && rival.leader && rival.rank() < winner.rank() &&
+                (!runnerUp.leader || runnerUp.rank() < rival.rank()))
+                runnerUp = rival;
+        }
         out->hasQuorum = m_before.membership().isQuorum(out->nodes);
         return out;
     }
@@ -515,6 +523,10 @@ private:
         if (m_before.leader() == e.voteFor) return none();
         std::optional<Caption> out = make(CaptionKind::VotesChanged);
         out->otherNode = e.voteFor;
+        // In a new round, a replica forgets its vote and compares the candidate with itself.
+        const VoteState& rival = e.round == vote.round ? vote : m_before.node(m_r.node).zab.candidacy;
+        out->comparison.winner = {e.voteFor, e.zxid, e.round, e.peerEpoch};
+        if (rival.leader != e.voteFor && rival.rank() < out->comparison.winner.rank()) out->comparison.loser = rival;
         return out;
     }
 

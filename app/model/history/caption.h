@@ -151,6 +151,8 @@ struct Caption {
         false;
     PaxosStepInfo paxos = {};
     trace::TxnRef lostWrite;
+    /// For VotesChanged, the new and the previous vote. For LeaderElected, the leader and the best of its voters.
+    VoteComparison comparison;
     /// The znode path for a ReadServed or WriteAcknowledged caption, or the command that started the client for a
     /// ClientAdded caption.
     trace::TextRef text;

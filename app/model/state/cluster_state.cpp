@@ -184,7 +184,7 @@ void ClusterState::onMessageReceived(NodeState& node, const trace::Record& r, co
     const auto it = m_inFlightMessages.find(e.sent);
     if (it == m_inFlightMessages.end()) return;
     if (const trace::SentVote* vote = it->second.message.vote())
-        node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->round};
+        node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->round, vote->epoch};
     if (it->second.message.ballot()) m_paxos.onMessageReceived(node.id, e.from, it->second.message);
     if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, it->second.message);
     if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, it->second.message.zxid());

@@ -68,6 +68,7 @@ void ZabState::changeRole(NodeState& node, const trace::RoleChanged& e) {
     if (node.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch.value != node.term))
         endLeadership(node.id);
     if (e.role == trace::Role::Looking && node.role != trace::Role::Looking) node.zab.peerVotes.clear();
+    if (e.role == trace::Role::Looking) node.zab.candidacy = {node.id, e.lastZxid, 0, e.epoch};
     node.role = e.role;
     node.phase = e.phase;
     node.leader = e.leader;
@@ -153,7 +154,8 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [](const trace::ServingStopped&) {},
                    [&](const trace::RoleChanged& e) { changeRole(node, e); },
                    [&](const trace::VoteChanged& e) {
-                       node.zab.vote = {e.voteFor, e.zxid, e.round};
+                       node.zab.vote = {e.voteFor, e.zxid, e.round, e.peerEpoch};
+                       if (e.voteFor == node.id) node.zab.candidacy = node.zab.vote;
                    },
                    [](const trace::EpochProposed&) {},
                    [](const trace::EpochEstablished&) {},

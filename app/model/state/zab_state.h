@@ -4,6 +4,7 @@
 
 #include <deque>
 #include <map>
+#include <tuple>
 
 #include "app/model/store/data_tree_cache.h"
 #include "engine/trace/record/membership_tracker.h"
@@ -17,10 +18,26 @@ struct VoteState {
     NodeId leader;
     Zxid zxid;
     std::uint32_t round = 0;
+    Epoch epoch = {};
+
+    /// Returns what an election compares, in order of precedence (FastLeaderElection.totalOrderPredicate).
+    auto rank() const { return std::tuple(epoch, zxid, leader); }
+};
+
+/// Two candidates that a node has compared. The loser has no `leader` if there was no rival.
+struct VoteComparison {
+    enum Field { ByEpoch, ByZxid, ById };
+    VoteState winner;
+    VoteState loser;
+
+    Field decidingField() const {
+        return winner.epoch != loser.epoch ? ByEpoch : winner.zxid != loser.zxid ? ByZxid : ById;
+    }
 };
 
 /// The election state of one replica. It is reset when the process dies.
 struct ZabNodeState {
+    VoteState candidacy;                    ///< The vote for the node itself in its latest election.
     VoteState vote;                         ///< The node's latest vote. Meaningful only while LOOKING.
     std::map<NodeId, VoteState> peerVotes;  ///< The latest vote from each peer since entering LOOKING.
 };

@@ -161,19 +161,42 @@ private:
                                                         .uncommittedProposalsText(m_c.uncommittedProposalCount)};
     }
 
+    /// Names the field that decided the caption's comparison. Requires: the comparison has a loser.
+    QString comparisonText() const {
+        const auto& [winner, loser] = m_c.comparison;
+        const QString a = toQString(winner.leader);
+        const QString b = toQString(loser.leader);
+        switch (m_c.comparison.decidingField()) {
+            case VoteComparison::ByEpoch:
+                return tr("Node %1 beats node %2 by epoch: %3 > %4.")
+                    .arg(a, b, toQString(winner.epoch), toQString(loser.epoch));
+            case VoteComparison::ByZxid:
+                return tr("Node %1 beats node %2 by last zxid: %3 > %4.")
+                    .arg(a, b, toQString(winner.zxid), toQString(loser.zxid));
+            case VoteComparison::ById:
+                break;
+        }
+        return tr("Node %1 beats node %2 by ID, as epoch and zxid are equal.").arg(a, b);
+    }
+
     CaptionText votesChanged() const {
-        const QString title = single() ? tr("Node %1 now votes for node %2") : tr("Nodes %1 now vote for node %2");
-        return {title.arg(nodes(), otherNode()), tr("The most up-to-date node wins. Ties go to the higher node ID."),
-                status()};
+        const QString title = (single() ? tr("Node %1 now votes for node %2") : tr("Nodes %1 now vote for node %2"))
+                                  .arg(nodes(), otherNode());
+        if (!m_c.comparison.loser.leader) return {title, tr("The previous vote no longer counts."), status()};
+        const bool canElect = m_membership.isQuorum(reachableVoters(m_c.node, m_index.shownState()));
+        return {title, comparisonText(),
+                canElect ? tr("Votes compare the epoch first, then the last zxid, and then the ID.") : status()};
     }
 
     CaptionText elected() const {
         if (!m_c.hasQuorum)
             return {tr("Node %1 believes it was elected").arg(node()),
                     tr("It has votes from %1.").arg(minorityVotersText(m_c.nodes, m_membership)), status()};
-        return {tr("Node %1 is elected").arg(node()),
-                tr("It has votes from %1 of %2 nodes.").arg(m_c.nodes.size()).arg(voters()),
-                tr("It cannot accept writes until a quorum syncs with its history.")};
+        const QString title = tr("Node %1 is elected").arg(node());
+        const QString votes = tr("It has votes from %1 of %2 nodes.").arg(m_c.nodes.size()).arg(voters());
+        const QString next = tr("It cannot accept writes until a quorum syncs with its history.");
+        if (!m_c.comparison.loser.leader) return {title, votes, next};
+        return {title, comparisonText(), tr("%1 %2", "two sentences").arg(votes, next)};
     }
 
     CaptionText established() const {

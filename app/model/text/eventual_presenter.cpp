@@ -44,6 +44,7 @@ public:
     }
 
     std::optional<ProposalItem> tallyOf(NodeSet, bool, const TraceIndex&) const override { return std::nullopt; }
+    std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return true; }
     std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const override { return std::nullopt; }

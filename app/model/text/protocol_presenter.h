@@ -27,6 +27,15 @@ struct NodeCardData {
     bool operator==(const NodeCardData&) const = default;
 };
 
+/// A node's part in an election.
+struct Candidacy {
+    std::array<NodeCardData::Field, 3> fields;  ///< What votes compare, in order of precedence.
+    std::optional<std::size_t> decidingField;   ///< Set if the caption compares this node with another one.
+    NodeId votesFor;
+    std::uint32_t round = 0;
+    bool operator==(const Candidacy&) const = default;
+};
+
 /// One voter in the quorum tally of a proposal.
 struct TallyVoter {
     NodeId id;
@@ -82,6 +91,8 @@ public:
     virtual QStringList describeNode(const NodeState& node, const TraceIndex& index) const = 0;
     /// Returns the fields of a node's card, and the node's value of the znode at `path`, which may be empty.
     virtual NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const = 0;
+    /// Returns nullopt unless the node takes part in an election that compares candidates.
+    virtual std::optional<Candidacy> candidacyOf(const NodeState& node, const TraceIndex& index) const = 0;
     /// Returns the tally to show for the partition side that consists of `nodes`, if any.
     virtual std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, const TraceIndex& index) const = 0;
     /// Whether an acknowledged write is missing from the history of the current leader. That can happen only after a

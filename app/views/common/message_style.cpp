@@ -1,5 +1,6 @@
 #include "app/views/common/message_style.h"
 
+#include <QCoreApplication>
 #include <cmath>
 
 #include "app/model/store/text.h"
@@ -95,6 +96,21 @@ QColor colorOf(trace::Role role, const Theme& t) {
     return t.mutedText;
 }
 
+QColor candidateColor(NodeId candidate, const Theme& t) {
+    const std::array hues{t.request, t.followerNode, t.vote, t.accent, t.sync};
+    return hues[candidate.value % hues.size()];
+}
+
+NodeId candidateOf(const trace::MessageSent& message) {
+    const trace::SentVote* vote = message.vote();
+    return vote && vote->senderRole == trace::Role::Looking ? vote->voteFor : NodeId();
+}
+
+QString messageName(const trace::MessageSent& message) {
+    return message.vote() && message.vote()->senderRole != trace::Role::Looking ? QStringLiteral("REPLY")
+                                                                                : messageName(message.kind);
+}
+
 QString messageName(MessageKind kind) {
     return kind == MessageKind::Notification ? QStringLiteral("VOTE") : toQString(kind);
 }
@@ -110,9 +126,11 @@ QString messageLabel(const trace::MessageSent& message) {
         const bool namesSlot = content->slot != 0 && message.kind != PreVote && message.kind != Heartbeat;
         return namesSlot ? QStringLiteral("%1 #%2").arg(name).arg(content->slot) : name;
     }
-    if (const trace::SentVote* vote = message.vote())
-        return vote->voteFor ? QStringLiteral("%1 (%2, %3)").arg(name, toQString(vote->voteFor), toQString(vote->zxid))
-                             : name;
+    if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
+        return (candidateOf(message) ? QCoreApplication::translate("MessageLabel", "VOTE for %1")
+                                     : QCoreApplication::translate("MessageLabel", "REPLY: %1 leads"))
+            .arg(vote->voteFor.value);
+    if (message.vote()) return name;
     // The zxid field of these packets holds an epoch.
     const bool holdsEpoch = message.kind == MessageKind::FollowerInfo || message.kind == MessageKind::ObserverInfo ||
                             message.kind == MessageKind::LeaderInfo;
@@ -128,7 +146,8 @@ void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, cons
 }
 
 void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme) {
-    const QFont font = uiFont(FontSize::Small, true);
+    QFont font = uiFont(FontSize::Small, true);
+    font.setPixelSize(std::max(font.pixelSize(), qRound(box.height() * 0.42)));
     paintCached(p, box, qHashMulti(0, name, font, color.rgba(), theme.surface.rgba()),
                 [&](QPainter& cache, const QRectF& at) {
                     drawEllipse(cache, Qt::NoPen, color, at);

@@ -15,11 +15,17 @@ enum class MessageCategory { Vote, Sync, Proposal, Ack, Commit, Request, Heartbe
 MessageCategory messageCategoryOf(MessageKind kind);
 QColor colorOf(MessageCategory shape, const Theme& theme);
 QColor colorOf(trace::Role role, const Theme& theme);
+/// Returns the color of the votes for a candidate.
+QColor candidateColor(NodeId candidate, const Theme& theme);
+/// Returns the candidate that the message votes for. The ID is null for any other message, including the reply of a
+/// node that already has a leader.
+NodeId candidateOf(const trace::MessageSent& message);
 
 /// Returns the wire name of a message kind, except that an election NOTIFICATION is called VOTE.
 QString messageName(MessageKind kind);
-/// Returns a short label, such as "PROPOSAL 1:5" or "PREPARE 1.2". A vote shows its candidate and that candidate's last
-/// zxid: "VOTE (3, 1:5)".
+/// The NOTIFICATION with which a node that already has a leader answers a vote is called REPLY.
+QString messageName(const trace::MessageSent& message);
+/// Returns a short label, such as "PROPOSAL 1:5" or "PREPARE 1.2". A vote names its candidate: "VOTE for 3".
 QString messageLabel(const trace::MessageSent& message);
 
 /// Paints a small arrowhead. `angle` is in radians, clockwise from the right. `length` is the distance from its base to

@@ -258,6 +258,8 @@ QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
                                                        : Inbox::tr("timer %1").arg(toQString(item.timerKind));
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
+        if (vote->senderRole != trace::Role::Looking)
+            return Inbox::tr("node %1 already leads").arg(vote->voteFor.value);
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }

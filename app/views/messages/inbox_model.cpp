@@ -141,7 +141,7 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
     const trace::MessageSent& message = item->message;
     switch (index.column()) {
         case TypeColumn:
-            return role == Qt::ToolTipRole ? toQString(message.kind) : messageName(message.kind);
+            return role == Qt::ToolTipRole ? toQString(message.kind) : messageName(message);
         case FromColumn:
             return nodeDisplayName(item->sender, m_index.tables());
         case ZxidColumn:

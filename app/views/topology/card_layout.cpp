@@ -72,6 +72,24 @@ std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeId leader
                      penalty);
 }
 
+/// Returns the free box nearest to the top right corner of `area`, with as many rows as fit beside the links.
+QRectF findElectionSpace(const TopologyLayout& layout, NodeSet nodes, int voterCount, const QRectF& area) {
+    constexpr int MaxCandidateRows = 4;
+    const std::vector<QRectF> obstacles = nodeObstacles(layout, nodes);
+    QPolygonF mesh;
+    for (const NodeId node : nodes.nodes())
+        mesh << layout.nodeCenters.at(node);
+    const auto penalty = [&](const QRectF& box) { return mesh.intersects(box) ? area.width() + area.height() : 0; };
+    const qreal width = std::max(QuorumTallySize.width(), 66 + 18.0 * voterCount);
+    QRectF out;
+    for (int rows = std::clamp(nodes.size(), 2, MaxCandidateRows); rows >= 2 && (out.isNull() || penalty(out) > 0);
+         --rows)
+        out = findSpace(area, QSizeF(width, ElectionRowHeight * (rows + 1) + 2) * layout.scale, obstacles,
+                        area.topRight(), layout.scale, penalty)
+                  .value_or(out);
+    return out;
+}
+
 /// Returns `count` points of a regular polygon in clockwise order, stretched to fill the square from -1 to 1. Two
 /// points form a row, or a column if `isUpright` is true.
 std::vector<QPointF> unitRing(std::size_t count, bool isUpright) {
@@ -202,6 +220,10 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
     for (const NodeId voter : membership.voters.nodes())
         if (const auto box = findTallySpace(out, voter, usableArea(out.sideOf(voter), size, scale)))
             out.quorumTallyBoxes[voter] = *box;
+    for (const PartitionSideRegion& side : out.sides)
+        if (membership.isQuorum(side.nodes))
+            out.electionTallyBox =
+                findElectionSpace(out, side.nodes, membership.voters.size(), usableArea(side, size, scale));
     return out;
 }
 

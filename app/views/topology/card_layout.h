@@ -9,6 +9,7 @@ namespace qs::app {
 // The following lengths are in pixels at a font scale of 1.
 constexpr qreal NodeCardHeight = 84;
 constexpr qreal ClientCardHeight = 66;
+constexpr qreal ElectionRowHeight = 21;  ///< Of the title and of each candidate in the tally of an election.
 
 /// Arranges the nodes of each partition side as cards on a ring, and reserves space for the quorum tallies. Falls back
 /// to computeLayout() unless every link has space for a message label, no link passes behind a card, and every side has

@@ -60,7 +60,10 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
 }
 
 void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
-    p.setPen(QPen(link.hasNonCutFault() ? theme.statusError : theme.linkStroke, link.isActive ? 2 : 1));
+    p.setPen(QPen(link.hasNonCutFault() ? theme.statusError
+                  : link.isFaded        ? theme.border
+                                        : theme.linkStroke,
+                  link.isActive && !link.isFaded ? 2 : 1));
     p.drawLine(line);
 }
 

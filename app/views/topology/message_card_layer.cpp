@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/model/history/caption_causes.h"
+#include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/paint_cache.h"
@@ -21,13 +22,10 @@ namespace {
 
 constexpr std::size_t MaxCards = 60;  ///< More cards per frame would be unreadable.
 constexpr qreal FlightCardGap = 3;
-constexpr qreal FlightCardPadding = 9;
 constexpr int MaxFailedSearches = 6;
 constexpr qreal MessageDotSize = 9;
+constexpr qreal VoteDotSize = 18;
 constexpr qreal MarkWidth = 18;
-constexpr qreal ArrowLength = 7;
-/// Offset of a card's text from the center, which leaves space for the direction arrow.
-constexpr qreal ArrowShift = 4;
 
 trace::TextRef valueIn(const InFlightMessage& flight) {
     const trace::SentBallot* ballot = flight.message.ballot();
@@ -35,9 +33,7 @@ trace::TextRef valueIn(const InFlightMessage& flight) {
 }
 
 QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
-    const QFontMetricsF metrics(uiFont(FontSize::Small));
-    const qreal mark = valueIn(flight).index == 0 ? 0 : MarkWidth;
-    return {metrics.horizontalAdvance(text) + 2 * FlightCardPadding + mark, metrics.height() + 8};
+    return pillSize(text) + QSizeF(valueIn(flight).index == 0 ? 0 : MarkWidth, 0);
 }
 
 /// Returns true if two messages on one link are duplicates at nearly the same position, so that their cards would
@@ -150,8 +146,7 @@ std::optional<QRectF> MessageCardLayer::shiftVertically(const QRectF& box, const
 bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& flight, const TopologyScene& scene,
                                     const TopologyLayout& layout, qreal progress, bool moves) const {
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
-    // Round to a right angle, because a small slanted arrow is hard to read.
-    card.directionAngle = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;
+    card.directionAngle = std::atan2(line.dy(), line.dx());
     const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
     const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), progress, isClear);
     card.showsRoute = !own;
@@ -178,8 +173,13 @@ void MessageCardLayer::positionPill(PlacedCard& card, const InFlightMessage& fli
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
     card.directionAngle = std::atan2(line.dy(), line.dx());
     const QSizeF size = card.preferredBox.size();
+    card.box = card.preferredBox;
+    // The label of the hovered message must stay under the pointer.
+    if (card.sentSeq == m_hovered) return card.box.moveCenter(m_hoveredAt);
     // A failed search is slow. After a few failures, the view is too crowded for more pills.
-    const bool isCrowded = std::ranges::count(m_cards, true, &PlacedCard::isDot) >= MaxFailedSearches;
+    const bool isCrowded = std::ranges::count_if(m_cards, [](const PlacedCard& each) {
+                               return each.isDot && !each.preferredBox.isNull();
+                           }) >= MaxFailedSearches;
     for (int step = 0; step <= 10 && !isCrowded; ++step) {
         for (const qreal part : {progress + 0.1 * step, progress - 0.1 * step}) {
             if (part < 0 || part > 1) continue;
@@ -248,6 +248,7 @@ std::vector<MessageCardLayer::Stack> MessageCardLayer::stackMessages(const Topol
             const auto same = std::ranges::find_if(stacks, [&](const Stack& stack) {
                 const InFlightMessage& first = *stack.first;
                 if (first.from != flight.from || first.message.to != flight.message.to) return false;
+                if (candidateOf(first.message) != candidateOf(flight.message)) return false;
                 return hasRoles() ? isDuplicate(first, flight, time) : first.isBlocked == flight.isBlocked;
             });
             if (same != stacks.end()) {
@@ -264,13 +265,40 @@ std::vector<MessageCardLayer::Stack> MessageCardLayer::stackMessages(const Topol
     return stacks;
 }
 
+/// If there are too many messages for labels, places the votes as dots and removes them from `stacks`. While time is
+/// paused, the message that the next step delivers keeps its label.
+void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyLayout& layout, VirtualTime time,
+                                     MotionMode motion) {
+    constexpr std::size_t MaxLabeledMessages = 6;
+    if (stacks.size() <= MaxLabeledMessages) return;
+    const InFlightMessage* next = std::ranges::min(stacks, {}, [](const Stack& each) {
+                                      return std::pair(each.first->isBlocked, each.first->endAt);
+                                  }).first;
+    std::erase_if(stacks, [&](const Stack& stack) {
+        const InFlightMessage& flight = *stack.first;
+        const NodeId candidate = candidateOf(flight.message);
+        if (!candidate || flight.sentSeq == m_highlighted || flight.sentSeq == m_hovered ||
+            (motion == MotionMode::Paused && &flight == next))
+            return false;
+        const QLineF line = linkLine(layout, {flight.from, flight.message.to});
+        const QSizeF size = QSizeF(VoteDotSize, VoteDotSize) * layout.scale;
+        const qreal progress = motion == MotionMode::Static ? 0.2 : flight.progressAt(time);
+        const auto box =
+            findFreeBox(line, size, progress, [&layout](const QRectF& each) { return !overlapsAnyNode(layout, each); });
+        const QRectF plain = boxAt(line, {MessageDotSize, MessageDotSize}, progress);
+        m_cards.push_back({flight.sentSeq, box.value_or(plain), stack.count, toQString(candidate), false, 0, {}, true});
+        return true;
+    });
+}
+
 void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const TopologyLayout& layout, VirtualTime time,
                                          MotionMode motion, quint64 highlighted, const std::vector<QRectF>& occupied) {
     m_highlighted = highlighted;
     m_occupied = occupied;
     updateCaptionMessages();
-    const std::vector<Stack> stacks = stackMessages(scene, time);
+    std::vector<Stack> stacks = stackMessages(scene, time);
     const std::vector<PlacedCard> before = std::exchange(m_cards, {});
+    placeVoteDots(stacks, layout, time, motion);
     m_omittedMessageCount = 0;
     m_corner = layout.tallyArea.topRight() - QPointF(12, 12) * layout.scale;
     const auto progressOf = [&](const InFlightMessage& flight) {
@@ -283,10 +311,12 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     for (const auto& [flight, count] : stacks) {
         // Formatting and measuring are slow, so reuse the pill of the previous frame.
         const auto was = std::ranges::find(before, flight->sentSeq, &PlacedCard::sentSeq);
-        const bool isKnown = !hasRoles() && was != before.end() && was->messageCount == count;
+        const bool isKnown =
+            !hasRoles() && was != before.end() && was->messageCount == count && !was->preferredBox.isNull();
         PlacedCard card{flight->sentSeq, {}, count, isKnown ? was->text : messageLabel(flight->message), false, 0};
         if (!isKnown && count > 1)
-            card.text += hasRoles() ? QStringLiteral(" ×%1").arg(count) : QStringLiteral(" +%1").arg(count - 1);
+            card.text += hasRoles() || candidateOf(flight->message) ? QStringLiteral(" ×%1").arg(count)
+                                                                    : QStringLiteral(" +%1").arg(count - 1);
         const QSizeF size = hasRoles()                              ? sizeOf(card.text, *flight)
                             : isKnown && m_pillScale == fontScale() ? was->preferredBox.size()
                                                                     : pillSize(card.text);
@@ -316,53 +346,44 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
 
 void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight,
                                       const Theme& theme) const {
-    const QColor color = colorOf(messageCategoryOf(flight.message.kind), theme);
+    const NodeId candidate = candidateOf(flight.message);
+    const QColor color = candidate               ? candidateColor(candidate, theme)
+                         : flight.message.vote() ? theme.ack
+                                                 : colorOf(messageCategoryOf(flight.message.kind), theme);
     if (isHighlighted(card)) {
         const qreal radius = card.box.height() / 2 + 2;
         drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, card.box.adjusted(-2, -2, 2, 2), radius);
     }
-    if (!card.isDot) return paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);
-    paintCached(p, card.box, qHash(color.rgba()),
-                [&color](QPainter& cache, const QRectF& at) { drawEllipse(cache, Qt::NoPen, color, at); });
+    if (card.isDot)
+        return paintNodeBadge(p, card.box, card.box.width() > MessageDotSize ? card.text : QString(), color, theme);
+    paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);
+    if (valueIn(flight).index == 0) return;
+    const int number = m_index.shownState().paxos().indexOf(valueIn(flight));
+    const QPointF mark(card.box.right() - card.box.height() - MarkWidth / 2 + 3, card.box.center().y());
+    drawCircle(p, Qt::NoPen, theme.surface, mark, 7.5);
+    paintValueMarker(p, number, mark, 4.6, valueColor(number, theme));
 }
 
 void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
-    if (!hasRoles()) {
-        // Cards are in order of placement. Paint the dots, which come last, below the pills.
-        for (auto card = m_cards.rbegin(); card != m_cards.rend(); ++card)
-            if (const InFlightMessage* flight = findMessage(card->sentSeq)) paintPillOrDot(p, *card, *flight, theme);
-        return;
-    }
-    const QFont font = uiFont(FontSize::Small);
     if (m_omittedMessageCount > 0) {
         PaxosValueLabel line(theme);
-        line.add(tr("%n more in the Messages panel", nullptr, m_omittedMessageCount), font, theme.mutedText);
+        line.add(tr("%n more in the Messages panel", nullptr, m_omittedMessageCount), uiFont(FontSize::Small),
+                 theme.mutedText);
         line.paint(p, m_corner - QPointF(line.width(), 0));
     }
-    for (const PlacedCard& card : m_cards) {
-        const InFlightMessage* found = findMessage(card.sentSeq);
-        if (!found) continue;
-        const InFlightMessage& flight = *found;
-        const bool isMarked = isHighlighted(card);
-        QPen frame(isMarked ? theme.accent : theme.followerNode, 1.3);
-        if (flight.isBlocked) frame.setDashPattern({3, 2});  // a dashed frame marks a held message
-        drawRoundedRect(p, frame, isMarked ? theme.accent : theme.surface, card.box, 4);
-        QRectF rect = card.box.adjusted(FlightCardPadding, 0, -FlightCardPadding, 0);
-        if (!card.showsRoute) {
-            const bool goesLeft = std::cos(card.directionAngle) < -0.01;  // the arrow is on the card's leading edge
-            rect.translate(goesLeft ? ArrowShift : -ArrowShift, 0);
-            const qreal x = goesLeft ? rect.left() - ArrowLength : rect.right() + ArrowLength;
-            paintArrowhead(p, {x, rect.center().y()}, card.directionAngle, ArrowLength,
-                           isMarked ? theme.textOnAccent : theme.mutedText);
-        }
-        drawText(p, font, isMarked ? theme.textOnAccent : theme.text, rect,
-                 Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
-        const trace::TextRef value = valueIn(flight);
-        if (value.index == 0) continue;
-        const int number = m_index.shownState().paxos().indexOf(value);
-        const QPointF mark(rect.right() - 4, rect.center().y());
-        paintValueMarker(p, number, mark, 4.6, isMarked ? theme.textOnAccent : valueColor(number, theme));
-    }
+    // Labels cover dots.
+    std::vector<PlacedCard> cards = m_cards;
+    std::ranges::stable_sort(cards, {}, [](const PlacedCard& card) { return card.box.width(); });
+    for (const PlacedCard& card : cards)
+        if (const InFlightMessage* flight = findMessage(card.sentSeq)) paintPillOrDot(p, card, *flight, theme);
+}
+
+void MessageCardLayer::hoverAt(QPointF scene) {
+    const InFlightMessage* message = messageAt(scene);
+    if (message && message->sentSeq == m_hovered) return;
+    m_hovered =
+        message && std::ranges::find(m_cards, message->sentSeq, &PlacedCard::sentSeq)->isDot ? message->sentSeq : 0;
+    m_hoveredAt = scene;
 }
 
 const InFlightMessage* MessageCardLayer::messageAt(QPointF scene) const {

@@ -1,7 +1,8 @@
 // Paints the messages in flight as labels that move along their links and avoid each other, the nodes and other text.
 //
 // For ZAB and the AP store, each direction of a link has one colored pill. It shows the next message to arrive and the
-// number of messages behind it. A pill that does not fit becomes a dot.
+// number of messages behind it. A pill that does not fit becomes a dot. In a busy election, votes are dots with the
+// number of their candidate.
 //
 // For Paxos, each message has a card with its ballot and value marker. A card also shows the sender and receiver if its
 // position does not identify the link. Duplicate messages share one card with a count. When viewing history, the
@@ -30,12 +31,11 @@ public:
         QRectF box;             ///< In scene coordinates.
         int messageCount;       ///< Number of messages on the card.
         QString text;
-        /// True if the text starts with the sender and receiver, as in "P2→A1 PREPARE 1.2". The direction arrow is then
-        /// omitted.
+        /// True if the text starts with the sender and receiver, as in "P2→A1 PREPARE 1.2".
         bool showsRoute;
         qreal directionAngle;      ///< Direction of the link in radians, clockwise from the right.
         QRectF preferredBox = {};  ///< Where the card would be if there were no other cards.
-        bool isDot = false;        ///< True if the pill did not fit.
+        bool isDot = false;        ///< True if the message has no label.
     };
     enum class MotionMode {
         Moving,  ///< Cards move along their links.
@@ -49,6 +49,8 @@ public:
     /// MessageSent record, or 0. Cards avoid the boxes in `occupied` (scene coordinates) where possible.
     void placeMessageCards(const TopologyScene& scene, const TopologyLayout& layout, VirtualTime time,
                            MotionMode motion, quint64 highlighted = 0, const std::vector<QRectF>& occupied = {});
+    /// Shows the label of the dot at the point, until the pointer leaves that label.
+    void hoverAt(QPointF scene);
     /// Paints the placed cards, in scene coordinates.
     void paint(QPainter& p, const Theme& theme) const;
     const std::vector<PlacedCard>& cards() const { return m_cards; }
@@ -78,6 +80,7 @@ private:
 
     bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
     std::vector<Stack> stackMessages(const TopologyScene& scene, VirtualTime time) const;
+    void placeVoteDots(std::vector<Stack>& stacks, const TopologyLayout& layout, VirtualTime time, MotionMode motion);
     void positionPill(PlacedCard& card, const InFlightMessage& flight, const TopologyLayout& layout,
                       qreal progress) const;
     void paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight, const Theme& theme) const;
@@ -104,6 +107,8 @@ private:
     std::map<std::uint64_t, InFlightMessage> m_arrived;
     std::vector<QRectF> m_occupied;  ///< Boxes that cards avoid where possible.
     quint64 m_highlighted = 0;
+    quint64 m_hovered = 0;
+    QPointF m_hoveredAt;
     qreal m_pillScale = 0;  ///< The fontScale() at which the placed pills were measured.
     int m_omittedMessageCount = 0;
     QPointF m_corner;  ///< Right end of the text that reports how many messages have no card.

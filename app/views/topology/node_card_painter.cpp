@@ -22,7 +22,10 @@ public:
     void paint() {
         paintFrame();
         paintHeader();
-        if (m_node.faultDescriptions.isEmpty()) {
+        if (m_node.candidacy) {
+            paintCandidacy(*m_node.candidacy);
+            if (!m_node.faultDescriptions.isEmpty()) return paintFaults(row(2));
+        } else if (m_node.faultDescriptions.isEmpty()) {
             const QRectF rest = paintField(m_node.data.fields[0], row(0));
             if (m_node.data.isInferred) paintInferredMark(rest);
             paintField(m_node.data.fields[1], row(1));
@@ -61,7 +64,7 @@ private:
             drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, m_box.adjusted(-5, -5, 5, 5),
                             CornerRadius + 4);
         }
-        const QColor tint = roleTint(m_node, m_theme);
+        const QColor tint = m_node.isCrashed ? m_theme.statusError : roleTint(m_node, m_theme);
         const QPen outline = nodeOutlinePen(m_node, 26 * m_scale, m_theme);
         const std::size_t key = qHashMulti(0, tint.rgba(), m_theme.surface.rgba(), m_node.alive, outline.color().rgba(),
                                            outline.widthF(), outline.dashPattern());
@@ -69,18 +72,19 @@ private:
         paintCached(m_p, m_box.adjusted(-reach, -reach, reach, reach), key, [&](QPainter& p, const QRectF& outer) {
             const QRectF box = outer.adjusted(reach, reach, -reach, -reach);
             drawRoundedRect(p, Qt::NoPen, tint, box, CornerRadius);
-            if (m_node.alive) {
+            if (m_node.alive || m_node.isCrashed) {
                 const QRectF body = box.adjusted(0, HeaderHeight * m_scale, 0, 0);
                 p.setBrush(m_theme.surface);
                 p.drawRoundedRect(body, CornerRadius, CornerRadius);
                 p.fillRect(body.adjusted(0, 0, 0, -CornerRadius), m_theme.surface);
+                if (m_node.isCrashed) paintHatching(p, body.adjusted(1, 0, -1, -1), m_theme);
             }
             drawRoundedRect(p, outline, Qt::NoBrush, box, CornerRadius);
         });
     }
 
     void paintHeader() {
-        const QColor color = roleColor(m_node, m_theme);
+        const QColor color = m_node.isCrashed ? m_theme.surface : roleColor(m_node, m_theme);
         QRectF line(m_box.left() + 6 * m_scale, m_box.top() + m_scale, m_box.width() - 14 * m_scale,
                     HeaderHeight * m_scale - m_scale);
         const auto takeSquare = [&](qreal side) {
@@ -88,21 +92,49 @@ private:
             line.setLeft(out.right() + 5 * m_scale);
             return out;
         };
-        paintNodeBadge(m_p, takeSquare(19), m_node.name, color, m_theme);
+        const QRectF badge = takeSquare(19);
+        paintNodeBadge(m_p, badge, m_node.name, roleColor(m_node, m_theme), m_theme);
+        if (m_node.isCrashed) drawEllipse(m_p, QPen(color, 1.2), Qt::NoBrush, badge);
         write(line, m_node.roleText, uiFont(FontSize::Small, true), color);
         line.setLeft(line.left() + 5 * m_scale);
         if (m_node.frozen) {
             paintIcon(m_p, Icon::Freeze, takeSquare(14), color);
-        } else if (!m_node.alive && m_node.hasStarted) {
-            paintIcon(m_p, Icon::Close, takeSquare(14), m_theme.statusError);
+        } else if (m_node.isCrashed) {
+            paintIcon(m_p, Icon::Close, takeSquare(14), color);
         } else if (m_node.role == trace::Role::Leading && line.width() >= 14 * m_scale) {
             paintCrown(m_p, takeSquare(14).adjusted(0, 2 * m_scale, 0, -2 * m_scale), color);
         }
         const QFont font = uiFont(FontSize::Small);
-        const qreal width = widthOf(m_node.detailText, font);
+        QString detail = m_node.detailText;
+        if (m_node.candidacy && m_node.role == trace::Role::Looking) {
+            const NodeId candidate = m_node.candidacy->votesFor;
+            const QRectF vote = badge.translated(line.right() - badge.right() + 2 * m_scale, 0);
+            paintNodeBadge(m_p, vote, QString::number(candidate.value), candidateColor(candidate, m_theme), m_theme);
+            line.setRight(vote.left() - 3 * m_scale);
+            detail = tr("votes for");
+        }
+        const qreal width = widthOf(detail, font);
         if (width > line.width() + 5 * m_scale) return;
         line.setLeft(line.right() - width);
-        write(line, m_node.detailText, font, m_theme.mutedText);
+        write(line, detail, font, m_theme.mutedText);
+    }
+
+    void paintCandidacy(const Candidacy& candidacy) {
+        constexpr std::array Shares{0.3, 0.46, 0.24};
+        QRectF column = row(0) | row(1);
+        if (m_node.data.path.isEmpty() && m_node.faultDescriptions.isEmpty())
+            column.translate(0, RowHeight * m_scale / 2);
+        for (std::size_t i = 0; i < Shares.size(); ++i) {
+            column.setWidth(row(0).width() * Shares[i]);
+            if (i == candidacy.decidingField)
+                drawRoundedRect(m_p, QPen(m_theme.accent, 1.4), m_theme.selectionBackground, column, 5);
+            drawText(m_p, uiFont(FontSize::Small), m_theme.mutedText, column.adjusted(0, m_scale, 0, 0),
+                     Qt::AlignHCenter, candidacy.fields[i].label);
+            const QFont font = uiFont(FontSize::Button, true);
+            drawText(m_p, font, m_theme.text, column, Qt::AlignHCenter | Qt::AlignBottom,
+                     QFontMetricsF(font).elidedText(candidacy.fields[i].value, Qt::ElideMiddle, column.width()));
+            column.moveLeft(column.right());
+        }
     }
 
     /// Returns the unused part of `line`.

@@ -55,7 +55,8 @@ public:
         }
         add(node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
-        add(node.detailText, uiFont(FontSize::Body), false);
+        add(node.detailText, uiFont(node.candidacy ? FontSize::Small : FontSize::Body), false);
+        if (node.candidacy) addCandidacy(*node.candidacy);
         for (const QString& fault : node.faultDescriptions)
             add(fault, uiFont(FontSize::Small), true);
         place(node, layout);
@@ -107,6 +108,13 @@ private:
             return add(text.mid(space + 1), font, false);
         }
         m_lines.push_back({text, font, fault, QRectF(0, 0, width, std::ceil(metrics.height()) + 1)});
+    }
+
+    /// A label has space only for the field that has decided, or else for the first two.
+    void addCandidacy(const Candidacy& candidacy) {
+        const NodeCardData::Field& field = candidacy.fields[candidacy.decidingField.value_or(0)];
+        const QString rest = candidacy.decidingField ? QString() : QStringLiteral(", ") + candidacy.fields[1].value;
+        add(field.label + u' ' + field.value + rest, uiFont(FontSize::Small, rest.isEmpty()), false);
     }
 
     /// Adds the only line of a compact view below the node. It ends where the label of a neighbor could begin.
@@ -213,14 +221,26 @@ void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
                           base + QPointF(w, 0)});
 }
 
+/// A pattern brush would not scale, and a clip would be lost in an SVG file.
+void paintHatching(QPainter& p, const QRectF& box, const Theme& theme) {
+    QColor color = theme.statusError;
+    color.setAlpha(50);
+    p.setPen(QPen(color, 1.2));
+    for (int i = scaled(9); i < box.width() + box.height(); i += scaled(9)) {
+        const qreal x = std::min<qreal>(i, box.width());
+        const qreal y = std::min<qreal>(i, box.height());
+        p.drawLine(box.topLeft() + QPointF(x, i - x), box.topLeft() + QPointF(i - y, y));
+    }
+}
+
 QColor roleTint(const NodeItem& node, const Theme& theme) {
-    if (!node.alive) return theme.raisedSurface;
+    if (!node.alive) return node.isCrashed ? theme.errorTint : theme.raisedSurface;
     if (node.role == trace::Role::Leading) return theme.leaderTint;
     return node.role == trace::Role::Looking ? theme.lookingTint : theme.followerTint;
 }
 
 QColor roleColor(const NodeItem& node, const Theme& theme) {
-    if (!node.alive) return theme.downNode;
+    if (!node.alive) return node.isCrashed ? theme.statusError : theme.downNode;
     return node.frozen ? theme.frozenNode : colorOf(node.role, theme);
 }
 
@@ -237,7 +257,7 @@ void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, con
 QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme) {
     const bool leads = node.alive && node.role == trace::Role::Leading;
     QPen ring(roleColor(node, theme), std::max(1.6, radius * (leads ? 0.09 : 0.066)));
-    if (!node.alive) {
+    if (!node.alive && !node.isCrashed) {
         ring.setCapStyle(Qt::RoundCap);
         ring.setDashPattern({0.1, 2.1});
     } else if (node.role == trace::Role::Looking) {

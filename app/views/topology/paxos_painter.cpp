@@ -8,6 +8,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/style/value_mark.h"
+#include "app/views/common/message_style.h"
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
@@ -58,8 +59,7 @@ private:
         const qreal gap = half > 0 ? 14 * m_scale : 0;
         const qreal edge = 20 * m_scale;
         const QFontMetricsF metrics(font);
-        const QString text =
-            metrics.elidedText(m_paxos.headline, Qt::ElideRight, area.width() - 2 * (edge + half) - gap);
+        const QString text = elideWords(m_paxos.headline, font, area.width() - 2 * (edge + half) - gap);
         const qreal width = metrics.horizontalAdvance(text) + 2 * (edge + half) + gap + 2;
         const QRectF box(area.center().x() - width / 2, area.top(), width, area.height());
         const bool isPlain = !m_paxos.headlineValue && !m_paxos.headlineReportsViolation;
@@ -132,8 +132,8 @@ private:
             drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, box.adjusted(-6, -6, 6, 6), 9);
         }
         constexpr qreal Rim = 30;  // a node's box gets the same outline width as a round node of this radius
-        drawRoundedRect(m_p, nodeOutlinePen(node, Rim, m_theme),
-                        node.alive ? m_theme.followerTint : m_theme.raisedSurface, box, 6);
+        drawRoundedRect(m_p, nodeOutlinePen(node, Rim, m_theme), roleTint(node, m_theme), box, 6);
+        if (node.isCrashed) paintHatching(m_p, box, m_theme);
         const qreal r = std::min(box.height() / 2, 34 * m_scale);
         paintStatusBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
     }
@@ -162,9 +162,9 @@ private:
                 .add(tr("in %1", "a ballot").arg(info.acceptedBallot), smallFont(), pale)
                 .paint(m_p, {left, box.center().y() + half});
         }
-        PaxosValueLabel(m_theme)
-            .add(info.name, scaledFont(uiFont(FontSize::Heading, true), 1.2), ink)
-            .paint(m_p, {left, box.center().y()});
+        const qreal side = 42 * m_scale;
+        paintNodeBadge(m_p, {left, box.center().y() - side / 2, side, side}, info.name, roleColor(node, m_theme),
+                       m_theme);
         QRectF vote = box.adjusted(76 * m_scale, box.height() * 0.53, -14 * m_scale, -box.height() * 0.13);
         PaxosValueLabel(m_theme)
             .add(promised, smallFont(), pale)
@@ -297,7 +297,7 @@ private:
         }
         title.paint(m_p, {left, c.y() - 11 * m_scale});
         const QFont font = smallFont();
-        const QString text = QFontMetricsF(font).elidedText(tally.summary, Qt::ElideRight, area.right() - left - 8);
+        const QString text = elideWords(tally.summary, font, area.right() - left - 8);
         PaxosValueLabel(m_theme).add(text, font, m_theme.mutedText).paint(m_p, {left, c.y() + 12 * m_scale});
     }
 

@@ -107,6 +107,7 @@ QRegion SceneCache::dirtyRegion(const TopologyScene& scene, const ClientCardLaye
     }
     for (const QRectF& box : cards.dirtyRects(scene.cards, layout))
         add(box);
+    if (scene.election != m_scene.election) add(layout.electionTallyBox.adjusted(-2, -2, 2, 2));
     if (scene.proposals != m_scene.proposals) {
         for (const TopologyScene* each : {&m_scene, &scene})
             for (const ProposalItem& tally : each->proposals)

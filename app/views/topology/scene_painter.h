@@ -51,9 +51,11 @@ QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout);
 QPointF clientSymbolCenter(const TopologyLayout& layout, const NodeItem& node, std::size_t i);
 QColor roleColor(const NodeItem& node, const Theme& theme);
 QColor roleTint(const NodeItem& node, const Theme& theme);
+/// Fills `box` with the diagonal lines that mark a crashed node.
+void paintHatching(QPainter& p, const QRectF& box, const Theme& theme);
 /// Paints the leader's crown.
 void paintCrown(QPainter& p, const QRectF& box, const QColor& color);
-/// Returns the outline pen: thick for a leader, dashed for a LOOKING node, and dotted for a crashed node.
+/// Returns the outline pen: thick for a leader, dashed for a LOOKING node, and dotted for a stopped node.
 QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme);
 /// Paints a badge at the top right of a crashed or frozen node.
 void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF center, qreal radius, const QColor& background,

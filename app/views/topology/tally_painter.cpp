@@ -1,10 +1,13 @@
-// Paints the quorum tally of a proposal: its zxid, one mark per voter, and the number of ACKs.
+// Paints the quorum tally of a proposal: its zxid, one mark per voter, and the number of ACKs. Also paints the tally of
+// an election.
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/scene_painter.h"
+#include "app/views/topology/topology_text.h"
 
 namespace qs::app {
 
@@ -47,6 +50,46 @@ void paintQuorumTally(QPainter& p, const ProposalItem& tally, const QRectF& box,
     }
 }
 
+/// Paints one row of voters for each candidate, and a line at the quorum. Candidates without space share the last row.
+void paintElectionTally(QPainter& p, const ElectionItem& election, const QRectF& box, qreal scale, const Theme& theme) {
+    constexpr qreal NameWidth = 52;
+    const auto maxRows = static_cast<std::size_t>(box.height() / (ElectionRowHeight * scale)) - 1;
+    const QFont bold = uiFont(FontSize::Small, true);
+    QRectF row(box.left() + 8 * scale, box.top(), box.width() - 14 * scale, ElectionRowHeight * scale);
+    const auto unusedRows = static_cast<qreal>(maxRows - std::min(maxRows, election.votes.size()));
+    drawRoundedRect(p, QPen(theme.controlBorder, 1), theme.surface, box.adjusted(0, 0, 0, -unusedRows * row.height()),
+                    6);
+    drawText(p, bold, theme.text, row, Qt::AlignVCenter, election.title);
+    drawText(p, uiFont(FontSize::Small), theme.mutedText, row, Qt::AlignVCenter | Qt::AlignRight, election.quorumText);
+
+    const qreal pitch = std::min((VoterMarkSize + 5) * scale, (row.width() - NameWidth * scale) / election.voterCount);
+    const qreal side = std::min(VoterMarkSize * scale, pitch - 3);
+    const auto markAt = [&](int column) {
+        return QRectF(row.left() + NameWidth * scale + pitch * column, row.center().y() - side / 2, side, side);
+    };
+    int column = 0;
+    for (std::size_t i = 0; i < election.votes.size(); ++i) {
+        const auto& [candidate, voters] = election.votes[i];
+        const QColor color = candidateColor(candidate, theme);
+        const bool isShared = election.votes.size() > maxRows && i + 1 >= maxRows;
+        if (i < maxRows) {
+            row.translate(0, row.height());
+            column = 0;
+            drawText(p, bold, isShared ? theme.mutedText : color, row, Qt::AlignVCenter,
+                     isShared ? TopologyText::tr("Others") : TopologyText::tr("Node %1").arg(candidate.value));
+        }
+        for (const NodeId voter : voters.nodes())
+            paintNodeBadge(p, markAt(column++), QString::number(voter.value), color, theme);
+        if (isShared) continue;
+        while (column < election.voterCount)
+            drawEllipse(p, QPen(theme.controlBorder, 1, Qt::DashLine), Qt::NoBrush, markAt(column++));
+        if (election.quorumSize > 0)
+            p.fillRect(
+                QRectF(markAt(election.quorumSize).left() - (pitch - side) / 2 - 0.75, row.top(), 1.5, row.height()),
+                theme.text);
+    }
+}
+
 }  // namespace
 
 QRectF quorumTallyBox(const TopologyLayout& layout, NodeId leader) {
@@ -56,8 +99,9 @@ QRectF quorumTallyBox(const TopologyLayout& layout, NodeId leader) {
 
 std::vector<QRectF> quorumTallyAreas(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out;
+    if (scene.election && !layout.electionTallyBox.isNull()) out.push_back(layout.electionTallyBox);
     for (const NodeItem& node : scene.nodes) {
-        const bool leads = node.alive && node.role == trace::Role::Leading;
+        const bool leads = node.alive && node.role == trace::Role::Leading && !node.candidacy;
         const bool hasTally = std::ranges::count(scene.proposals, node.id, &ProposalItem::leader) > 0;
         if (const QRectF box = quorumTallyBox(layout, node.id); (leads || hasTally) && !box.isNull())
             out.push_back(box);
@@ -67,6 +111,8 @@ std::vector<QRectF> quorumTallyAreas(const TopologyScene& scene, const TopologyL
 
 void paintQuorumTallies(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
+    if (scene.election && !layout.electionTallyBox.isNull())
+        paintElectionTally(p, *scene.election, layout.electionTallyBox, layout.scale, theme);
     for (const ProposalItem& tally : scene.proposals) {
         const QRectF box = quorumTallyBox(layout, tally.leader);
         if (box.isNull()) continue;

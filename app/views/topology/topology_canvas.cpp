@@ -150,6 +150,11 @@ bool TopologyCanvas::overlapsText(const QRectF& box) const {
     return overlapsAny(camera().toScene(box), m_cache.occupiedAreas());
 }
 
+void TopologyCanvas::hoverAt(QPointF point) {
+    m_flights.hoverAt(camera().toScene(point));
+    if (!m_flights.cards().empty()) update();
+}
+
 void TopologyCanvas::setSpotlightEnabled(bool on) {
     m_spotlight = on;
     update();

@@ -60,6 +60,8 @@ public:
     /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
     /// the area.
     void setOverlayRect(const QRectF& box);
+    /// Shows the label of a message that is drawn as a dot at `point`, which is in widget coordinates.
+    void hoverAt(QPointF point);
     /// Returns the tooltip for a point in widget coordinates, or an empty string if there is none.
     QString toolTipFor(QPointF point) const;
     /// Returns the tooltip for a link. If the second node ID is null, returns the tooltip for the first node.

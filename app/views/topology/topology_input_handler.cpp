@@ -135,6 +135,7 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
 }
 
 void TopologyInputHandler::mouseMove(QPointF position) {
+    m_canvas.hoverAt(position);
     if (!m_drag) return setHovered(m_canvas.hitTest(position).nodeOrLink().value_or(DirectedLink{}));
     const QPointF offset = position - m_drag->origin;
     m_drag->moved = m_drag->moved || offset.manhattanLength() >= QApplication::startDragDistance();

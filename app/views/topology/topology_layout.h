@@ -31,9 +31,10 @@ struct TopologyLayout {
     QSizeF cardSize;                        ///< The size of every node if nodes are drawn as cards. Otherwise empty.
     /// Where each voter's quorum tally is drawn while it leads. A voter is missing if there is no space.
     std::map<NodeId, QRectF> quorumTallyBoxes;
-    QRectF headlineArea;     ///< Area for the Paxos status headline. Null if the view has no headline.
-    QRectF tallyArea;        ///< Area for the ballot tallies. Null if there are none.
-    bool isCompact = false;  ///< Whether the only label of a node is NodeItem::clientsText.
+    QRectF electionTallyBox;  ///< On the side that has a quorum. Null if there is no such side, or no space.
+    QRectF headlineArea;      ///< Area for the Paxos status headline. Null if the view has no headline.
+    QRectF tallyArea;         ///< Area for the ballot tallies. Null if there are none.
+    bool isCompact = false;   ///< Whether the only label of a node is NodeItem::clientsText.
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< Font scale relative to the default size.
 

@@ -19,6 +19,8 @@ NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
     item.alive = n.isAlive;
     item.frozen = n.isFrozen;
     item.isVoter = n.isVoter;
+    item.isCrashed = n.hasStarted && !n.isAlive && !n.wasShutDown;
+    item.candidacy = presenterOf(index).candidacyOf(n, index);
     item.roleText = roleText(n, index.shownState().storeRules());
     item.faultDescriptions = faultBadgeTexts(n.id, {}, index);
     return item;
@@ -33,6 +35,31 @@ NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& in
     for (const NodeId voter : index.membership().voters.nodes())
         if (index.node(voter).isAlive && !index.node(voter).isFrozen) out.insert(voter);
     return index.membership().isQuorum(out) ? out : NodeSet();
+}
+
+/// Counts the votes that the `voters` currently cast in their newest round. A node that merely looks for an established
+/// leader causes no election.
+std::optional<ElectionItem> electionOf(const std::vector<NodeItem>& nodes, NodeSet voters,
+                                       const Membership& membership) {
+    std::map<std::uint32_t, std::map<NodeId, NodeSet>> rounds;
+    for (const NodeItem& node : nodes) {
+        if (!voters.contains(node.id)) continue;
+        if (node.candidacy) {
+            rounds[node.candidacy->round][node.candidacy->votesFor].insert(node.id);
+        } else if (node.role == trace::Role::Leading) {
+            return std::nullopt;
+        }
+    }
+    if (rounds.empty()) return std::nullopt;
+    const auto& [round, votes] = *rounds.rbegin();
+    ElectionItem out{
+        TopologyText::tr("Round %1").arg(round), {}, membership.voters.size(), 0, {votes.rbegin(), votes.rend()}};
+    std::ranges::stable_sort(out.votes, std::greater(), [](const auto& each) { return each.second.size(); });
+    if (membership.weights.empty() && membership.groups.empty()) {
+        out.quorumSize = out.voterCount / 2 + 1;
+        out.quorumText = TopologyText::tr("quorum: %1 of %2").arg(out.quorumSize).arg(out.voterCount);
+    }
+    return out;
 }
 
 std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
@@ -68,7 +95,8 @@ void noteFirstRecovery(PlacedClient& client, const TraceIndex& index) {
     const VirtualTime failedAt = client.sessionLostAt.value_or(client.lastRequest->respondedAt);
     for (const NodeSpan* span = &index.intervals().spanAt(client.node, index.shownState().seq());
          span->seq > 0 && span->startTime > failedAt; span = &index.intervals().spanAt(client.node, span->seq - 1))
-        if (span->isServing && !span->isFrozen) client.connectedSince = span->startTime;
+        if (span->isServing && !span->isFrozen && span->role != trace::Role::Looking)
+            client.connectedSince = span->startTime;
 }
 
 bool touches(DirectedLink item, NodeId a, NodeId b) {
@@ -107,6 +135,7 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
                 for (LinkFault& fault : link.faults)
                     fault.text.clear();
             link.isActive = !link.isCut() && (exchangeMessages(one, other) || busy[a.value].contains(b));
+            link.isFaded = !isRequested && one.role == trace::Role::Looking && other.role == trace::Role::Looking;
             if (link.isActive || !link.faults.empty() || isRequested || link.isCut()) s.links.push_back(link);
         }
     }
@@ -145,6 +174,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
         s.nodes.back().role = trace::Role::Following;
         s.nodes.back().isVoter = true;
     }
+    s.election = electionOf(s.nodes, voting, index.membership());
     addLinks(s, index, state, focus);
     std::vector<PlacedClient> clients = clientsAt(index.shownState(), requests);
     findWatches(clients, index.shownState(), index.clientIndex(), index.tables());
@@ -158,6 +188,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
         if (it != s.nodes.end()) it->clients.push_back(clientSymbolOf(client));
     }
     const auto addTally = [&](NodeSet nodes, bool canCommit) {
+        if (s.election && !nodes.intersect(voting).empty()) return;
         if (auto tally = presenter.tallyOf(nodes, canCommit, index)) s.proposals.push_back(std::move(*tally));
     };
     if (sides.empty()) addTally(index.membership().allMembers(), true);
@@ -169,6 +200,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
 void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients, const std::string& selectedClient) {
     scene.visibleLinks = {};
     scene.proposals.clear();
+    scene.election.reset();
     scene.cards.clear();
     for (NodeItem& node : scene.nodes) {
         node.clients.clear();

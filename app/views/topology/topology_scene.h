@@ -34,6 +34,8 @@ struct NodeItem {
     QString clientsText;  ///< Replaces `clients` in a compact view. Set by makeCompact().
     bool hasSelectedClient = false;
     NodeCardData data;  ///< Set by addNodeCardData().
+    std::optional<Candidacy> candidacy;
+    bool isCrashed = false;  ///< The node is down, and was not stopped gracefully.
     bool operator==(const NodeItem&) const = default;
 };
 
@@ -54,6 +56,7 @@ struct LinkItem {
     bool isCutForward = false;  ///< Cut in the direction `from` to `to`.
     bool isCutBackward = false;
     std::vector<LinkFault> faults;
+    bool isFaded = false;  ///< The link belongs to the mesh of an election.
     bool isCut() const { return isCutForward || isCutBackward; }
     /// Returns true if the link has a fault other than a cut.
     bool hasNonCutFault() const {
@@ -70,6 +73,16 @@ struct PartitionSideItem {
     bool operator==(const PartitionSideItem&) const = default;
 };
 
+/// The tally of an election among nodes that form a quorum.
+struct ElectionItem {
+    QString title;
+    QString quorumText;
+    int voterCount = 0;
+    int quorumSize = 0;                             ///< 0 if weights or groups define the quorum.
+    std::vector<std::pair<NodeId, NodeSet>> votes;  ///< Each candidate and its voters, with the most votes first.
+    bool operator==(const ElectionItem&) const = default;
+};
+
 struct TopologyScene {
     std::vector<PartitionSideItem> sides;  ///< The sides of the partition. Empty if there is no partition.
     /// Describes the network if links are cut but do not form a partition. Otherwise nullopt.
@@ -78,6 +91,7 @@ struct TopologyScene {
     std::vector<NodeItem> nodes;
     /// At most one per partition side: the oldest uncommitted proposal of the newest leader, or else its last proposal.
     std::vector<ProposalItem> proposals;
+    std::optional<ElectionItem> election;
     std::vector<ClientCard> cards;
     std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
     MessageVisibilityFilter visibleLinks;

@@ -47,7 +47,7 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     const auto* received = trace::as<trace::MessageReceived>(m_index.records().at(row.seq));
     const trace::Record& record = m_index.records().at(received ? received->sent : row.seq);
     const auto& message = std::get<trace::MessageSent>(record.event);
-    SequenceRowContent out{record.node, message.to, messageName(message.kind), messageDetail(message),
+    SequenceRowContent out{record.node, message.to, messageName(message), messageDetail(message),
                            messageCategoryOf(message.kind)};
     const ClusterState& state =
         !m_ignoresCursor && row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
@@ -71,7 +71,9 @@ QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     if (message.slot()) return slotMessageDetail(message.kind, *message.slot(), tables);
     QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
     if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
-        return tr("for node %1, zxid %2").arg(toQString(vote->voteFor), toQString(vote->zxid));
+        return candidateOf(message) ? tr("for node %1, epoch %2, zxid %3")
+                                          .arg(toQString(vote->voteFor), toQString(vote->epoch), toQString(vote->zxid))
+                                    : tr("node %1 already leads").arg(vote->voteFor.value);
     if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
         return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(toQString(tables.text(ballot->value))));
     if (message.txn()) return brief + u' ' + TxnText::summarize(tables.txn(message.txn())->body);
