@@ -70,6 +70,7 @@ void ShortcutsDialog::addAllSections(const QMenuBar& menus, const PresenterMode&
                                        {tr("+, -, End"), tr("Widen or narrow the cells, follow the latest entry")}});
     addSection(tr("Timeline"), {{tr("Left, Right"), tr("Previous or next marker")},
                                 {tr("Home, End"), tr("Go to the start, go to live")},
+                                {tr("+, -, 0"), tr("Zoom in, zoom out, fit to view")},
                                 {tr("Enter"), tr("Open or close the sequence diagram")}});
     addSection(tr("Sequence diagram"),
                {{tr("Left, Right"), tr("Previous or next event in the lane")},

@@ -15,7 +15,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr double EndMargin = 30;  ///< Margin to the right of the current time, in pixels.
+constexpr double EndMargin = 16;  ///< Margin to the right of the current time, in pixels.
 
 }  // namespace
 
@@ -31,7 +31,7 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::restarted, this, [this] {
         m_band = TimeBandIndex(m_index.records(), m_index.intervals(), m_index.settings().membership);
-        m_scrollOffset = 0;
+        zoomBy(-qInf(), 0);
     });
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
     connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
@@ -62,39 +62,31 @@ std::vector<LockHolderBar> TimeBand::holderBars() const {
                           : std::vector<LockHolderBar>();
 }
 
-/// Returns the current geometry. A run that fits in the widget starts at the left edge. A longer run shows its newest
-/// part, unless the user has scrolled back.
+/// Returns the width of the whole run in pixels.
+double TimeBand::runWidth() const {
+    return std::max(1.0, width() - EndMargin) * m_zoom;
+}
+
 TimeBandGeometry TimeBand::bandGeometry() const {
-    return {m_band, size(), std::max(0.0, m_band.totalWidth() + EndMargin - m_scrollOffset - width() / fontScale()),
-            end()};
+    return {m_band, size(), -m_firstShown * runWidth(), runWidth() / m_band.totalWidth(), end()};
 }
 
 void TimeBand::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    TimeBandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole()))
-        .paint(p, holderBars(), forks());
+    TimeBandPainter(m_index, bandGeometry(), text(), theme).paint(p, holderBars(), forks());
     if (!m_showsFocus) return;
     drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
 }
 
-/// Reads new trace records. The band does not scroll while an earlier time is displayed. A hidden band skips the
-/// records and reads them in showEvent().
+/// Reads new trace records. A hidden band reads them when it is shown.
 void TimeBand::readRecords() {
     if (!isVisible()) return;
-    const double before = m_band.totalWidth();
-    // The lock bars of external clients start and end between events, so their positions shift as time passes.
-    // Repainting them once per second is enough.
-    const bool hasExternalHolders =
-        m_showsHolders && !m_state.selectedLock().empty() && !m_clients->locks.lockHolds().empty() &&
-        !m_index.liveState().recipes().clientOf(m_clients->locks.lockHolds().back().session);
-    std::size_t stamp = m_clients ? m_clients->requests.renameCount() : 0;
-    if (hasExternalHolders)
-        stamp += m_clients->expiryTracker.noticeCount() + static_cast<std::size_t>(end().ms() / 1000);
+    // Writes and lock bars after the last event shift as time passes. Repainting them once per second is enough.
+    std::size_t stamp = m_clients ? m_clients->requests.renameCount() + m_clients->expiryTracker.noticeCount() : 0;
+    if (m_showsHolders || !m_band.writes().empty()) stamp += static_cast<std::size_t>(end().ms() / 1000);
     if (std::exchange(m_stamp, stamp) != stamp) update();
-    if (!m_band.readNewRecords()) return;
-    if (!m_index.isLive()) m_scrollOffset += m_band.totalWidth() - before;
-    update();
+    if (m_band.readNewRecords()) update();
 }
 
 void TimeBand::focusInEvent(QFocusEvent* event) {
@@ -110,27 +102,21 @@ void TimeBand::focusOutEvent(QFocusEvent* event) {
 /// Scrolls the band if the cursor is out of view.
 void TimeBand::ensureCursorVisible() {
     update();
-    if (!isVisible()) return;
     readRecords();
-    if (m_index.isLive()) {
-        m_band.unpinPositions();
-        return scrollTo(0);
-    }
-    m_band.pinPositions(end());
-    const double position = m_band.positionOf(m_index.now(), end(), m_index.shownState().seq());
-    const double viewWidth = width() / fontScale();
-    const double margin = std::min(60.0, viewWidth / 4);
-    const double x = bandGeometry().toWidgetX(position) / fontScale();
-    if (x < margin || x > viewWidth - EndMargin / 2)
-        scrollTo(m_band.totalWidth() + EndMargin - position - viewWidth / 2);
+    const double x = bandGeometry().pixelOf(m_index.now(), m_index.shownState().seq());
+    if (x < 0 || x > width()) scrollBy(x - width() / 2.0);
 }
 
-void TimeBand::scrollTo(double scrollOffset) {
-    const double maxOffset = std::max(0.0, m_band.totalWidth() + EndMargin - width() / fontScale());
-    const double wanted = std::clamp(scrollOffset, 0.0, maxOffset);
-    if (wanted == m_scrollOffset) return;
-    m_scrollOffset = wanted;
+void TimeBand::scrollBy(double pixels) {
+    m_firstShown = std::clamp(m_firstShown + pixels / runWidth(), 0.0, 1 - 1 / m_zoom);
     update();
+}
+
+void TimeBand::zoomBy(double steps, double x) {
+    constexpr double MaxZoom = 10'000;
+    m_firstShown += x / runWidth();
+    m_zoom = std::clamp(m_zoom * std::pow(1.5, steps), 1.0, MaxZoom);
+    scrollBy(-x);
 }
 
 // --- Input ---------------------------------------------------------------------------------------------------------
@@ -162,19 +148,25 @@ void TimeBand::mouseDoubleClickEvent(QMouseEvent* event) {
 
 void TimeBand::wheelEvent(QWheelEvent* event) {
     const QPoint steps = event->angleDelta();
-    scrollTo(m_scrollOffset + (steps.x() != 0 ? steps.x() : steps.y()));
+    if (steps.x() != 0 || event->modifiers().testFlag(Qt::ShiftModifier)) {
+        scrollBy(-steps.x() - steps.y());
+    } else {
+        zoomBy(steps.y() / double{QWheelEvent::DefaultDeltasPerStep}, event->position().x());
+    }
     event->accept();
 }
 
 /// Seeks to the next event mark, or to the previous one if `marks` is -1. Seeking past the last mark returns to the
 /// current time.
 void TimeBand::seekByMarks(int marks) {
-    const auto& events = m_band.events();
+    std::vector<TimeBandEvent> events;
+    std::ranges::merge(m_band.events(), m_band.writes(), std::back_inserter(events), {}, &TimeBandEvent::lastSeq,
+                       &TimeBandEvent::lastSeq);
     const std::uint64_t shown = m_index.shownState().seq();
     const auto isNext = [&](const TimeBandEvent& bandEvent) {
         return bandEvent.isMark() &&
                (marks > 0 ? bandEvent.lastSeq > shown
-                          : bandEvent.lastSeq < shown || (m_index.isLive() && bandEvent.lastSeq == shown));
+                          : m_index.isLive() || m_index.records().endOfStep(bandEvent.lastSeq) < shown);
     };
     if (marks > 0) {
         const auto next = std::find_if(events.begin(), events.end(), isNext);
@@ -188,12 +180,19 @@ void TimeBand::seekByMarks(int marks) {
 }
 
 void TimeBand::keyPressEvent(QKeyEvent* event) {
-    if (event->modifiers() & ~Qt::KeypadModifier) return QWidget::keyPressEvent(event);
+    if (event->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier)) return QWidget::keyPressEvent(event);
     switch (event->key()) {
         case Qt::Key_Left:
             return seekByMarks(-1);
         case Qt::Key_Right:
             return seekByMarks(1);
+        case Qt::Key_Plus:
+        case Qt::Key_Equal:
+            return zoomBy(1, pixelOf(m_index.now()));
+        case Qt::Key_Minus:
+            return zoomBy(-1, pixelOf(m_index.now()));
+        case Qt::Key_0:
+            return zoomBy(-qInf(), 0);
         case Qt::Key_Home:
             return m_state.setCursor(Cursor{m_index.extent().startTime, 0});
         case Qt::Key_End:
@@ -209,7 +208,7 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 
 QString TimeBand::toolTipAt(QPointF point) const {
     const TimeBandGeometry geometry = bandGeometry();
-    if (const TimeBandEvent* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRowRect().top())
+    if (const TimeBandEvent* mark = geometry.markAt(point.x()); mark && !geometry.barRowRect().contains(point))
         return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->startTime));
     for (const BranchFork& fork : forks()) {
         if (std::abs(pixelOf(fork.time) - point.x()) < scaled(30) && point.y() > geometry.barRowRect().center().y())
@@ -223,7 +222,7 @@ QString TimeBand::toolTipAt(QPointF point) const {
     const bool isStartKnown = span->startEventIndex > 0 || m_index.records().firstSeq() == 1;
     const QString start = toQString(m_band.events()[span->startEventIndex].startTime);
     return (isStartKnown ? tr("%1, since %2").arg(label, start) : label) + u'\n' +
-           tr("Click to go to this time. Double-click to open the sequence diagram.");
+           tr("Click to go to this time, or scroll to zoom. Double-click to open the sequence diagram.");
 }
 
 }  // namespace qs::app

@@ -1,7 +1,6 @@
-// The time band summarizes a run in two rows. The upper row shows committed writes and faults. The lower row shows the
-// leaders, or the lock holders if a lock is displayed. Clicking seeks to a time, and the arrow keys move between marks.
-// Double-clicking or pressing Enter requests the sequence diagram. The band repaints when events occur, not whenever
-// time advances.
+// The time band is an overview of the whole run. Faults are markers with shaded durations, leaders are bars, and writes
+// are ticks. If a lock is displayed, its holders replace the leaders. Clicking seeks to a time, the wheel zooms, and
+// the arrow keys move between marks. Double-clicking or pressing Enter requests the sequence diagram.
 #pragma once
 
 #include <optional>
@@ -35,7 +34,7 @@ public:
     /// Returns the lock holder bars, sorted by fencing token. Empty if none are shown.
     std::vector<LockHolderBar> holderBars() const;
     /// Returns the x coordinate of `time`, which may be outside the widget.
-    double pixelOf(VirtualTime time) const { return bandGeometry().toWidgetX(m_band.positionOf(time, end())); }
+    double pixelOf(VirtualTime time) const { return bandGeometry().pixelOf(time); }
 
 signals:
     void diagramRequested();
@@ -58,19 +57,22 @@ private:
     std::vector<BranchFork> forks() const;
     void readRecords();
     void ensureCursorVisible();
-    void scrollTo(double scrollOffset);
+    void scrollBy(double pixels);
+    /// Zooms in by `steps` wheel steps. The time at `x` stays in place.
+    void zoomBy(double steps, double x);
+    double runWidth() const;
     void seekToEvent(const TimeBandEvent& bandEvent);
     void seekByMarks(int marks);
 
     const TraceIndex& m_index;
     ViewState& m_state;
     TimeBandIndex m_band;
-    /// Distance from the current time to the right edge of the view, in unscaled pixels.
-    double m_scrollOffset = 0;
+    double m_zoom = 1;                      ///< The width of the run as a multiple of the visible width.
+    double m_firstShown = 0;                ///< The fraction of the run that is hidden on the left.
     const ClientInfo* m_clients = nullptr;  ///< Provides the names of clients. May be null.
     const BranchState* m_branches = nullptr;
     bool m_showsHolders = false;
-    /// A value that changes when a client name or an external client's lock bar changes. Used to detect the need for a
+    /// A value that changes when a client name changes or positions shift. Used to detect the need for a
     /// repaint.
     std::size_t m_stamp = 0;
     bool m_showsFocus = false;  ///< True if the band received focus from the keyboard rather than the mouse.

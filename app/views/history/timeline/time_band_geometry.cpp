@@ -4,7 +4,7 @@ namespace qs::app {
 
 QRectF TimeBandGeometry::laneRect(int lane) const {
     const QRectF row = barRowRect();
-    const double height = std::round(row.height() * 0.7);
+    const double height = std::round(row.height() * 0.78);
     return {row.left(), row.top() - 2 + lane * (height + 1), row.width(), height};
 }
 
@@ -31,13 +31,16 @@ const LeaderSpan* TimeBandGeometry::leaderSpanAt(QPointF point) const {
 
 const TimeBandEvent* TimeBandGeometry::markAt(double x) const {
     const TimeBandEvent* best = nullptr;
-    constexpr double MaxDistance = 14;
+    constexpr double MaxDistance = 10;
     double distance = MaxDistance * fontScale();
-    for (const TimeBandEvent& event : band.events()) {
-        const double from = std::abs(toWidgetX(event.x) - x);
-        if (!event.isMark() || from > distance) continue;
-        best = &event;
-        distance = from;
+    for (const auto* events : {&band.events(), &band.writes()}) {
+        for (const TimeBandEvent& event : *events) {
+            const double from = std::abs(pixelOf(event.startTime, event.firstSeq) - x);
+            if (!event.isMark() || from > distance) continue;
+            best = &event;
+            distance = from;
+        }
+        if (best) break;
     }
     return best;
 }

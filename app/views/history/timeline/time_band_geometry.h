@@ -13,23 +13,27 @@ namespace qs::app {
 struct TimeBandGeometry {
     const TimeBandIndex& band;
     QSize size;
-    /// The timeline position at the left edge of the widget, in unscaled pixels from the start of the run.
-    double scrollPosition = 0;
+    double origin = 0;       ///< The x coordinate of the start of the run.
+    double scale = 1;        ///< Pixels per unit of position.
     VirtualTime latestTime;  ///< The newest time in the trace.
 
-    double toWidgetX(double position) const { return (position - scrollPosition) * fontScale(); }
-    double toPosition(double x) const { return x / fontScale() + scrollPosition; }
+    double toWidgetX(double position) const { return origin + position * scale; }
+    double toPosition(double x) const { return (x - origin) / scale; }
+    /// See TimeBandIndex::positionOf().
+    double pixelOf(VirtualTime time, std::uint64_t seq = UINT64_MAX) const {
+        return toWidgetX(band.positionOf(time, latestTime, seq));
+    }
     /// Returns the y coordinate of the center of the row of event marks.
-    double markCenterY() const { return scaled(14); }
-    /// Returns the row of the leader bars.
-    QRectF barRowRect() const { return {QPointF(0, scaled(28)), QSizeF(size.width(), scaled(20))}; }
+    double markCenterY() const { return scaled(11); }
+    /// Returns the row of the leader bars. The ticks of the writes are below it.
+    QRectF barRowRect() const { return {QPointF(0, scaled(23)), QSizeF(size.width(), scaled(18))}; }
     /// Returns one of the two thin rows used for ballots and lock holders, whose bars may overlap. `lane` is 0 or 1.
     QRectF laneRect(int lane) const;
     /// Returns the right end of the bar.
     double rightEdgeOf(const LeaderSpan& span) const;
     /// Returns the leader span whose bar is at the point, or null.
     const LeaderSpan* leaderSpanAt(QPointF point) const;
-    /// Returns the mark nearest to `x`, or null if none is close.
+    /// Returns the mark, or else the write, that is nearest to `x`, or null if none is close.
     const TimeBandEvent* markAt(double x) const;
 };
 

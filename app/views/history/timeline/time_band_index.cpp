@@ -12,29 +12,14 @@ namespace qs::app {
 
 namespace {
 
-constexpr double MinGap = 26;  ///< Minimum distance between events at different times. Fits one symbol.
-/// Minimum width reserved for the label of an event mark or of a period without a leader.
-constexpr double LabelWidth = 92;
-constexpr double StepLabelWidth = 124;  ///< Width for the label of a mark that is followed by a manual step.
 /// Commits or faults closer together than this are merged.
 constexpr VirtualTime MergeWindow = VirtualTime::ofMs(25);
-constexpr VirtualTime BurstWindow = VirtualTime::ofMs(1000);  ///< Commits closer together than this form a burst.
-constexpr int MaxConsecutiveCommits = 4;
 
-/// Returns the distance in pixels between two events, given the time `passed` between them.
+/// Returns the distance between two events, given the time `passed` between them.
 double widthOf(VirtualTime passed) {
-    // The time constant of the logarithmic scale, in microseconds. Events this far apart get twice the minimum spacing.
-    constexpr double Unit = 50'000;
-    if (passed.us <= 0) return 0;
-    return std::min(TimeBandIndex::MaxEventSpacing,
-                    MinGap + MinGap * std::log2(1 + static_cast<double>(passed.us) / Unit));
-}
-
-/// Returns the distance from the latest mark at or before the event, capped at StepLabelWidth.
-double sinceMark(const std::vector<TimeBandEvent>& events, std::size_t event) {
-    for (std::size_t i = event + 1; i-- > 0 && events[event].x - events[i].x < StepLabelWidth;)
-        if (events[i].isMark()) return events[event].x - events[i].x;
-    return StepLabelWidth;
+    constexpr double MinGap = 26;
+    constexpr double UnitUs = 50'000;  // Events this far apart get twice the minimum distance.
+    return MinGap + MinGap * std::log2(1 + static_cast<double>(passed.us) / UnitUs);
 }
 
 /// Returns true if the transaction changes znodes. Session transactions are not shown.
@@ -123,59 +108,19 @@ TimeBandEvent& TimeBandIndex::add(TimeBandEvent::Kind kind, const trace::Record&
         TimeBandEvent next;
         next.kind = kind;
         next.startTime = r.at;
-        next.isManualStep = isStep;
         next.firstSeq = r.seq;
-        next.x = last.x + distance(m_events.size() - 1, next);
+        // A crash and the end of the leader's band coincide. Other simultaneous events need space.
+        const bool coincides = last.startTime == r.at && !isStep && last.isMark() && !next.isMark();
+        constexpr double LabelWidth = 104;
+        next.x =
+            last.x +
+            (coincides ? 0 : std::max(widthOf(r.at - last.startTime), last.isMark() && next.isMark() ? LabelWidth : 0));
         m_events.push_back(next);
     }
     m_events.back().lastSeq = r.seq;
     m_events.back().endTime = r.at;
     m_events.back().fault = fault;
     return m_events.back();
-}
-
-double TimeBandIndex::distance(std::size_t last, const TimeBandEvent& next) const {
-    const TimeBandEvent& from = m_events[last];
-    const auto later = std::ranges::upper_bound(m_leaderSpans, last, {}, &LeaderSpan::startEventIndex);
-    const bool nobodyLed = from.kind == TimeBandEvent::Kind::LeaderChanged && !std::prev(later)->leader;
-    const bool needsLabel = from.isMark() && next.isMark() && (from.startTime != next.startTime || next.isManualStep);
-    const double minDistance = nobodyLed || needsLabel ? LabelWidth : next.isManualStep ? MinGap : 0;
-    const double stepDistance = next.isManualStep && next.isMark() ? StepLabelWidth - sinceMark(m_events, last) : 0;
-    return std::max({widthOf(next.startTime - from.startTime), minDistance, stepDistance});
-}
-
-/// Returns the distance from the last event to the current time. No time passes during manual stepping, so the distance
-/// is then just enough for the labels.
-double TimeBandIndex::tail() const {
-    constexpr double BallotLabelWidth = 76;
-    const TimeBandEvent& last = m_events.back();
-    if (last.kind == TimeBandEvent::Kind::Pinned) return 0;
-    return last.isManualStep ? std::max(BallotLabelWidth, StepLabelWidth - sinceMark(m_events, m_events.size() - 1))
-                             : TailWidth;
-}
-
-void TimeBandIndex::pinPositions(VirtualTime now) {
-    if (m_pinnedIndex != 0) return;
-    m_pinnedIndex = m_events.size();
-    TimeBandEvent event;
-    event.kind = TimeBandEvent::Kind::Pinned;
-    event.firstSeq = event.lastSeq = m_events.back().lastSeq;
-    event.startTime = event.endTime = std::max(now, m_events.back().endTime);
-    event.x = totalWidth();
-    m_events.push_back(event);
-}
-
-/// Removes the Pinned event and closes the gap between its neighbors.
-void TimeBandIndex::unpinPositions() {
-    const std::size_t index = std::exchange(m_pinnedIndex, 0);
-    if (index == 0) return;
-    const auto next = m_events.erase(m_events.begin() + static_cast<std::ptrdiff_t>(index));
-    if (next == m_events.end()) return;
-    for (LeaderSpan& span : m_leaderSpans)
-        if (span.startEventIndex > index) --span.startEventIndex;
-    const double moved = m_events[index - 1].x + distance(index - 1, *next) - next->x;
-    for (auto event = next; event != m_events.end(); ++event)
-        event->x += moved;
 }
 
 // --- Leaders -------------------------------------------------------------------------------------------------------
@@ -265,21 +210,15 @@ void TimeBandIndex::trackCommit(const trace::Record& r) {
     const bool isRepeated = txn <= m_lastCommitted && m_records->proposalSeqOf(txn) == 0;
     m_lastCommitted = std::max(m_lastCommitted, txn);
     if (isRepeated || !changesZnodes(m_records->tables().txn(txn)->body)) return;
-    TimeBandEvent& last = m_events.back();
-    const VirtualTime since = r.at - last.endTime;
-    const bool follows = last.kind == TimeBandEvent::Kind::Committed && since < BurstWindow;
-    m_consecutiveCommits = follows ? m_consecutiveCommits : 0;
-    const bool joins = follows && (since < MergeWindow || m_consecutiveCommits >= MaxConsecutiveCommits);
-    if (joins) {
-        m_changed = true;
-        ++last.occurrenceCount;
-        last.lastSeq = r.seq;
-        last.endTime = r.at;
-        last.txn = txn;
-        return;
+    if (m_writes.empty() || r.at - m_writes.back().endTime >= MergeWindow) {
+        m_writes.push_back({TimeBandEvent::Kind::Committed, r.seq, r.seq, r.at, r.at});
+    } else {
+        ++m_writes.back().occurrenceCount;
     }
-    ++m_consecutiveCommits;
-    add(TimeBandEvent::Kind::Committed, r).txn = txn;
+    m_writes.back().lastSeq = r.seq;
+    m_writes.back().endTime = r.at;
+    m_writes.back().txn = txn;
+    m_changed = true;
 }
 
 void TimeBandIndex::trackSessionExpiry(const trace::Record& r) {
@@ -373,7 +312,7 @@ double TimeBandIndex::positionOf(VirtualTime time, VirtualTime end, std::uint64_
     if (next == m_events.begin()) return 0;
     const TimeBandEvent& last = *std::prev(next);
     const VirtualTime to = next == m_events.end() ? end : next->startTime;
-    const double gap = next == m_events.end() ? tail() : next->x - last.x;
+    const double gap = next == m_events.end() ? TailWidth : next->x - last.x;
     if (to <= last.startTime) return last.x;
     const double part = static_cast<double>((time - last.startTime).us) / static_cast<double>((to - last.startTime).us);
     return last.x + gap * std::min(1.0, part);
@@ -384,7 +323,7 @@ VirtualTime TimeBandIndex::timeAt(double x, VirtualTime end) const {
     if (next == m_events.begin()) return m_events.front().startTime;
     const TimeBandEvent& last = *std::prev(next);
     const VirtualTime to = next == m_events.end() ? std::max(end, last.startTime) : next->startTime;
-    const double gap = next == m_events.end() ? tail() : next->x - last.x;
+    const double gap = next == m_events.end() ? TailWidth : next->x - last.x;
     const double part = gap > 0 ? std::min(1.0, (x - last.x) / gap) : 1;
     return last.startTime +
            VirtualTime{static_cast<std::int64_t>(part * static_cast<double>((to - last.startTime).us))};

@@ -1,9 +1,7 @@
 // Indexes a run's leadership changes, committed znode changes and faults for the timeline at the bottom of the window.
-// The index reads each record once, in order, and maps times to pixel positions.
-//
-// The scale is not linear. The distance between two events grows with the time between them, and reaches
-// TimeBandIndex::MaxEventSpacing at about two seconds. While the user views an earlier time, existing positions stay
-// fixed.
+// The index reads each record once, in order, and maps times to positions.
+// The scale is not linear, so that an election of 200 ms remains visible in a run of an hour. The distance between two
+// events grows with the logarithm of the time between them. Writes take no space, and are positioned by their time.
 #pragma once
 
 #include <map>
@@ -30,9 +28,6 @@ struct TimeBandEvent {
         Client,          ///< A fault affecting `client` started or ended. `clientFault` identifies the fault.
         Joined,          ///< `nodes` became members.
         Left,            ///< `nodes` are no longer members.
-        /// A placeholder added by pinPositions(). Positions up to this placeholder do not change while the user views
-        /// an earlier time.
-        Pinned,
     };
     enum class ClientFault : std::uint8_t { ConnectionReset, ResponseDropped, Cut, Delayed, Frozen, Dead, Recovered };
     Kind kind = Kind::LeaderChanged;
@@ -40,21 +35,18 @@ struct TimeBandEvent {
     std::uint64_t lastSeq = 0;   ///< Sequence number of the last record.
     VirtualTime startTime;       ///< Time of the first record.
     VirtualTime endTime;         ///< Time of the last record.
-    double x = 0;  ///< The event's position on the timeline, in unscaled pixels from the start of the run.
+    double x = 0;                ///< The event's position on the timeline, from 0 to totalWidth().
     int occurrenceCount = 1;
     trace::TxnRef txn = {};
     FaultKind fault{};
     NodeSet nodes = {};               ///< The faulty nodes, or the endpoints of the faulty links.
     std::vector<int> sideSizes = {};  ///< For Cut faults, the sizes of the partition's sides, largest first.
-    /// True if the user issued a command since the previous event but no virtual time passed. This happens during
-    /// manual stepping, or when the user injects several faults while paused.
-    bool isManualStep = false;
-    bool isShutdown = false;  ///< For Dead faults, whether the nodes were stopped gracefully.
+    bool isShutdown = false;          ///< For Dead faults, whether the nodes were stopped gracefully.
     ClientFault clientFault{};
     /// For Kind::Client, the client's name at the time of the event. Empty if the fault command specified a connection
     /// instead of a client.
     std::string client = {};
-    bool isMark() const { return kind != Kind::LeaderChanged && kind != Kind::Pinned; }
+    bool isMark() const { return kind != Kind::LeaderChanged; }
 };
 
 /// A period during which the leader, or the absence of a leader, does not change. The period lasts until the next span
@@ -84,23 +76,14 @@ struct LockHolderSpan {
 
 class TimeBandIndex final : private Projection {
 public:
-    /// Distance in pixels between the last event and the current time, except during manual stepping.
-    static constexpr double TailWidth = 150;
-    static constexpr double MaxEventSpacing = 168;  ///< Maximum distance between two events, in pixels.
-    /// An idle period at least this long is drawn as a break in the bars, labeled with its duration.
-    static constexpr VirtualTime MinIdleTime = VirtualTime::ofMs(4000);
-
     TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
 
     /// Reads the records appended since the last call. Returns true if the index changed.
     bool readNewRecords();
-    /// Keeps the positions of all times up to `now` fixed until unpinPositions() is called. `now` must be the latest
-    /// time, and readNewRecords() must have read all records.
-    void pinPositions(VirtualTime now);
-    void unpinPositions();
-
     /// Returns all events in order. The first one is the start of the records in memory.
     const std::vector<TimeBandEvent>& events() const { return m_events; }
+    /// Returns the committed writes in order. Closely spaced ones are merged. They are not among the events().
+    const std::vector<TimeBandEvent>& writes() const { return m_writes; }
     const std::vector<LeaderSpan>& leaderSpans() const { return m_leaderSpans; }
     /// Returns the periods in which clients believed that they held a lock, sorted by start time.
     const std::vector<LockHolderSpan>& holderSpans() const { return m_holderSpans; }
@@ -108,14 +91,12 @@ public:
     /// distinguishes manual steps that share a timestamp.
     double positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq = UINT64_MAX) const;
     VirtualTime timeAt(double x, VirtualTime end) const;
-    /// Returns the total width of the timeline in unscaled pixels, which is also the position of the current time.
-    double totalWidth() const { return m_events.back().x + tail(); }
-    /// Returns the idle time between the given event and the next one, which must exist.
-    VirtualTime idleTimeAfter(std::size_t event) const {
-        return m_events[event + 1].startTime - m_events[event].endTime;
-    }
+    /// Returns the total width of the timeline, which is also the position of the current time.
+    double totalWidth() const { return m_events.back().x + TailWidth; }
 
 private:
+    static constexpr double TailWidth = 240;  ///< The distance from the last event to the current time.
+
     void apply(const trace::Record& r) override;
     LeaderSpan leaderAt(std::uint64_t seq) const;
     void trackLeader(const trace::Record& r);
@@ -131,9 +112,6 @@ private:
     /// Adds an event for record `r`, or merges the record into the last event. `fault` applies only to Fault and
     /// Recovered events.
     TimeBandEvent& add(TimeBandEvent::Kind kind, const trace::Record& r, FaultKind fault = {});
-    /// Returns the distance from the event at index `last` to `next`.
-    double distance(std::size_t last, const TimeBandEvent& next) const;
-    double tail() const;
     bool reachesQuorum(NodeId leader) const;
     bool canReach(NodeId a, NodeId b) const { return !m_intervals->isCut(a, b, m_read); }
     std::vector<int> sides() const;
@@ -143,14 +121,13 @@ private:
     trace::MembershipTracker m_membership;
     std::uint64_t m_read = 0;  ///< Sequence number of the record that is being applied or was applied last.
     std::vector<TimeBandEvent> m_events;
+    std::vector<TimeBandEvent> m_writes;
     std::vector<LeaderSpan> m_leaderSpans;
     std::vector<LockHolderSpan> m_holderSpans;
-    std::size_t m_pinnedIndex = 0;  ///< Index of the Pinned event, or 0 if there is none.
     /// Maps each proposer with an open ballot to its index in m_leaderSpans.
     std::map<NodeId, std::size_t> m_ballots;
     std::uint64_t m_command = 0;  ///< Sequence number of the user's last command.
     trace::TxnRef m_lastCommitted;
-    int m_consecutiveCommits = 0;  ///< Number of commit events in the current burst of closely spaced commits.
     bool m_changed = false;
 };
 

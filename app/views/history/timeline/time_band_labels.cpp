@@ -106,7 +106,6 @@ QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) cons
                          ? nodeListText(event.nodes)
                          : (event.nodes.size() == 1 ? tr("node %1") : tr("nodes %1")).arg(nodeListText(event.nodes)));
         case TimeBandEvent::Kind::LeaderChanged:
-        case TimeBandEvent::Kind::Pinned:
             break;
     }
     return {};

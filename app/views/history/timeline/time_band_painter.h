@@ -14,28 +14,21 @@ class TimeBandPainter {
     Q_DECLARE_TR_FUNCTIONS(TimeBandPainter)
 public:
     TimeBandPainter(const TraceIndex& index, const TimeBandGeometry& geometry, const TimeBandLabels& text,
-                    const Theme& theme, const QColor& background);
+                    const Theme& theme);
 
     /// Paints the band. If `holders` is not empty, lock holder bars replace the leader bars, starting at the first
     /// holder.
     void paint(QPainter& p, const std::vector<LockHolderBar>& holders, const std::vector<BranchFork>& forks) const;
 
 private:
-    /// A gap in the bars that represents an idle period.
-    struct Fold {
-        double left = 0;
-        double right = 0;
-        VirtualTime duration;
-    };
-
-    void paintLeaderSpans(QPainter& p) const;
-    void paintLeaderSpan(QPainter& p, const LeaderSpan& span, const std::vector<QLineF>& pieces) const;
+    void paintLeaderSpans(QPainter& p, double right) const;
+    void paintFaultDurations(QPainter& p) const;
+    void paintWrites(QPainter& p) const;
     void paintBallots(QPainter& p) const;
     void paintHolders(QPainter& p, const std::vector<LockHolderBar>& bars) const;
+    void paintLabeledBar(QPainter& p, QRectF span, const BarStyle& style, const QStringList& labels) const;
     void paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color, const QColor& fill,
                       const QStringList& labels) const;
-    void paintThinFolds(QPainter& p) const;
-    void paintFold(QPainter& p, const Fold& fold) const;
     void paintFork(QPainter& p, VirtualTime time, const QString& letters) const;
     void paintMarks(QPainter& p) const;
     void paintSymbol(QPainter& p, const TimeBandEvent& event, double x) const;
@@ -46,8 +39,6 @@ private:
     const TimeBandGeometry m_geometry;
     const TimeBandLabels m_text;
     const Theme m_theme;
-    const QColor m_background;
-    std::vector<Fold> m_folds;  ///< The visible gaps that represent idle periods, from right to left.
 };
 
 }  // namespace qs::app
