@@ -261,7 +261,7 @@ void MainWindow::showExportDialog() {
     const auto* panes = view->findChild<BranchPanes*>();
     const bool showsRun = panes && panes->isVisibleTo(view);
     const QString title = translated(m_info.title);
-    (new ExportDialog(m_context, findChild<TimeBand*>()->bandIndex(), showsRun ? nullptr : view, title, this))->open();
+    (new ExportDialog(m_context, showsRun ? nullptr : view, title, this))->open();
 }
 
 void MainWindow::writeNext() {

@@ -24,13 +24,6 @@ constexpr qreal NodeSpotlightRatio = 2.2;  ///< Spotlight radius as a multiple o
 /// With reduced motion, the minimum virtual time between repaints that only update the timers.
 constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
 
-QImage imageOf(QWidget& widget) {
-    QImage image(widget.size() * widget.devicePixelRatioF(), QImage::Format_RGB32);
-    image.setDevicePixelRatio(widget.devicePixelRatioF());
-    widget.render(&image, {}, {}, QWidget::DrawWindowBackground);
-    return image;
-}
-
 /// Returns the client whose symbol is at a point of the scene, or null.
 const ClientConnectionState* clientAt(const TopologyScene& scene, const TopologyLayout& layout, const TraceIndex& index,
                                       QPointF point) {
@@ -90,28 +83,21 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
 }
 
 void TopologyCanvas::addViewActions() {
-    const auto addZoom = [this](const QString& text, const QList<QKeySequence>& keys, auto zoom) {
-        m_viewActions << addAction(text, this, zoom);
+    const auto add = [this](const QString& text, const QList<QKeySequence>& keys, auto slot) {
+        m_viewActions << addAction(text, this, slot);
         m_viewActions.last()->setShortcuts(keys);
         m_viewActions.last()->setShortcutContext(Qt::WidgetShortcut);
     };
-    addZoom(tr("Zoom &in"), {Qt::Key_Plus, Qt::Key_Equal}, [this] { zoomBy(1, rect().center()); });
-    addZoom(tr("Zoom &out"), {Qt::Key_Minus}, [this] { zoomBy(-1, rect().center()); });
-    addZoom(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({fitScale(), {}}); });
+    add(tr("Zoom &in"), {Qt::Key_Plus, Qt::Key_Equal}, [this] { zoomBy(1, rect().center()); });
+    add(tr("Zoom &out"), {Qt::Key_Minus}, [this] { zoomBy(-1, rect().center()); });
+    add(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({fitScale(), {}}); });
     m_viewActions << new QAction(this);
     m_viewActions.last()->setSeparator(true);
-    const auto addExport = [this](const QString& text, const QString& name, const QString& keys, auto slot) {
-        auto* action = named(new QAction(text, this), name);
-        action->setShortcut(keys);
-        connect(action, &QAction::triggered, this, slot);
-        m_viewActions << action;
-    };
-    addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
+    add(tr("Copy as &text"), {u"Ctrl+Shift+C"_s}, [this] {
         QApplication::clipboard()->setText(
             TopologyText::describeTopology(m_index, m_requests ? *m_requests : RequestTracker()));
     });
-    addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
-              [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
+    m_viewActions.last()->setObjectName(u"copyAsText"_s);
 }
 
 // --- Displayed state -----------------------------------------------------------------------------------------------

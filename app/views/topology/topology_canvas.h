@@ -50,7 +50,7 @@ public:
     /// Zooms in by `steps` mouse wheel steps, or out if `steps` is negative. The point `around`, in widget coordinates,
     /// stays fixed.
     void zoomBy(qreal steps, QPointF around);
-    /// Returns the menu actions for zooming and for copying the view as text or as an image.
+    /// Returns the menu actions for zooming and for copying the view as text.
     QList<QAction*> viewActions() const { return m_viewActions; }
 
     /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.

@@ -30,14 +30,28 @@ double secondsOf(VirtualTime time) {
     return static_cast<double>(time.us) / 1e6;
 }
 
+/// Returns when the first running node that `leader` could reach at record `seq` had stopped serving. After a
+/// partition, that can be long before the old leader steps down.
+VirtualTime electionStart(const TraceIndex& index, NodeId leader, std::uint64_t seq) {
+    const IntervalIndex& intervals = index.intervals();
+    VirtualTime out = index.records().at(seq).at;
+    for (const NodeId node : index.liveState().membershipTracker().allServers().nodes()) {
+        if (intervals.isCut(node, leader, seq)) continue;
+        for (const NodeSpan* span = &intervals.spanAt(node, seq - 1);
+             span->seq > 0 && span->isAlive && (!span->isServing || span->role == trace::Role::Looking);
+             span = &intervals.spanAt(node, span->seq - 1))
+            out = std::min(out, span->startTime);
+    }
+    return out;
+}
+
 VirtualTime timeOf(const QDoubleSpinBox& seconds) {
     return VirtualTime::ofMs(std::llround(seconds.value() * 1000));
 }
 
 }  // namespace
 
-ExportDialog::ExportDialog(const ViewContext& context, const TimeBandIndex& timeline, QWidget* view,
-                           const QString& title, QWidget* parent)
+ExportDialog::ExportDialog(const ViewContext& context, QWidget* view, const QString& title, QWidget* parent)
     : QDialog(parent),
       m_context(context),
       m_title(title),
@@ -66,14 +80,19 @@ ExportDialog::ExportDialog(const ViewContext& context, const TimeBandIndex& time
     m_options = createOptions();
     vbox(this, {hbox({{m_options, 1}, m_preview}), hbox({{m_message, 1}, {m_progress, 1}, buttons})});
     m_save->setDefault(true);
+    // The timeline of the window is not up to date while it is hidden.
+    TimeBandIndex timeline(index.records(), index.intervals(), index.settings().membership);
+    timeline.readNewRecords();
     addSpans(timeline);
     showSpan();
     connect(m_contents, &QButtonGroup::idToggled, this, [this](int, bool on) {
         if (on) showContent();
     });
     connect(m_spanBox, &QComboBox::currentIndexChanged, this, &ExportDialog::showSpan);
+    connect(m_spanBox, &QComboBox::activated, this, [this] { m_hasChosenSpan = true; });
     for (QDoubleSpinBox* end : {m_from, m_to})
         connect(end, &QDoubleSpinBox::valueChanged, this, [this] {
+            m_hasChosenSpan = true;
             m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
             updatePreview();
         });
@@ -115,7 +134,7 @@ QWidget* ExportDialog::createOptions() {
     return options;
 }
 
-/// Offers the whole run and each election, and selects the last election before the cursor.
+/// Offers the whole run and each election, and notes the last election before the cursor.
 void ExportDialog::addSpans(const TimeBandIndex& timeline) {
     constexpr std::size_t MaxElections = 200;
     constexpr VirtualTime LastFollowerDelay = VirtualTime::ofMs(50);  // Followers join after the leader is established.
@@ -127,14 +146,21 @@ void ExportDialog::addSpans(const TimeBandIndex& timeline) {
     const std::vector<LeaderSpan>& bars = timeline.leaderSpans();
     const auto startOf = [&](std::size_t bar) { return timeline.events()[bars[bar].startEventIndex].startTime; };
     const bool hasElections = traitsOf(index.settings().protocol).hasLeader;
+    std::size_t previous = 0;  // The last bar with a leader.
     for (std::size_t i = bars.size() - std::min(bars.size(), 2 * MaxElections); hasElections && i < bars.size(); ++i) {
-        if (bars[i].leader) continue;
-        const bool hasEnded = i + 1 < bars.size();
-        m_spans.push_back({startOf(i), hasEnded ? std::min(end, startOf(i + 1) + LastFollowerDelay) : end});
-        const QString start = toQString(startOf(i));
-        m_spanBox->addItem(hasEnded ? tr("Election at %1, won by node %2").arg(start, toQString(bars[i + 1].leader))
-                                    : tr("Election at %1, not finished").arg(start));
-        if (i > 0 && startOf(i) <= index.now()) m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
+        const NodeId leader = bars[i].leader;
+        // A leader that thaws continues its term without an election.
+        if (leader ? leader == bars[previous].leader && bars[i].epoch == bars[previous].epoch : i + 1 < bars.size())
+            continue;
+        VirtualTime start = startOf(leader && !bars[i - 1].leader ? i - 1 : i);
+        if (leader)
+            start = std::clamp(electionStart(index, leader, timeline.events()[bars[i].startEventIndex].lastSeq),
+                               startOf(previous), start);
+        m_spans.push_back({start, leader ? std::min(end, startOf(i) + LastFollowerDelay) : end});
+        m_spanBox->addItem(leader ? tr("Election at %1, won by node %2").arg(toQString(start), toQString(leader))
+                                  : tr("Election at %1, not finished").arg(toQString(start)));
+        if (bars[previous].leader && start <= index.now()) m_lastElection = m_spanBox->count() - 1;
+        previous = i;
     }
     m_spanBox->addItem(tr("Custom"));
 }
@@ -157,6 +183,8 @@ void ExportDialog::showContent() {
     if (content() == Content::SequenceDiagram) add(u"Mermaid"_s, Mermaid);
     for (QWidget* field : std::initializer_list<QWidget*>{m_spanBox, m_from, m_to})
         field->setEnabled(content() != Content::View);
+    // A web page is a handout of the whole run. A diagram or an animation of it would be too long.
+    if (!m_hasChosenSpan) m_spanBox->setCurrentIndex(content() == Content::WebPage ? 0 : m_lastElection);
     showBusy(false);
     updatePreview();
 }

@@ -19,10 +19,9 @@ namespace qs::app {
 class ExportDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `timeline` provides the elections, which the dialog offers as spans. `view` is passed to Slide. The dialog
+    /// `view` is passed to Slide. The dialog
     /// deletes itself when it closes.
-    ExportDialog(const ViewContext& context, const TimeBandIndex& timeline, QWidget* view, const QString& title,
-                 QWidget* parent);
+    ExportDialog(const ViewContext& context, QWidget* view, const QString& title, QWidget* parent);
     ~ExportDialog() override;
 
     /// Cancels a running export, or else closes the dialog.
@@ -53,6 +52,8 @@ private:
     const bool m_wasLive;
     Slide m_slide;
     std::vector<Span> m_spans;  ///< One for each item of m_spanBox except the last.
+    int m_lastElection = 0;     ///< An item of m_spanBox.
+    bool m_hasChosenSpan = false;
     QButtonGroup* m_contents;
     QComboBox* m_format;
     QComboBox* m_spanBox;

@@ -5,11 +5,13 @@
 #include <QFileInfo>
 #include <QPainter>
 #include <QPdfWriter>
+#include <QRegularExpression>
 #include <QSvgGenerator>
 #include <array>
 
 #include "app/common/plain_error.h"
 #include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/run/export/gif_encoder.h"
 #include "app/views/run/export/sequence_excerpt.h"
@@ -29,6 +31,12 @@ constexpr int SlidePixelWidth = 1920;
 constexpr int DotsPerInch = 96;
 
 using PagePainter = std::function<void(QPainter&, int page)>;
+
+/// Returns UTF-8 text without the control characters and noncharacters that XML forbids, but znode data can contain.
+QByteArray wellFormed(const QByteArray& text) {
+    static const QRegularExpression forbidden(uR"([\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\x{fffe}\x{ffff}])"_s);
+    return QString::fromUtf8(text).replace(forbidden, u"\ufffd"_s).toUtf8();
+}
 
 QImage paintImage(QSize size, int pixelWidth, const PagePainter& paint) {
     const qreal ratio = static_cast<qreal>(pixelWidth) / size.width();
@@ -56,6 +64,9 @@ QByteArray paintDocument(const ExportRequest& request, QSize size, int pageCount
         svg.setDescription(u" "_s);
         QPainter p(&svg);
         paint(p, 0);
+        p.end();
+        // A viewer does not have the bundled font. Arial is slightly narrower than Inter, so the text still fits.
+        return wellFormed(out.data()).replace("=\"" + InterfaceFontFamily.toUtf8(), "=\"Inter, Arial, sans-serif");
     } else {
         constexpr QSizeF SlidePoints(960, 540);
         QPdfWriter pdf(&out);
@@ -103,7 +114,7 @@ public:
                     .arg(m_excerpt.rowCount())
                     .arg(maxRows));
         m_isDone = true;
-        if (m_request.format == ExportFormat::Mermaid) return m_excerpt.toMermaid().toUtf8();
+        if (m_request.format == ExportFormat::Mermaid) return wellFormed(m_excerpt.toMermaid().toUtf8());
         QSize size = m_excerpt.size();
         if (m_request.format == ExportFormat::Pdf) size.setHeight(size.width() * 9 / 16);
         return paintDocument(m_request, size, m_excerpt.pageCount(size),
@@ -126,7 +137,6 @@ protected:
           m_start(fixedCursorAt(m_index, std::max(request.from - VirtualTime{1}, VirtualTime()))),
           m_firstSeq(m_index.records().lastSeqAt(m_start.time)),
           m_lastSeq(m_index.records().lastSeqAt(request.to)) {
-        m_state.selectRecord(0);
         m_state.setCursor(m_start);
     }
 
@@ -203,7 +213,7 @@ public:
         if (++m_stepCount > MaxSteps)
             return plainError(
                 ExportText::tr("the page would have more than %1 steps; select a shorter span").arg(MaxSteps));
-        QByteArray out = (m_stepCount == 1 ? templatePart(0) : QByteArray()) + figure();
+        QByteArray out = wellFormed((m_stepCount == 1 ? templatePart(0) : QByteArray()) + figure());
         const std::uint64_t seq = m_index.shownState().seq();
         std::optional<Cursor> cursor = m_index.captions().nextCaptionCursor(seq);
         if (!cursor || cursor->recordSeq <= seq || cursor->recordSeq > m_lastSeq)

@@ -18,6 +18,8 @@ constexpr QSize SideBySideSlideSize(1280, 720);
 
 Slide::Slide(const ViewContext& context, QWidget* view)
     : m_context(context), m_view(view), m_captions(context), m_panes(context, false) {
+    context.run.viewState.selectRecord(0);
+    context.run.viewState.selectNode({});
     const QSize whole = (context.live.branches().comparison() ? SideBySideSlideSize : SlideSize) * fontScale();
     m_captionBar.setFixedSize(whole.width(), scaled(CaptionBar::Height));
     m_panes.setFixedSize(whole.width(), whole.height() - m_captionBar.height());
@@ -32,6 +34,11 @@ Slide::Slide(const ViewContext& context, QWidget* view)
         widget->setAttribute(Qt::WA_ShowWithoutActivating);
         widget->show();
     }
+}
+
+Slide::~Slide() {
+    m_context.run.viewState.selectNode(m_selectedNode);
+    m_context.run.viewState.selectRecord(m_selectedRecord);
 }
 
 QSize Slide::size(bool hasCaption) const {

@@ -14,6 +14,9 @@ class Slide {
 public:
     /// If `view` is not null, the slide shows that widget, scaled to fit, instead of the topology or sequence diagram.
     explicit Slide(const ViewContext& context, QWidget* view = nullptr);
+    /// Restores the selection, which is cleared while a slide exists.
+    ~Slide();
+    Q_DISABLE_COPY_MOVE(Slide)
 
     /// Returns the size in device-independent pixels.
     QSize size(bool hasCaption = true) const;
@@ -27,6 +30,8 @@ public:
 private:
     const ViewContext m_context;
     const QPointer<QWidget> m_view;
+    const NodeId m_selectedNode = m_context.run.viewState.selectedNode();
+    const quint64 m_selectedRecord = m_context.run.viewState.selectedRecord();
     CaptionController m_captions;
     BranchPanes m_panes;
     CaptionBar m_captionBar{CaptionBar::Actions{}};
