@@ -10,8 +10,22 @@ QRect GridGeometry::bodyRect() const {
             std::max(0, viewport.height() - metrics.headerHeight)};
 }
 
-int GridGeometry::maxScrollX() const {
-    return std::max(0, contentWidth() - bodyRect().width());
+int GridGeometry::offsetOf(std::size_t column) const {
+    const auto narrow = static_cast<int>(std::ranges::lower_bound(narrowColumns, column) - narrowColumns.begin());
+    return (static_cast<int>(column) - narrow) * metrics.cellWidth + narrow * metrics.narrowCellWidth;
+}
+
+std::size_t GridGeometry::columnAt(int offset) const {
+    // No column is wider than `cellWidth`, so each estimate is a lower bound.
+    std::size_t out = 0;
+    while (offsetOf(out + 1) <= offset)
+        out += static_cast<std::size_t>(std::max(1, (offset - offsetOf(out)) / metrics.cellWidth));
+    return std::min(out, columnCount);
+}
+
+int GridGeometry::scrollToShowUpTo(std::size_t end) const {
+    const int excess = offsetOf(end) - bodyRect().width();
+    return excess <= 0 ? 0 : offsetOf(std::min(columnAt(excess - 1) + 1, end - 1));
 }
 
 int GridGeometry::maxScrollY() const {
@@ -19,25 +33,21 @@ int GridGeometry::maxScrollY() const {
 }
 
 QRect GridGeometry::cellRect(GridCell cell) const {
-    return {metrics.rowHeaderWidth + static_cast<int>(cell.column) * metrics.cellWidth - scrollX,
-            metrics.headerHeight + static_cast<int>(cell.row) * metrics.rowHeight - scrollY, metrics.cellWidth,
-            metrics.rowHeight};
+    return {metrics.rowHeaderWidth + offsetOf(cell.column) - scrollX,
+            metrics.headerHeight + static_cast<int>(cell.row) * metrics.rowHeight - scrollY,
+            offsetOf(cell.column + 1) - offsetOf(cell.column), metrics.rowHeight};
 }
 
 std::optional<GridCell> GridGeometry::cellAt(QPoint point) const {
     if (!bodyRect().contains(point)) return std::nullopt;
     const GridCell cell{static_cast<std::size_t>((point.y() - metrics.headerHeight + scrollY) / metrics.rowHeight),
-                        static_cast<std::size_t>((point.x() - metrics.rowHeaderWidth + scrollX) / metrics.cellWidth)};
+                        columnAt(point.x() - metrics.rowHeaderWidth + scrollX)};
     if (cell.row >= rowCount || cell.column >= columnCount) return std::nullopt;
     return cell;
 }
 
 std::pair<std::size_t, std::size_t> GridGeometry::visibleColumns() const {
-    const int width = metrics.cellWidth;
-    const auto first = std::min(columnCount, static_cast<std::size_t>(scrollX / width));
-    const auto last =
-        std::min(columnCount, static_cast<std::size_t>((scrollX + bodyRect().width() + width - 1) / width));
-    return {first, last};
+    return {columnAt(scrollX), std::min(columnCount, columnAt(scrollX + bodyRect().width() - 1) + 1)};
 }
 
 QRect GridGeometry::headerRect(std::size_t first, std::size_t last) const {
@@ -56,10 +66,12 @@ QPoint GridGeometry::scrollPositionFor(GridCell cell) const {
     return {std::clamp(x, 0, maxScrollX()), std::clamp(y, 0, maxScrollY())};
 }
 
-int scrollAfterZoom(const GridGeometry& before, int cellWidth, int x) {
-    const qint64 inside = x - before.metrics.rowHeaderWidth;
-    const qint64 at = (before.scrollX + inside) * cellWidth / before.metrics.cellWidth;
-    return static_cast<int>(std::max<qint64>(0, at - inside));
+int scrollAfterZoom(const GridGeometry& before, const GridGeometry& after, int x) {
+    const int inside = x - before.metrics.rowHeaderWidth;
+    const std::size_t column = before.columnAt(before.scrollX + inside);
+    const QRect cell = before.cellRect({0, column});
+    return std::max(
+        0, after.offsetOf(column) + (x - cell.x()) * after.cellRect({0, column}).width() / cell.width() - inside);
 }
 
 }  // namespace qs::app

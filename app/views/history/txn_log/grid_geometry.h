@@ -6,6 +6,7 @@
 #include <QRect>
 #include <QSize>
 #include <optional>
+#include <span>
 
 namespace qs::app {
 
@@ -22,6 +23,7 @@ struct GridMetrics {
     int statusWidth = 0;       ///< Width reserved on the right for the status of each row.
     int rowHeight = 26;
     int cellWidth = 84;
+    int narrowCellWidth = 84;  ///< Width of the columns that only open a session.
 };
 
 struct GridGeometry {
@@ -31,12 +33,19 @@ struct GridGeometry {
     std::size_t columnCount = 0;
     int scrollX = 0;
     int scrollY = 0;
+    std::span<const std::size_t> narrowColumns = {};  ///< In ascending order.
 
     /// The part of the viewport that shows cells.
     QRect bodyRect() const;
-    int contentWidth() const { return static_cast<int>(columnCount) * metrics.cellWidth; }
+    /// Returns the total width of the columns before `column`.
+    int offsetOf(std::size_t column) const;
+    /// Returns the column at this distance from the start of the log, or `columnCount`.
+    std::size_t columnAt(int offset) const;
+    int contentWidth() const { return offsetOf(columnCount); }
     int contentHeight() const { return static_cast<int>(rowCount) * metrics.rowHeight; }
-    int maxScrollX() const;
+    /// Returns the scroll position that shows the columns up to `end`, without a partial column on the left.
+    int scrollToShowUpTo(std::size_t end) const;
+    int maxScrollX() const { return scrollToShowUpTo(columnCount); }
     int maxScrollY() const;
     /// Returns the cell's rectangle in viewport coordinates. It may be outside bodyRect().
     QRect cellRect(GridCell cell) const;
@@ -52,7 +61,7 @@ struct GridGeometry {
 };
 
 /// Returns the horizontal scroll position that keeps the content at viewport coordinate `x` in place when the cell
-/// width changes to `cellWidth`.
-int scrollAfterZoom(const GridGeometry& before, int cellWidth, int x);
+/// width changes.
+int scrollAfterZoom(const GridGeometry& before, const GridGeometry& after, int x);
 
 }  // namespace qs::app

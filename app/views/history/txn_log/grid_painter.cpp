@@ -3,8 +3,10 @@
 #include <QStaticText>
 #include <algorithm>
 
+#include "app/model/store/text.h"
 #include "app/model/text/role_text.h"
 #include "app/ui/style/fonts.h"
+#include "app/ui/style/icons.h"
 #include "app/ui/style/paint_cache.h"
 #include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
@@ -62,10 +64,23 @@ void paintCommitMark(QPainter& p, const QRectF& cell, const Theme& theme) {
     paintArrowhead(p, top + QPointF(0, 2.5), M_PI_2, 5, theme.text);
 }
 
-GridPainter::GridPainter(const TraceIndex& index, const LogContent& content, const GridGeometry& grid,
-                         const Theme& theme)
+QString mergedRowLabel(NodeSet nodes) {
+    const std::vector<NodeId> ids = nodes.nodes();
+    QStringList ranges;
+    for (std::size_t first = 0, last = 0; first < ids.size(); first = ++last) {
+        while (last + 1 < ids.size() && ids[last + 1].value == ids[last].value + 1)
+            ++last;
+        if (last == first + 1) last = first;
+        ranges << toQString(ids[first]) + (last == first ? QString() : u'–' + toQString(ids[last]));
+    }
+    return (ids.size() == 1 ? GridPainter::tr("Node %1") : GridPainter::tr("Nodes %1")).arg(ranges.join(u", "));
+}
+
+GridPainter::GridPainter(const TraceIndex& index, const LogContent& content, const GridRows& rows,
+                         const GridGeometry& grid, const Theme& theme)
     : m_index(index),
       m_content(content),
+      m_rows(rows),
       m_grid(grid),
       m_frame(content.frame(grid.visibleColumns().first, grid.visibleColumns().second,
                             grid.metrics.cellWidth >= MinLabeledCellWidth)),
@@ -78,7 +93,8 @@ std::vector<ColumnHeader> GridPainter::headers() const {
     std::vector<ColumnHeader> out;
     for (const auto& [begin, end, labels] : m_frame.headings) {
         ColumnHeader head{m_grid.headerRect(begin, end), {}};
-        const int available = end == m_grid.columnCount ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
+        const int available =
+            end >= m_content.shownColumnCount() ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
         const auto label = std::ranges::find_if(labels, [&](const QString& each) {
             return metrics.horizontalAdvance(each) + 2 * CellPadding <= available;
         });
@@ -103,7 +119,7 @@ void GridPainter::paintColumns(QPainter& p) const {
     for (std::size_t column = first; column < last; ++column)
         paintColumn(p, column);
     for (std::size_t row = 0; row < m_grid.rowCount; ++row)
-        if (const auto column = m_frame.rows[row].commitColumn)
+        if (const auto column = m_frame.rows[m_rows[row].front()].commitColumn)
             paintCommitMark(p, m_grid.cellRect({row, *column}), m_theme);
 }
 
@@ -111,23 +127,25 @@ void GridPainter::paintColumns(QPainter& p) const {
 void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
     const bool isLabeled = m_grid.metrics.cellWidth >= MinLabeledCellWidth;
     const std::size_t offset = column - m_grid.visibleColumns().first;
+    const int columnWidth = m_grid.cellRect({0, column}).width();
+    const bool isNarrow = columnWidth < m_grid.metrics.cellWidth;
     const LogFrame::Cell* laidOut = nullptr;
     QStaticText heading;
     QStaticText content;
     int contentX = 0;
     const auto layOut = [&](const LogFrame::Cell& cell) {
-        const int width = m_grid.metrics.cellWidth - 2 * CellPadding - 5;
+        const int width = columnWidth - 2 * CellPadding - 5;
         const QFontMetrics bold(m_boldFont);
         heading = plainStaticText(bold.elidedText(cell.heading, Qt::ElideLeft, width), m_boldFont);
         contentX = bold.horizontalAdvance(heading.text()) + CellPadding;
-        const bool fits = width - contentX > MinLabeledCellWidth;
+        const bool fits = width - contentX > 2 * MinLabeledCellWidth;
         content = fits ? plainStaticText(
                              QFontMetrics(m_font).elidedText(cell.content, Qt::ElideMiddle, width - contentX), m_font)
                        : QStaticText();
         laidOut = &cell;
     };
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        const LogFrame::Cell& entry = m_frame.rows[row].cells[offset];
+        const LogFrame::Cell& entry = m_frame.rows[m_rows[row].front()].cells[offset];
         const CellState state = entry.state;
         if (state == CellState::Absent) continue;
         const QRectF cell = m_grid.cellRect({row, column});
@@ -143,6 +161,8 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         p.drawStaticText(start - QPointF(0, heading.size().height() / 2), heading);
         p.setFont(m_font);
         p.drawStaticText(start + QPointF(contentX, -content.size().height() / 2), content);
+        const QRectF icon(start + QPointF(contentX, -scaled(6)), QSizeF(scaled(12), scaled(12)));
+        if (isNarrow && icon.right() < box.right()) paintIcon(p, Icon::Client, icon, m_theme.mutedText);
     }
 }
 
@@ -156,28 +176,46 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
     // An SVG file is not clipped, so cover the cells that have scrolled out of view.
     p.fillRect(QRect(0, body.y(), body.x(), body.height()), m_theme.surface);
     p.setClipRect(QRect(0, body.y(), m_grid.viewport.width(), body.height()));
-    const int statusX = body.x() + std::min(body.width(), m_grid.contentWidth() - m_grid.scrollX) + 3 * CellPadding;
+    const int statusX = body.x() +
+                        std::min(body.width(), m_grid.offsetOf(m_content.shownColumnCount()) - m_grid.scrollX) +
+                        3 * CellPadding;
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        const NodeState& node = m_index.node(m_content.replicas()[row]);
+        const NodeState& node = m_index.node(m_content.replicas()[m_rows[row].front()]);
+        const LogFrame::Row& content = m_frame.rows[m_rows[row].front()];
+        NodeSet nodes;
+        bool hasOneStatus = true;
+        for (const std::size_t replica : m_rows[row]) {
+            nodes.insert(m_content.replicas()[replica]);
+            hasOneStatus = hasOneStatus && m_frame.rows[replica].status == content.status;
+        }
         const QRect cell = m_grid.cellRect({row, 0});
         const QRect box(0, cell.y(), body.x(), cell.height());
-        if (node.id == selected) p.fillRect(box, m_theme.selectionBackground);
-        const QColor color =
-            node.isFrozen ? m_theme.frozenNode : colorOf(node.isAlive ? node.role : trace::Role::Down, m_theme);
+        if (selected && nodes.contains(selected)) p.fillRect(box, m_theme.selectionBackground);
+        const QColor color = node.isFrozen      ? m_theme.frozenNode
+                             : node.isAlive     ? colorOf(node.role, m_theme)
+                             : node.wasShutDown ? m_theme.downNode
+                                                : m_theme.statusError;
         const QRect badge(scaled(16), box.y() + 1, box.height() - 2, box.height() - 2);
-        paintNodeBadge(p, badge, QString::number(node.id.value), color, m_theme);
         p.setFont(m_boldFont);
         p.setPen(color);
-        drawTextLine(p, box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), roleText(node), Qt::ElideNone);
+        if (nodes.size() > 1) {
+            drawTextLine(p, box.adjusted(badge.left(), 0, 0, 0), mergedRowLabel(nodes), Qt::ElideRight);
+        } else {
+            paintNodeBadge(p, badge, QString::number(node.id.value), color, m_theme);
+            drawTextLine(p, box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), roleText(node), Qt::ElideNone);
+        }
         const QRect status(statusX, cell.y(), m_grid.viewport.width() - statusX, cell.height());
         p.setFont(m_font);
         p.setPen(m_theme.mutedText);
         // Without this note, a log that ends before the visible columns would look empty.
-        if (const QString& note = m_frame.rows[row].endNote; !note.isEmpty())
+        if (const QString& note = content.endNote; !note.isEmpty())
             p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter, note);
-        if (status.width() > scaled(100)) drawTextLine(p, status, m_frame.rows[row].status, Qt::ElideRight);
+        if (hasOneStatus && p.fontMetrics().horizontalAdvance(content.status) < status.width())
+            drawTextLine(p, status, content.status, Qt::ElideNone);
     }
     p.setClipping(false);
+    if (const int hidden = static_cast<int>(m_rows.size()) - body.height() / m_grid.metrics.rowHeight; hidden > 0)
+        drawTextLine(p, QRect(scaled(16), 0, body.x(), body.y()), tr("%n more row(s)", nullptr, hidden), Qt::ElideNone);
 }
 
 }  // namespace qs::app

@@ -1,6 +1,7 @@
 // Paints one frame of the log grid.
 #pragma once
 
+#include <QCoreApplication>
 #include <QFont>
 
 #include "app/ui/style/theme.h"
@@ -23,9 +24,18 @@ QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const The
 /// Paints the mark of a commit point along the right edge of `cell`.
 void paintCommitMark(QPainter& p, const QRectF& cell, const Theme& theme);
 
+/// Returns the header of a row that several nodes share, such as "Nodes 1–3, 5".
+QString mergedRowLabel(NodeSet nodes);
+
+/// For each row of the grid, the indexes in LogContent::replicas() of the nodes that it shows.
+using GridRows = std::vector<std::vector<std::size_t>>;
+
 class GridPainter {
+    Q_DECLARE_TR_FUNCTIONS(GridPainter)
+
 public:
-    GridPainter(const TraceIndex& index, const LogContent& content, const GridGeometry& grid, const Theme& theme);
+    GridPainter(const TraceIndex& index, const LogContent& content, const GridRows& rows, const GridGeometry& grid,
+                const Theme& theme);
 
     /// Returns the headings of the visible columns that existed at the displayed time.
     std::vector<ColumnHeader> headers() const;
@@ -40,6 +50,7 @@ private:
 
     const TraceIndex& m_index;
     const LogContent& m_content;
+    const GridRows& m_rows;
     const GridGeometry m_grid;
     const LogFrame m_frame;  ///< The visible columns.
     const Theme m_theme;

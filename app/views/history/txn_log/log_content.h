@@ -14,6 +14,7 @@ struct LogFrame {
         CellState state = CellState::Absent;
         QString heading = {};  ///< The zxid or the ballot.
         QString content = {};
+        bool operator==(const Cell&) const = default;
     };
     struct Row {
         std::vector<Cell> cells;                  ///< One for each column of the range.
@@ -62,6 +63,8 @@ public:
     virtual std::size_t columnCount() const = 0;
     /// Returns how many leading columns existed at the cursor.
     virtual std::size_t shownColumnCount() const = 0;
+    /// Returns true if the column only opens a session.
+    virtual bool isSessionColumn(std::size_t column) const = 0;
     /// Returns a nonzero key that identifies the column even after others have been inserted before it.
     virtual std::uint64_t keyOf(std::size_t column) const = 0;
     virtual std::optional<std::size_t> columnOf(std::uint64_t key) const = 0;

@@ -26,6 +26,8 @@ namespace {
 
 /// Cell width for each zoom level, in unscaled pixels: a bar, the zxid, and the zxid with short or long content.
 constexpr std::array<int, 4> CellWidths{6, 64, 150, 280};
+constexpr int MaxRowHeight = 20;
+constexpr int MinRowHeight = 16;
 constexpr int RowStatusWidth = 210;
 constexpr int MinWidthForRowStatus = 800;
 
@@ -56,6 +58,7 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     const auto rebuild = [this] {
         m_content = makeLogContent(m_index);
         if (!m_content->readNewRecords()) m_catchUpTimer.start();
+        m_examinedColumns = 0;
         m_columnKey = 0;
         m_follow = true;
         updateMetrics();
@@ -83,7 +86,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
     if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), theme);
     const GridPainter painter = gridPainter();
     painter.paintColumns(p);
-    if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
+    if (const auto current = currentCell()) painter.paintCurrentCell(p, gridCellOf(*current), hasFocus());
     painter.paintRowLabels(p, m_state.selectedNode());
     if (m_content->shownColumnCount() > 0) return;
     p.setPen(theme.mutedText);
@@ -97,16 +100,18 @@ void LogGrid::paintEvent(QPaintEvent*) {
 GridGeometry LogGrid::gridGeometry() const {
     return {m_metrics,
             viewport()->size(),
-            m_content->replicas().size(),
+            m_rows.size(),
             m_content->columnCount(),
             horizontalScrollBar()->value(),
-            verticalScrollBar()->value()};
+            verticalScrollBar()->value(),
+            m_sessionColumns};
 }
 
 void LogGrid::updateMetrics() {
     const QFontMetrics metrics(uiFont(FontSize::Small, true));
     m_metrics.cellWidth = scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
-    m_metrics.rowHeight = scaled(m_content->replicas().size() > 6 ? 16 : 20);
+    const bool isWidest = m_zoom + 1 == std::ssize(CellWidths);
+    m_metrics.narrowCellWidth = isWidest ? m_metrics.cellWidth : std::min(m_metrics.cellWidth, scaled(CellWidths[1]));
     m_metrics.headerHeight = scaled(19);
     m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? scaled(8) : scaled(RowStatusWidth);
     m_metrics.rowHeaderWidth = 0;
@@ -118,26 +123,72 @@ void LogGrid::updateMetrics() {
 }
 
 int LogGrid::heightFor(std::size_t rows) const {
-    return m_metrics.headerHeight + static_cast<int>(rows) * m_metrics.rowHeight +
+    return m_metrics.headerHeight + static_cast<int>(rows) * scaled(MaxRowHeight) +
            horizontalScrollBar()->sizeHint().height();
 }
 
+void LogGrid::findSessionColumns() {
+    // A new leader can still insert or replace entries near the end.
+    constexpr std::size_t UnsettledColumns = 64;
+    std::size_t column = m_examinedColumns - std::min(m_examinedColumns, UnsettledColumns);
+    m_sessionColumns.erase(std::ranges::lower_bound(m_sessionColumns, column), m_sessionColumns.end());
+    for (m_examinedColumns = m_content->columnCount(); column < m_examinedColumns; ++column)
+        if (m_content->isSessionColumn(column)) m_sessionColumns.push_back(column);
+}
+
+void LogGrid::updateRows() {
+    const std::vector<NodeId>& replicas = m_content->replicas();
+    const int space = gridGeometry().bodyRect().height();
+    const int capacity = std::max(1, space / scaled(MinRowHeight));
+    const bool merges = std::ssize(replicas) > capacity;
+    const auto [first, last] = gridGeometry().visibleColumns();
+    const LogFrame frame = merges ? m_content->frame(first, last, m_zoom > 0) : LogFrame();
+    const auto leads = [&](std::size_t replica) {
+        return m_index.node(replicas[replica]).role == trace::Role::Leading;
+    };
+    const auto looksOf = [&](std::size_t replica) {
+        const NodeState& node = m_index.node(replicas[replica]);
+        const LogFrame::Row& row = frame.rows[replica];
+        return std::tie(node.role, node.isFrozen, row.cells, row.commitColumn, row.endNote);
+    };
+    m_rows.clear();
+    for (std::size_t replica = 0; replica < replicas.size(); ++replica) {
+        auto row = std::ranges::find_if(m_rows, [&](const auto& each) {
+            return merges && !leads(replica) && looksOf(each.front()) == looksOf(replica);
+        });
+        if (row == m_rows.end()) row = m_rows.emplace(merges && leads(replica) ? m_rows.begin() : row);
+        row->push_back(replica);
+    }
+    m_metrics.rowHeight = std::clamp(space / std::min(capacity, static_cast<int>(replicas.size())),
+                                     scaled(MinRowHeight), scaled(MaxRowHeight));
+    verticalScrollBar()->setRange(0, std::max(0, static_cast<int>(m_rows.size()) - capacity) * m_metrics.rowHeight);
+    verticalScrollBar()->setPageStep(capacity * m_metrics.rowHeight);
+    verticalScrollBar()->setSingleStep(m_metrics.rowHeight);
+}
+
+std::optional<GridCell> LogGrid::contentCellAt(QPoint point) const {
+    const auto cell = gridGeometry().cellAt(point);
+    return cell ? GridCell{m_rows[cell->row].front(), cell->column} : cell;
+}
+
+GridCell LogGrid::gridCellOf(GridCell contentCell) const {
+    const auto row =
+        std::ranges::find_if(m_rows, [&](const auto& each) { return std::ranges::count(each, contentCell.row) > 0; });
+    return {static_cast<std::size_t>(row - m_rows.begin()), contentCell.column};
+}
+
 void LogGrid::updateScrollBars() {
+    findSessionColumns();
     const GridGeometry grid = gridGeometry();
     horizontalScrollBar()->setRange(0, grid.maxScrollX());
     horizontalScrollBar()->setPageStep(std::max(1, grid.bodyRect().width()));
     horizontalScrollBar()->setSingleStep(std::max(16, m_metrics.cellWidth));
-    verticalScrollBar()->setRange(0, grid.maxScrollY());
-    verticalScrollBar()->setPageStep(std::max(1, grid.bodyRect().height()));
-    verticalScrollBar()->setSingleStep(m_metrics.rowHeight);
     if (m_follow) followLatest();
+    updateRows();
 }
 
 void LogGrid::followLatest() {
-    const std::size_t known = m_content->shownColumnCount();
-    GridGeometry grid = gridGeometry();
-    const int end = static_cast<int>(known) * m_metrics.cellWidth;
-    horizontalScrollBar()->setValue(std::clamp(end - grid.bodyRect().width(), 0, grid.maxScrollX()));
+    horizontalScrollBar()->setValue(gridGeometry().scrollToShowUpTo(m_content->shownColumnCount()));
     m_follow = true;
 }
 
@@ -149,14 +200,13 @@ void LogGrid::zoomBy(int steps, int x) {
     m_zoom = zoom;
     m_follow = false;
     updateMetrics();
-    horizontalScrollBar()->setValue(scrollAfterZoom(before, m_metrics.cellWidth, x));
+    horizontalScrollBar()->setValue(scrollAfterZoom(before, gridGeometry(), x));
     if (followed) followLatest();
 }
 
-void LogGrid::scrollContentsBy(int, int) {
-    const GridGeometry grid = gridGeometry();
-    const int newest = static_cast<int>(m_content->shownColumnCount()) * m_metrics.cellWidth;
-    m_follow = grid.scrollX >= std::min(newest - grid.bodyRect().width(), grid.maxScrollX());
+void LogGrid::scrollContentsBy(int dx, int) {
+    m_follow = horizontalScrollBar()->value() >= gridGeometry().scrollToShowUpTo(m_content->shownColumnCount());
+    if (dx != 0) updateRows();
     viewport()->update();
 }
 
@@ -179,6 +229,7 @@ void LogGrid::onUpdated() {
 
 void LogGrid::onCursorMoved() {
     if (m_follow || !m_index.isLive()) followLatest();
+    updateRows();
     viewport()->update();
 }
 
@@ -186,6 +237,7 @@ void LogGrid::onCursorMoved() {
 void LogGrid::syncSelection() {
     const quint64 seq = m_state.selectedRecord();
     viewport()->update();
+    if (seq == 0 && !hasFocus()) m_columnKey = 0;
     if (!m_index.records().contains(seq)) return;
     const trace::Record& record = m_index.records().at(seq);
     const auto column = m_content->columnOf(m_content->keyOf(record));
@@ -209,9 +261,9 @@ std::optional<GridCell> LogGrid::currentCell() const {
 void LogGrid::setCurrent(GridCell cell) {
     m_row = cell.row;
     m_columnKey = m_content->keyOf(cell.column);
-    const QPoint scroll = gridGeometry().scrollPositionFor(cell);
+    const QPoint scroll = gridGeometry().scrollPositionFor(gridCellOf(cell));
     horizontalScrollBar()->setValue(scroll.x());
-    verticalScrollBar()->setValue(scroll.y());
+    if (hasFocus()) verticalScrollBar()->setValue(scroll.y());  // A selection in another view must not hide the leader.
     setAccessibleDescription(m_content->details(cell).toolTip);
     viewport()->update();
 }
@@ -247,14 +299,14 @@ void LogGrid::goTo(std::uint64_t seq) {
 }
 
 void LogGrid::mousePressEvent(QMouseEvent* event) {
-    const auto cell = gridGeometry().cellAt(event->position().toPoint());
+    const auto cell = contentCellAt(event->position().toPoint());
     if (!cell) return;
     setCurrent(*cell);
     if (event->button() == Qt::LeftButton) selectCurrent();
 }
 
 void LogGrid::mouseDoubleClickEvent(QMouseEvent* event) {
-    const auto cell = gridGeometry().cellAt(event->position().toPoint());
+    const auto cell = contentCellAt(event->position().toPoint());
     if (cell) goTo(m_content->details(*cell).recordSeq);
 }
 
@@ -272,7 +324,6 @@ void LogGrid::wheelEvent(QWheelEvent* event) {
 }
 
 void LogGrid::keyPressEvent(QKeyEvent* event) {
-    const auto page = static_cast<int>(gridGeometry().bodyRect().width() / m_metrics.cellWidth);
     const int middle = viewport()->width() / 2;
     switch (event->key()) {
         case Qt::Key_Left:
@@ -283,10 +334,6 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
             return moveCurrent(-1, 0);
         case Qt::Key_Down:
             return moveCurrent(1, 0);
-        case Qt::Key_PageUp:
-            return moveCurrent(0, -page);
-        case Qt::Key_PageDown:
-            return moveCurrent(0, page);
         case Qt::Key_Home:
             return horizontalScrollBar()->setValue(0);
         case Qt::Key_End:
@@ -318,21 +365,22 @@ void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
 void LogGrid::contextMenuEvent(QContextMenuEvent* event) {
     const GridGeometry grid = gridGeometry();
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const auto cell = byKey ? currentCell() : grid.cellAt(event->pos());
+    const auto cell = byKey ? currentCell() : contentCellAt(event->pos());
     if (!cell) return;
     setCurrent(*cell);
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     fillMenu(*menu, *cell);
-    menu->popup(byKey ? viewport()->mapToGlobal(grid.cellRect(*cell).center()) : event->globalPos());
+    menu->popup(byKey ? viewport()->mapToGlobal(grid.cellRect(gridCellOf(*cell)).center()) : event->globalPos());
 }
 
 bool LogGrid::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const GridGeometry grid = gridGeometry();
-    if (const auto cell = grid.cellAt(help->pos())) {
-        QToolTip::showText(help->globalPos(), m_content->details(*cell).toolTip, viewport(), grid.cellRect(*cell));
+    if (const auto cell = contentCellAt(help->pos())) {
+        QToolTip::showText(help->globalPos(), m_content->details(*cell).toolTip, viewport(),
+                           grid.cellRect(gridCellOf(*cell)));
     } else {
         QToolTip::hideText();
     }

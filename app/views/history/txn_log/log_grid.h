@@ -1,5 +1,6 @@
 // Shows the transaction logs of all replicas at the cursor, with one row per replica and one column per transaction or
-// slot. Only visible cells are painted, so painting does not slow down as the logs grow.
+// slot. If the rows do not fit, equal ones are merged, and the leader comes first. Only visible cells are painted, so
+// painting does not slow down as the logs grow.
 #pragma once
 
 #include <QAbstractScrollArea>
@@ -23,6 +24,7 @@ public:
     const LogContent& content() const { return *m_content; }
     bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
     GridGeometry gridGeometry() const;
+    const GridRows& rows() const { return m_rows; }
     /// Returns true if the grid scrolls automatically to the latest transaction at the cursor.
     bool isFollowing() const { return m_follow; }
     /// Makes the cells wider (+1) or narrower (-1), keeping the content at viewport coordinate `x` in place. If
@@ -55,6 +57,11 @@ private:
     void updateMetrics();
     int heightFor(std::size_t rows) const;
     void updateScrollBars();
+    void updateRows();
+    void findSessionColumns();
+    /// These functions convert between the rows of the grid and those of the content.
+    std::optional<GridCell> contentCellAt(QPoint point) const;
+    GridCell gridCellOf(GridCell contentCell) const;
     void followLatest();
     void setCurrent(GridCell cell);
     void moveCurrent(int rows, int columns);
@@ -62,7 +69,7 @@ private:
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
     std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
-    GridPainter gridPainter() const { return {m_index, *m_content, gridGeometry(), themeOf(palette())}; }
+    GridPainter gridPainter() const { return {m_index, *m_content, m_rows, gridGeometry(), themeOf(palette())}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;
@@ -70,6 +77,9 @@ private:
     /// Calls onUpdated() again while there are records left to index.
     SingleShotTimer m_catchUpTimer{this, &LogGrid::onUpdated};
     GridMetrics m_metrics;
+    GridRows m_rows;
+    std::vector<std::size_t> m_sessionColumns;
+    std::size_t m_examinedColumns = 0;  ///< How many columns findSessionColumns() has examined.
     int m_zoom = 2;
     bool m_follow = true;
     bool m_showsPlaceholder = false;  ///< Whether the last frame said "Catching up".

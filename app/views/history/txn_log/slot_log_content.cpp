@@ -64,6 +64,13 @@ std::size_t SlotLogContent::columnsUpTo(std::uint64_t slot) const {
     return slot < firstSlot() ? 0 : slot - firstSlot() + 1;
 }
 
+bool SlotLogContent::isSessionColumn(std::size_t column) const {
+    const auto& proposals = m_index.liveState().slotLog()->slot(keyOf(column)).proposals;
+    return !proposals.empty() && std::ranges::all_of(proposals, [this](const SlotProposal& each) {
+        return m_index.tables().text(each.label) == "createSession";
+    });
+}
+
 std::optional<std::size_t> SlotLogContent::columnOf(std::uint64_t key) const {
     const std::size_t count = columnsUpTo(key);
     return count == 0 || count > columnCount() ? std::nullopt : std::optional(count - 1);

@@ -22,6 +22,7 @@ public:
     std::size_t columnCount() const override { return columnsUpTo(m_index.liveState().slotLog()->lastSlot()); }
     std::size_t shownColumnCount() const override { return columnsUpTo(shownLog().lastSlot()); }
     std::uint64_t keyOf(std::size_t column) const override { return firstSlot() + column; }
+    bool isSessionColumn(std::size_t column) const override;
     std::optional<std::size_t> columnOf(std::uint64_t key) const override;
     std::uint64_t keyOf(const trace::Record& record) const override;
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;

@@ -7,7 +7,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/ui/style/fonts.h"
-#include "app/views/common/message_style.h"
+#include "app/ui/style/painting.h"
 #include "app/views/history/txn_log/grid_painter.h"
 
 namespace qs::app {
@@ -17,7 +17,7 @@ namespace {
 // The following lengths are in pixels at a font scale of 1.
 constexpr int VersionRowHeight = 21;
 constexpr int VersionColumnWidth = 150;
-constexpr int VersionRowHeaderWidth = 46;
+constexpr int VersionRowHeaderWidth = 130;
 
 }  // namespace
 
@@ -85,15 +85,29 @@ void VersionGrid::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
-    const qreal rowHeight = (height() - 4.0) / static_cast<qreal>(m_index.nodes().size() + 1);
     const int columnWidth = scaled(VersionColumnWidth);
     int left = scaled(VersionRowHeaderWidth);
-    std::map<NodeId, qreal> tops;
+    const std::vector<Column> shown = columns(static_cast<std::size_t>(std::max(1, (width() - left) / columnWidth)));
+
+    // Nodes with equal cells share a row if there is no space for all rows.
+    using Row = std::pair<std::vector<CellState>, NodeSet>;
+    const bool merges = height() < sizeHint().height() * 4 / 5;
+    std::vector<Row> rows;
     for (const auto& [id, node] : m_index.nodes()) {
+        Row own;
+        for (const Column& column : shown)
+            own.first.push_back(column.cells.contains(id) ? column.cells.at(id) : CellState::Absent);
+        const auto same = merges ? std::ranges::find(rows, own.first, &Row::first) : rows.end();
+        (same == rows.end() ? rows.emplace_back(own) : *same).second.insert(id);
+    }
+    const qreal rowHeight =
+        std::min<qreal>(scaled(VersionRowHeight), (height() - 4.0) / static_cast<qreal>(rows.size() + 1));
+    std::map<NodeId, qreal> tops;
+    for (const auto& [cells, nodes] : rows) {
         const qreal top = rowHeight * static_cast<qreal>(tops.size() + 1);
-        tops[id] = top;
-        paintNodeBadge(p, {16, top + 1, rowHeight - 3, rowHeight - 3}, toQString(id),
-                       node.isAlive ? theme.followerNode : theme.downNode, theme);
+        tops[nodes.nodes().front()] = top;
+        drawText(p, uiFont(FontSize::Small, true), theme.followerNode, QRectF(16, top, left, rowHeight),
+                 Qt::AlignVCenter, mergedRowLabel(nodes));
     }
     p.setFont(uiFont(FontSize::Small));
     const auto write = [&p](const QRectF& box, const QString& text, const QColor& color) {
@@ -101,12 +115,13 @@ void VersionGrid::paintEvent(QPaintEvent*) {
         p.drawText(box.adjusted(6, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
                    p.fontMetrics().elidedText(text, Qt::ElideMiddle, static_cast<int>(box.width()) - 8));
     };
-    for (const Column& column : columns(static_cast<std::size_t>(std::max(1, (width() - left) / columnWidth)))) {
+    for (const Column& column : shown) {
         const tree::Txn& txn = *m_index.tables().txn(column.txn);
         // The epoch field of a version's zxid holds the server that accepted the write.
         write(QRectF(left, 0, columnWidth, rowHeight),
               tr("%1, node %2").arg(TxnText::timestampText(txn)).arg(txn.zxid.epoch().value), theme.mutedText);
         for (const auto& [node, state] : column.cells) {
+            if (!tops.contains(node)) continue;
             const QRectF cell(left + 0.5, tops.at(node) + 1.5, columnWidth - 6, rowHeight - 4);
             write(cell, TxnText::summarize(txn.body), paintCellFrame(p, state, cell, theme));
         }

@@ -18,6 +18,7 @@ public:
     std::size_t columnCount() const override { return m_logIndex.columns().size(); }
     std::size_t shownColumnCount() const override { return m_logIndex.columnCountAt(shownSeq()); }
     std::uint64_t keyOf(std::size_t column) const override { return txnAt(column).index; }
+    bool isSessionColumn(std::size_t column) const override { return opensSession(txnAt(column), m_index.tables()); }
     std::optional<std::size_t> columnOf(std::uint64_t key) const override;
     std::uint64_t keyOf(const trace::Record& record) const override { return m_logIndex.transactionOf(record).index; }
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;

@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qreal MaxLogHeightRatio = 0.44;
-constexpr int MinLogHeight = 88;  ///< The title, the epoch headings and two rows.
+constexpr int MinLogHeight = 110;  ///< The title, the epoch headings and four rows.
+constexpr int PreferredTopologyHeight = 420;
 
 std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
     constexpr double Mebi = 1 << 20;
@@ -97,11 +98,11 @@ void RunPane::showMode() {
     if (hadFocus) shown->setFocus();
 }
 
-/// The log scrolls rather than take the space that the topology needs.
+/// The log merges its rows rather than take the space that the topology needs.
 void RunPane::resizeEvent(QResizeEvent*) {
     if (!m_log) return;
     const int limit =
-        std::min(height() - m_topology->minimumSceneHeight(), static_cast<int>(height() * MaxLogHeightRatio));
+        std::min(height() - scaled(PreferredTopologyHeight), static_cast<int>(height() * MaxLogHeightRatio));
     m_log->setMaximumHeight(std::max(scaled(MinLogHeight), limit));
 }
 
