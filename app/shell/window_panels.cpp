@@ -173,10 +173,6 @@ QList<Panel> WindowPanels::describePanels() {
                         {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),
                          [this] { return makeInvariants(); }, violated}};
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &Panel::name); };
-    // These panels are tables with five columns. The Messages panel of Paxos is a list.
-    constexpr int TableExtraWidth = 240;
-    findPanel(u"events"_s)->extraWidth = TableExtraWidth;
-    if (!hasRoles()) findPanel(u"inbox"_s)->extraWidth = TableExtraWidth;
     if (hasRoles()) {
         findPanel(u"znodes"_s)->disabledReason = tr("Paxos chooses a single value and has no znodes.");
         findPanel(u"clients"_s)->disabledReason =

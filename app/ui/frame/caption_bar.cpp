@@ -36,18 +36,20 @@ qsizetype endOfSentence(const QString& text, qsizetype from) {
 
 }  // namespace
 
-QString fitSentences(const QString& text, int width, const QFontMetrics& metrics) {
+QString fitSentences(const QString& text, int width, const QFont& font) {
+    const QFontMetrics metrics(font);
     if (metrics.horizontalAdvance(text) <= width) return text;
     qsizetype fits = 0;
     for (qsizetype end = endOfSentence(text, 0); end < text.size(); end = endOfSentence(text, end)) {
         if (metrics.horizontalAdvance(text.left(end)) > width) break;
         fits = end;
     }
-    return fits > 0 ? text.left(fits) : metrics.elidedText(text, Qt::ElideRight, width);
+    return fits > 0 ? text.left(fits) : elideWords(text, font, width);
 }
 
-QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics) {
-    QString sentences = fitSentences(text, width, metrics);
+QString firstLineOf(const QString& text, int width, const QFont& font) {
+    const QFontMetrics metrics(font);
+    QString sentences = fitSentences(text, width, font);
     if (text.startsWith(sentences)) return sentences;
     const auto upTo = [&](const QString& mark) {
         qsizetype out = 0;
@@ -61,7 +63,7 @@ QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics)
     const qsizetype part = std::max(upTo(u"; "_s), upTo(u"；"_s));
     const bool restFits = part > 0 && metrics.horizontalAdvance(text.mid(part)) <= width;
     const qsizetype end = restFits ? part : std::max({part, upTo(u" "_s), upTo(u"，"_s)});
-    return end == 0 ? sentences : text.left(end).trimmed();
+    return text.left(end).trimmed();
 }
 
 CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent), m_textArea(new QWidget(this)) {
@@ -157,9 +159,9 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     // Three lines fit only in smaller fonts.
     const QFont small = uiFont(m_topic.isEmpty() ? FontSize::Body : FontSize::Small);
     const QFont headline = uiFont(FontSize::Small, true);
-    const QString title = QFontMetrics(bold).elidedText(m_caption.title, Qt::ElideRight, box.width());
+    const QString title = elideWords(m_caption.title, bold, box.width());
     const int indent = title.isEmpty() ? 0 : QFontMetrics(bold).horizontalAdvance(title) + scaled(TitleGap);
-    const QString what = firstLineOf(m_caption.description, box.width() - indent, QFontMetrics(plain));
+    const QString what = firstLineOf(m_caption.description, box.width() - indent, plain);
     const QString rest =
         m_caption.description.startsWith(what) ? m_caption.description.mid(what.size()).trimmed() : QString();
     // Text that overflows the first line replaces the explanation on the second line.
@@ -177,14 +179,14 @@ void CaptionBar::paintEvent(QPaintEvent*) {
         drawText(p, font, color, line.adjusted(x, 0, 0, 0), TextFlags, text);
     };
     if (!m_topic.isEmpty()) {
-        draw(headline, theme.mutedText, QFontMetrics(headline).elidedText(m_topic, Qt::ElideRight, box.width()), 0);
+        draw(headline, theme.mutedText, elideWords(m_topic, headline, box.width()), 0);
         line.moveTop(line.y() + above);
     }
     draw(bold, theme.text, title, 0);
     draw(plain, theme.text, what, indent);
     if (why.isEmpty()) return;
     line.moveTop(line.y() + first + gap);
-    draw(below, isLong ? theme.text : theme.mutedText, fitSentences(why, box.width(), QFontMetrics(below)), 0);
+    draw(below, isLong ? theme.text : theme.mutedText, fitSentences(why, box.width(), below), 0);
 }
 
 bool CaptionBar::event(QEvent* event) {

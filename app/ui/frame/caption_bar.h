@@ -19,11 +19,11 @@ struct CaptionContent {
 
 /// Returns the leading complete sentences of `text` that fit in `width`. If even the first sentence is too wide,
 /// returns the elided text.
-QString fitSentences(const QString& text, int width, const QFontMetrics& metrics);
+QString fitSentences(const QString& text, int width, const QFont& font);
 
 /// Returns the part of `text` to show on the first line when the rest wraps to a second line. Keeps as many complete
 /// sentences as fit in `width`. If the first sentence is too wide, breaks it after a clause or a word.
-QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics);
+QString firstLineOf(const QString& text, int width, const QFont& font);
 
 class CaptionBar : public QWidget {
     Q_OBJECT

@@ -11,7 +11,7 @@ namespace {
 
 /// In a window narrower than this, the sidebar buttons show icons without labels.
 constexpr int MinWidthForLabels = 1280;
-constexpr int MinWidthForSideBySide = 1100;  ///< In a narrower window, the panels overlay the main view.
+constexpr int MinDiagramWidth = 560;
 
 }  // namespace
 
@@ -64,6 +64,11 @@ void FrameBody::setPanelWidth(int width) {
     updateLayout();
 }
 
+void FrameBody::setDiagramCount(int count) {
+    m_diagramCount = count;
+    updateLayout();
+}
+
 QSize FrameBody::minimumSizeHint() const {
     return {scaled(MinPanelWidth) + scaled(NavigationRail::Width), MinHeight};
 }
@@ -76,15 +81,12 @@ void FrameBody::updateLayout() {
     const int available = width() - rail;
     m_rail->setGeometry(available, 0, rail, height());
     const bool open = !m_column->isHidden();
-    int extraWidth = 0;
-    for (const Panel& panel : m_column->panels())
-        if (m_column->openPanels().contains(panel.name)) extraWidth = std::max(extraWidth, panel.extraWidth);
-    const int panels = open ? std::min(scaled(m_panelWidth + extraWidth), available) : 0;
+    const int panels = open ? std::min(scaled(m_panelWidth), available) : 0;
     m_column->setGeometry(available - panels, 0, panels, height());
     m_grip->setVisible(open);
     m_grip->setGeometry(available - panels, 0, ResizeGrip::Thickness, height());
     m_grip->raise();
-    const bool beside = width() >= scaled(MinWidthForSideBySide);
+    const bool beside = available - panels >= m_diagramCount * scaled(MinDiagramWidth);
     if (m_view) m_view->setGeometry(0, 0, beside ? available - panels : available, height());
 }
 

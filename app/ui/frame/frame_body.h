@@ -1,5 +1,5 @@
 // The upper part of the window: the main view, the column of open panels and the rail (the sidebar of panel buttons).
-// In a narrow window, the column overlays the main view.
+// If a diagram would become too narrow, the column overlays the main view.
 #pragma once
 
 #include <QWidget>
@@ -14,7 +14,7 @@ class FrameBody : public QWidget {
     Q_OBJECT
 public:
     /// The panel column's default width in pixels, before font scaling. The size limits use the same unit.
-    static constexpr int DefaultPanelWidth = 360;
+    static constexpr int DefaultPanelWidth = 380;
     static constexpr int MinPanelWidth = 280;
     static constexpr int MaxPanelWidth = 640;
     static constexpr int MinHeight = 200;
@@ -33,6 +33,8 @@ public:
     void setRailVisible(bool shown);
     /// Sets the unscaled width of the panel column, clamped to its limits.
     void setPanelWidth(int width);
+    /// Sets how many diagrams the main view shows side by side.
+    void setDiagramCount(int count);
     int panelWidth() const { return m_panelWidth; }
 
     QSize minimumSizeHint() const override;
@@ -45,6 +47,7 @@ private:
     PanelColumn* m_column;
     ResizeGrip* m_grip;
     QStringList m_savedPanels;  ///< The names of the panels to reopen when the sidebar is shown again.
+    int m_diagramCount = 1;
     int m_panelWidth = DefaultPanelWidth;
 };
 

@@ -16,7 +16,7 @@ class RailButton;
 class NavigationRail : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 96;        ///< Unscaled pixels.
+    static constexpr int Width = 80;        ///< Unscaled pixels.
     static constexpr int NarrowWidth = 48;  ///< Width of the sidebar when its buttons have no labels.
 
     explicit NavigationRail(QWidget* parent);

@@ -43,7 +43,7 @@ QString elideToTwoLines(const QString& text, int width) {
     const auto fits = [&](const QString& candidate) { return heightOf(candidate, width) <= 2 * line; };
     QString out = text;
     for (int available = 2 * width; !fits(out) && available > 0; available -= width / 16 + 1)
-        out = metrics.elidedText(text, Qt::ElideRight, available);
+        out = elideWords(text, noticeFont(), available);
     return out;
 }
 

@@ -19,7 +19,6 @@ struct Panel {
     std::function<QWidget*()> createWidget;  ///< Creates the panel when it is first opened.
     std::function<int()> badgeCount = {};    ///< Returns the number shown on the icon, or 0 for none. Optional.
     QString disabledReason = {};             ///< Why the panel is unavailable in this window. Empty if it is available.
-    int extraWidth = 0;                      ///< Unscaled pixels by which the column widens while the panel is open.
 };
 
 }  // namespace qs::app

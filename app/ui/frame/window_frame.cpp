@@ -14,13 +14,15 @@ namespace qs::app {
 
 namespace {
 
-/// Returns the area and its descendants that accept tab focus, in their existing tab order.
+/// Returns the area and its descendants that have the focus or accept tab focus, in their existing tab order.
 QList<QWidget*> inTabOrder(QWidget& area) {
     QList<QWidget*> out;
     QWidget* at = &area;
     do {
         const bool isInside = at == &area || area.isAncestorOf(at);
-        if (isInside && (at->focusPolicy() & Qt::TabFocus)) out.append(at);
+        const bool isStop =
+            (at->focusPolicy() & Qt::TabFocus) && at->isVisible() && at->isEnabled() && !at->focusProxy();
+        if (isInside && (isStop || at == area.window()->focusWidget())) out.append(at);
         at = at->nextInFocusChain();
     } while (at != &area);
     return out;
@@ -66,7 +68,6 @@ void WindowFrame::open(int workspace) {
     if (!fromTabs) m_views.at(workspace)->setFocus();
     m_tabs->setCurrentIndex(workspace);
     updateBarVisibility();
-    updateTabOrder();
     emit workspaceOpened(m_workspaces.at(workspace));
 }
 
@@ -74,21 +75,20 @@ void WindowFrame::setEnsembleShown(bool shown) {
     Workspace& current = m_workspaces[m_current];
     current.showsEnsemble = current.hasTimeBar = shown;
     updateBarVisibility();
-    updateTabOrder();
     emit workspaceOpened(current);
 }
 
-void WindowFrame::updateTabOrder() {
-    QWidget* last = nullptr;
-    for (QWidget* area :
-         {m_views.at(m_current), m_rows.at(m_current), static_cast<QWidget*>(m_captionBar), m_playbackControls,
-          m_timeBar, static_cast<QWidget*>(&m_body->rail()), static_cast<QWidget*>(&m_body->panelColumn())}) {
-        if (!area) continue;
-        for (QWidget* each : inTabOrder(*area)) {
-            if (last) setTabOrder(last, each);
-            last = each;
-        }
-    }
+/// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
+bool WindowFrame::focusNextPrevChild(bool next) {
+    QList<QWidget*> stops;
+    for (QWidget* area : std::initializer_list<QWidget*>{m_tabs, currentView(), m_buttonArea, m_captionBar,
+                                                         m_playbackControls, m_timeBar, &rail(), &panelColumn()})
+        stops << inTabOrder(*area);
+    if (stops.isEmpty()) return false;
+    const qsizetype from = stops.indexOf(window()->focusWidget());
+    stops.at((from + (next ? 1 : std::max(stops.size() - 1, -from))) % stops.size())
+        ->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+    return true;
 }
 
 void WindowFrame::ensureView(int workspace) {

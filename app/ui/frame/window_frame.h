@@ -54,14 +54,15 @@ signals:
     void noticeCloseRequested();
 
 protected:
+    /// Moves through the tabs, the main view, the large buttons, the caption, the playback controls, the time bar, the
+    /// sidebar and the open panels.
+    bool focusNextPrevChild(bool next) override;
     bool event(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     int indexOf(const QString& name) const;
     void ensureView(int workspace);
-    /// Sets the tab order: main view, large buttons, caption, playback controls, time bar, sidebar, open panels.
-    void updateTabOrder();
     void setBarHeights();
     void updateBarVisibility();
 

@@ -272,6 +272,8 @@ void FlatStyle::polish(QWidget* widget) {
     const bool isField = qobject_cast<QAbstractSpinBox*>(widget) || qobject_cast<QComboBox*>(widget);
     if (isField && widget->focusPolicy() == Qt::WheelFocus) widget->setFocusPolicy(Qt::StrongFocus);
     if (isField || qobject_cast<QTabBar*>(widget)) widget->installEventFilter(this);
+    if (auto* view = qobject_cast<QAbstractItemView*>(widget))
+        view->setTabKeyNavigation(false);  // Tab must leave a table.
     auto* label = qobject_cast<QLabel*>(widget);
     // Qt creates the labels of tooltips and standard dialogs itself, and would render any text that looks like HTML.
     if (label && label->textFormat() == Qt::AutoText) label->setTextFormat(Qt::PlainText);
@@ -367,6 +369,15 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option);
                 button && !button->features.testFlag(QStyleOptionButton::HasMenu))
                 return paintButtonLabel(*painter, *button, *this);
+            break;
+        case CE_ItemViewItem:
+            if (const auto* item = qstyleoption_cast<const QStyleOptionViewItem*>(option);
+                item && item->textElideMode == Qt::ElideRight && item->rect.height() < 2 * item->fontMetrics.height()) {
+                QStyleOptionViewItem shown = *item;
+                shown.text = elideWords(item->text, item->font,
+                                        subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1);
+                return QProxyStyle::drawControl(element, &shown, painter, widget);
+            }
             break;
         case CE_HeaderLabel:
             if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option)) {

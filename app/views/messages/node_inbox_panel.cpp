@@ -9,6 +9,9 @@
 #include <QTreeView>
 
 #include "app/model/text/protocol_presenter.h"
+#include "app/ui/style/event_watcher.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -57,7 +60,7 @@ void NodeInboxPanel::setUpTree() {
     const std::pair<InboxModel::Column, QString> samples[]{{InboxModel::TypeColumn, u"xxxxFOLLOWERINFO"_s},
                                                            {InboxModel::FromColumn, u"A9"_s},
                                                            {InboxModel::ZxidColumn, u"00:000"_s},
-                                                           {InboxModel::StateColumn, u"held, 0.000 s left"_s}};
+                                                           {InboxModel::StateColumn, u"in 000 ms"_s}};
     for (const auto& [column, sample] : samples)
         m_tree->header()->resizeSection(column, std::max(m_tree->header()->sectionSizeHint(column),
                                                          fontMetrics().horizontalAdvance(sample + u"xx"_s)));
@@ -65,6 +68,10 @@ void NodeInboxPanel::setUpTree() {
     for (int node = 0; node < m_model.rowCount(); ++node)
         m_tree->setFirstColumnSpanned(node, {}, true);
     m_tree->installEventFilter(this);
+    onEvent(this, QEvent::Resize, [this] {
+        constexpr int MinWidthForDetails = 560;
+        m_tree->setColumnHidden(InboxModel::DetailColumn, width() < scaled(MinWidthForDetails));
+    });
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &NodeInboxPanel::onCurrentChanged);
     connect(m_tree, &QTreeView::doubleClicked, this, [this](const QModelIndex& row) {
         if (m_model.itemAt(row)) submit(Deliver);
@@ -118,8 +125,8 @@ void NodeInboxPanel::refreshControls() {
     }
     const bool outOfModel = m_outOfModel->isChecked();
     const bool badge = outOfModel && !item->isTimer() && isLossOutsideFaultModel(*item);
-    m_buttons[Drop]->setText(badge ? tr("Dro&p (outside model)") : tr("Dro&p"));
-    m_buttons[Duplicate]->setText(badge ? tr("D&uplicate (outside model)") : tr("D&uplicate"));
+    for (const Action action : {Drop, Duplicate})
+        m_buttons[action]->setIcon(badge ? lineIcon(Icon::Warning) : QIcon());
     setButtonAction(Deliver, deliverAction(*item, m_index));
     setButtonAction(Hold, holdAction(*item));
     setButtonAction(Release, releaseAction(*item, m_index));

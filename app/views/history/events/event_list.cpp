@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "app/ui/style/event_watcher.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
@@ -136,8 +137,11 @@ void EventList::showRecord(quint64 seq) {
     m_view->scrollTo(m_model.index(row, 0), QAbstractItemView::PositionAtCenter);
 }
 
-/// Rounds the table's height down to a whole number of rows.
+/// Rounds the table's height down to a whole number of rows. A narrow table leaves its width to the descriptions.
 void EventList::fitTable() {
+    constexpr int MinWidthForAllColumns = 560;
+    for (const int column : {EventLogModel::Type, EventLogModel::TxnId})
+        m_view->setColumnHidden(column, width() < scaled(MinWidthForAllColumns));
     const int available = contentsRect().bottom() + 1 - layout()->contentsMargins().bottom() - m_view->y();
     const int row = m_view->verticalHeader()->defaultSectionSize();
     const int around = m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth();
