@@ -20,14 +20,47 @@ std::vector<BranchHeader> namedHeadersOf(const BranchTree& tree) {
     return out;
 }
 
-/// Plays another branch a little ahead of the current one. After its last command, the branch continues on its own.
+/// The simulator of the run that is shown beside the current branch.
 class BranchController::ComparedRun {
 public:
-    ComparedRun(const BranchController& owner, std::size_t branch)
-        : m_handle(std::make_unique<SimulatorBackend>(optionsFor(owner.m_tree.runOf(branch)))),
+    /// Plays another branch a little ahead of the current one. After its last command, the branch continues on its own.
+    ComparedRun(BranchController& owner, std::size_t branch)
+        : m_owner(owner),
+          m_handle(pausedSimulator({.config = {}, .scenario = owner.m_tree.runOf(branch), .speed = {}})),
           m_comparison(owner.m_run, owner.m_live, branch) {
-        m_pager = std::make_unique<HistoryPager>(m_handle.backend(), owner.m_pagerOptions);
+        start(&ComparedRun::keepAhead);
+    }
+
+    /// Runs another protocol just behind the current branch, with the same commands at the same virtual times.
+    ComparedRun(BranchController& owner, RivalProtocol rival, const SimulatorBackendOptions& options)
+        : m_owner(owner),
+          m_handle(pausedSimulator(options)),
+          m_comparison(owner.m_run, owner.m_live, rival, settingsOf(options)) {
+        connect(&m_handle.backend().timeSignals, &TimeSignals::goalReached, &m_comparison, [this] {
+            m_isRunning = false;
+            mirrorCommands();
+        });
+        connect(&m_handle.backend(), &Backend::commandFinished, &m_comparison, [this](const QString& command, bool ok) {
+            if (!ok) m_comparison.noteRefusal(command);
+        });
+        start(&ComparedRun::mirrorCommands);
+    }
+
+    BranchComparison& comparison() { return m_comparison; }
+
+private:
+    static std::unique_ptr<Backend> pausedSimulator(SimulatorBackendOptions options) {
+        options.clientPort = 0;
+        options.speed.paused = true;
+        options.speed.autoSlowMotion = false;
+        return std::make_unique<SimulatorBackend>(options);
+    }
+
+    void start(void (ComparedRun::*follow)()) {
         Run& run = m_comparison.context().run;
+        HistoryPagerOptions options = m_owner.m_pagerOptions;
+        options.header.settings = run.index.settings();
+        m_pager = std::make_unique<HistoryPager>(m_handle.backend(), options);
         connect(m_pager.get(), &HistoryPager::updateReady, &m_comparison, [this, &run](const HistoryUpdatePtr& update) {
             m_handle.backend().post([pager = m_pager.get()] { pager->acknowledge(); });
             run.apply(*update);
@@ -36,33 +69,57 @@ public:
             m_handle.backend().post(
                 [pager = m_pager.get(), cursor = run.viewState.cursor()] { pager->setCursor(cursor); });
         });
-        const auto keepAhead = [this, &index = owner.m_run.index] {
-            constexpr VirtualTime Lead = VirtualTime::ofMs(1000);
-            if (m_goal.time >= index.extent().endTime + Lead) return;
-            m_goal.time = index.extent().endTime + Lead + Lead;
-            m_handle.call(&TimeControl::runUntil, m_goal);
-        };
-        connect(&owner.m_run.index, &TraceIndex::updated, &m_comparison, keepAhead);
+        connect(&m_owner.m_run.index, &TraceIndex::updated, &m_comparison, [this, follow] { (this->*follow)(); });
         m_handle.start();
-        keepAhead();
+        (this->*follow)();
     }
 
-    BranchComparison& comparison() { return m_comparison; }
-
-private:
-    static SimulatorBackendOptions optionsFor(const scenario::Scenario& run) {
-        SimulatorBackendOptions out;
-        out.scenario = run;
-        out.clientPort = 0;
-        out.speed.paused = true;
-        out.speed.autoSlowMotion = false;
-        return out;
+    void keepAhead() {
+        constexpr VirtualTime Lead = VirtualTime::ofMs(1000);
+        const VirtualTime end = m_owner.m_run.index.extent().endTime;
+        if (m_goal.time >= end + Lead) return;
+        m_goal.time = end + Lead + Lead;
+        m_handle.call(&TimeControl::runUntil, m_goal);
     }
 
+    /// Executes the commands that are due, and then runs to the next one.
+    void mirrorCommands() {
+        const TraceIndex& index = m_owner.m_run.index;
+        if (m_isRunning || m_owner.m_change) return;
+        m_isRunning = m_nextSeq < index.records().firstSeq();
+        if (m_isRunning) {
+            emit m_owner.m_live.noticePosted(
+                BranchController::tr("This run is too long to repeat with another protocol."));
+            return QTimer::singleShot(0, &m_owner, [&owner = m_owner] { owner.show(nullptr); });
+        }
+        VirtualTime until = index.liveState().now();
+        const VirtualTime reached = m_goal.time;
+        bool hasExecuted = false;
+        for (; m_nextSeq <= index.records().lastSeq(); ++m_nextSeq) {
+            const trace::Record& record = index.records().at(m_nextSeq);
+            const auto* issued = trace::as<trace::CommandIssued>(record);
+            if (!issued) continue;
+            if (record.at > reached) {
+                until = record.at;
+                break;
+            }
+            const std::string& text = index.tables().text(issued->text);
+            const auto command = command::parse(text);
+            command ? m_handle.execute(*command, issued->source) : m_comparison.noteRefusal(toQString(text));
+            hasExecuted = true;
+        }
+        m_isRunning = hasExecuted || until > reached;
+        m_goal.time = std::max(until, reached);
+        if (m_isRunning) m_handle.call(&TimeControl::runUntil, m_goal);
+    }
+
+    BranchController& m_owner;
     std::unique_ptr<HistoryPager> m_pager;  ///< Declared before m_handle, whose destructor stops the pager's thread.
     BackendHandle m_handle;
     BranchComparison m_comparison;
     StopCondition m_goal;
+    std::uint64_t m_nextSeq = 1;  ///< The first record of the current branch that mirrorCommands() has not handled.
+    bool m_isRunning = false;     ///< Whether mirrorCommands() waits for the simulator to reach m_goal.
 };
 
 BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& live, QWidget& window, BranchTree tree,
@@ -81,6 +138,7 @@ BranchController::BranchController(BackendHandle& handle, Run& run, LiveStatus& 
     });
     connect(&m_state, &BranchState::removeRequested, this, &BranchController::remove);
     connect(&m_state, &BranchState::comparisonRequested, this, &BranchController::compareWith);
+    connect(&m_state, &BranchState::rivalRequested, this, &BranchController::compareWithRival);
     connect(&m_state, &BranchState::renameRequested, this, [this](std::size_t index, const QString& name) {
         m_isAwaitingName = m_isAwaitingName && index != m_tree.current();
         m_tree.rename(index, {name.toStdString()});
@@ -179,8 +237,11 @@ bool BranchController::finishReplay() {
     m_run.clients.setReplaying(false);
     m_isAwaitingName = !change.target;
     m_state.setMode(BranchState::Mode::Ready);
-    if (const BranchComparison* comparison = m_state.comparison())
-        compareWith(!change.target || change.target == comparison->branch() ? *change.previous : comparison->branch());
+    if (const BranchComparison* comparison = m_state.comparison(); comparison && comparison->rival()) {
+        compareWithRival(*comparison->rival());
+    } else if (comparison) {
+        compareWith(!change.target || change.target == comparison->branch() ? change.previous : comparison->branch());
+    }
     if (change.target && change.position.time < m_run.index.extent().endTime)
         m_run.viewState.setCursor(change.position);
     if (change.removesPrevious) remove(*change.previous);
@@ -213,8 +274,23 @@ void BranchController::remove(std::size_t index) {
     if (compared) compareWith(*compared - (*compared > index ? 1 : 0));
 }
 
+void BranchController::offerRivalsOf(const simulator::SimulatorConfig& config) {
+    m_config = config;
+    std::vector<RivalProtocol> protocols = scenario::rivalsOf(config);
+    protocols.insert(protocols.begin(), {config.protocol, config.variant});
+    m_state.setProtocols(protocols);
+}
+
 void BranchController::compareWith(std::optional<std::size_t> index) {
-    auto next = index ? std::make_unique<ComparedRun>(*this, *index) : nullptr;
+    show(index ? std::make_unique<ComparedRun>(*this, *index) : nullptr);
+}
+
+void BranchController::compareWithRival(RivalProtocol rival) {
+    show(std::make_unique<ComparedRun>(
+        *this, rival, SimulatorBackendOptions{.config = scenario::withProtocol(m_config, rival), .speed = {}}));
+}
+
+void BranchController::show(std::unique_ptr<ComparedRun> next) {
     m_state.setComparison(next ? &next->comparison() : nullptr);
     m_compared = std::move(next);
 }

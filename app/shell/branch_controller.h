@@ -1,5 +1,5 @@
 // Carries out the requests of BranchState. It keeps the branches that are not running, has the backend replace its run,
-// and runs a second simulator for the branch that is shown side by side.
+// and runs a second simulator for the branch or protocol that is shown side by side.
 #pragma once
 
 #include <QObject>
@@ -21,6 +21,8 @@ public:
     /// `window` is the parent of dialogs. All references must outlive this object.
     BranchController(BackendHandle& handle, Run& run, LiveStatus& live, QWidget& window, BranchTree tree,
                      HistoryPagerOptions pagerOptions);
+    /// Offers the protocols that can run the commands of this simulated ensemble.
+    void offerRivalsOf(const simulator::SimulatorConfig& config);
     ~BranchController() override;
 
     const BranchTree& tree() const { return m_tree; }
@@ -46,6 +48,8 @@ private:
     void storePrevious(const scenario::Scenario& previous);
     void remove(std::size_t index);
     void compareWith(std::optional<std::size_t> index);
+    void compareWithRival(RivalProtocol rival);
+    void show(std::unique_ptr<ComparedRun> next);
     void nameAfterCommand(const QString& command);
     void publish();
     void setPainting(bool on);
@@ -56,6 +60,7 @@ private:
     BranchState& m_state;
     QWidget& m_window;
     BranchTree m_tree;
+    simulator::SimulatorConfig m_config;
     HistoryPagerOptions m_pagerOptions;
     std::optional<Change> m_change;
     bool m_isAwaitingName = false;  ///< The current branch is new, and will be named after its first command.

@@ -191,8 +191,14 @@ int runExport(const CommandLineOptions& options) {
         if (!other) return failWith(other.error().message());
         if (other->failure) return failWith(other->failure->message(), ExitRefused);
         comparison.emplace(run, live, *view->besideBranch).context().run.append(other->batch);
-        live.branches().setComparison(&*comparison);
+    } else if (view->rival) {
+        const auto other =
+            repeatCommands(played->batch, run.index.tables(), scenario::withProtocol(file->config, *view->rival));
+        live.branches().setProtocols({{file->config.protocol, file->config.variant}});
+        comparison.emplace(run, live, *view->rival, other.settings).context().run.append(other.batch);
+        if (other.failure) comparison->noteRefusal(toQString(other.failure->message()));
     }
+    if (comparison) live.branches().setComparison(&*comparison);
     const VirtualTime time = view->time.value_or(request.to);
     return subject.exportTo(options.exportPath, request,
                             view->recordSeq != 0 ? Cursor{time, view->recordSeq} : fixedCursorAt(run.index, time));

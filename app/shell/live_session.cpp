@@ -140,6 +140,8 @@ void LiveSession::startSimulator(const SimulatorBackendOptions& simulator) {
     m_isReplaying = simulator.isReplay && !m_challenge;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
     m_savedView = simulator.view;
+    m_branches.offerRivalsOf(configOf(simulator));
+    if (m_savedView && m_savedView->rival && !m_isReplaying) emit m_live.branches().rivalRequested(*m_savedView->rival);
     updateBranchMode();
 }
 

@@ -71,7 +71,8 @@ int runGuiApplication(const CommandLineOptions& options) {
     } else if (!options.scenarioPath.isEmpty()) {
         const auto file = readScenario(options.scenarioPath, io::PipePolicy::Allow);
         if (!file) return failWith(file.error().message());
-        simulator = withScenario(simulator, {*file, file->view.has_value(), 1, file->view ? file->view->branch : 0});
+        simulator =
+            withScenario(simulator, {*file, file->view && !isLesson(*file), 1, file->view ? file->view->branch : 0});
         const Text problem =
             portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
         if (options.clientPort && !problem.empty()) return failWith(problem.english);

@@ -31,7 +31,6 @@
 #include "app/views/playback/proposal_controller.h"
 #include "app/views/playback/quick_write_controller.h"
 #include "app/views/playback/time_controls.h"
-#include "app/views/run/branches/branch_bar.h"
 #include "app/views/run/export/export_dialog.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/clusters/clusters_tab.h"
@@ -155,20 +154,22 @@ WindowFrame* MainWindow::makeFrame() {
     band->setClients(m_run.clients);
     band->setBranches(m_live.branches());
     auto* controls = new TimeControls(m_run.index, m_live, *m_playback);
-    if (m_info.capabilities.canSaveRuns) controls->addBranchButton(m_branchActions->forkAction());
+    if (m_info.capabilities.canSaveRuns) controls->layout()->addWidget(m_branchActions->createButton());
     auto* timeBar = new QWidget;
     timeBar->setBackgroundRole(QPalette::Base);
     timeBar->setAutoFillBackground(true);
     timeBar->setFocusProxy(band);
-    vbox(timeBar, {16, 0, 0, 0},
-         {new BranchBar(m_live.branches(), *m_branchActions, timeBar),
-          new HistoryBar(m_run.index, m_run.viewState, timeBar),
-          {band, 1}})
-        ->setSpacing(0);
+    vbox(timeBar, {16, 0, 0, 0}, {new HistoryBar(m_run.index, m_run.viewState, timeBar), {band, 1}})->setSpacing(0);
     auto* frame = new WindowFrame(bar, controls, timeBar, this);
     connect(m_narrator, &CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
     connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &CaptionController::dismissNotice);
+    const auto countDiagrams = [this, frame] {
+        frame->body().setDiagramCount(
+            m_live.branches().comparison() && frame->currentView()->findChild<BranchPanes*>() ? 2 : 1);
+    };
+    connect(&m_live.branches(), &BranchState::comparisonChanged, frame, countDiagrams);
+    connect(frame, &WindowFrame::workspaceOpened, frame, countDiagrams);
     return frame;
 }
 
@@ -320,12 +321,6 @@ void MainWindow::saveLayout() {
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
     settings.setValue(u"window/logCollapsed"_s, m_run.viewState.isLogCollapsed());
     settings.setValue(u"window/panels"_s, m_frame->body().saveOpenPanels());
-}
-
-void MainWindow::resizeEvent(QResizeEvent* event) {
-    constexpr int WideWindowWidth = 1400;
-    QMainWindow::resizeEvent(event);
-    findChild<TimeControls*>()->setNarrow(width() < scaled(WideWindowWidth));
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {

@@ -66,7 +66,10 @@ void RunSaver::saveRecordingAs(const QString& file) {
 
 scenario::SavedView RunSaver::currentView() const {
     scenario::SavedView out{m_branches.tree().current()};
-    if (const BranchComparison* comparison = m_live.branches().comparison()) out.besideBranch = comparison->branch();
+    if (const BranchComparison* comparison = m_live.branches().comparison()) {
+        out.besideBranch = comparison->branch();
+        out.rival = comparison->rival();
+    }
     if (const std::optional<Cursor>& cursor = m_run.viewState.cursor(); cursor && !m_run.index.isLive()) {
         out.time = cursor->time;
         out.recordSeq = cursor->recordSeq;
@@ -83,6 +86,7 @@ void RunSaver::restoreView(const scenario::SavedView& view) {
     m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
     m_run.viewState.displayZnode(toQString(view.znode));
     emit m_live.branches().comparisonRequested(view.besideBranch);
+    if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
     for (const Workspace& workspace : m_window->frame().workspaces())
         if (workspace.showsEnsemble && workspace.name == toQString(view.tab))
             return m_window->frame().open(workspace.name);

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "engine/base/bilingual_text.h"
+#include "engine/base/protocol.h"
 #include "engine/base/virtual_time.h"
 
 namespace qs {
@@ -15,6 +16,13 @@ struct BranchHeader {
     std::optional<std::size_t> parent = {};  ///< The index of the earlier branch that this one was forked from.
     VirtualTime forkTime = {};
     bool operator==(const BranchHeader&) const = default;
+};
+
+/// Another protocol, or another variant of the same one, that receives the commands of a run.
+struct RivalProtocol {
+    Protocol protocol = DefaultProtocol;
+    ProtocolVariant variant = ProtocolVariant::None;
+    bool operator==(const RivalProtocol&) const = default;
 };
 
 }  // namespace qs

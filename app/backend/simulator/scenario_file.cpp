@@ -3,6 +3,7 @@
 #include <QDir>
 #include <QFile>
 
+#include "app/backend/simulator/simulator_run.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
@@ -125,6 +126,23 @@ Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, 
 Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until) {
     const auto scenario = readScenario(file, io::PipePolicy::Allow);
     return scenario ? playScenario(*scenario, until) : scenario.error();
+}
+
+ScenarioPlaybackResult repeatCommands(const trace::Batch& run, const trace::Tables& tables,
+                                      const simulator::SimulatorConfig& config) {
+    SimulatorRun other(config);
+    ScenarioPlaybackResult out{{}, {}, config.seed, other.simulator().ensembleSettings(), {}};
+    for (const trace::Record& record : run.records) {
+        const auto* issued = trace::as<trace::CommandIssued>(record);
+        if (!issued) continue;
+        other.runUntil(record.at);
+        const auto command = command::parse(tables.text(issued->text));
+        if (!command || !other.execute(*command, issued->source, false))
+            out.failure = Error{{}, tables.text(issued->text)};
+    }
+    other.runUntil(run.endTime);
+    out.batch = other.takeBatch();
+    return out;
 }
 
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {

@@ -38,6 +38,8 @@ public:
     /// nullopt if there is none.
     std::optional<Cursor> previousCaptionCursor(std::uint64_t seq) const;
     std::optional<Cursor> nextCaptionCursor(std::uint64_t seq) const;
+    /// Returns the last position with a caption or narration at or before record `seq`.
+    std::optional<Cursor> lastStop(std::uint64_t seq) const;
     /// Returns the cursor position at which to show the caption. It ends the step in which the node sent the messages
     /// triggered by the captioned event.
     Cursor cursorFor(const Caption& caption) const;
@@ -59,8 +61,6 @@ private:
     void extendToMessage(const trace::Record& sent);
     /// Returns the last narration at or before record `seq` regardless of its age, or nullptr.
     const trace::Narration* lastNarration(std::uint64_t seq) const;
-    /// Returns the last position with a caption or narration at or before record `seq`.
-    std::optional<Cursor> lastStop(std::uint64_t seq) const;
 
     const RecordStore* m_records;
     const ClientIndex* m_clients;

@@ -3,8 +3,11 @@
 #include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
 #include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/model/text/record_text.h"
+#include "engine/base/overload.h"
 
 namespace qs::app {
 
@@ -45,14 +48,66 @@ QString nextStepText(const Run& run, std::size_t branch, std::uint64_t seq, Virt
     return BranchComparison::tr("%1 does not").arg(letter);
 }
 
+/// Returns the values of a znode, which are none if it does not exist. The newest committed state counts, even if its
+/// nodes are down. An AP store can have several values. Paxos has no znodes, and returns its chosen values.
+std::set<std::string> valuesOf(const std::string& path, const TraceIndex& index) {
+    const trace::Tables& tables = index.tables();
+    std::set<std::string> out;
+    trace::TxnRef newest;
+    for (const auto& [id, node] : index.nodes()) {
+        if (tables.zxid(node.lastCommittedTxn) > tables.zxid(newest)) newest = node.lastCommittedTxn;
+        if (const auto* versions = node.versions.find(path))
+            for (const StoredVersion& each : *versions)
+                if (const tree::TxnBody& body = tables.txn(each.txn)->body; !isOneOf<tree::DeleteTxn>(body))
+                    out.emplace(*tree::dataOf(body));
+    }
+    if (path.empty()) {
+        for (const ChosenValue& each : index.shownState().paxos().chosenValues())
+            out.insert(tables.text(each.value));
+    } else if (traitsOf(index.settings().protocol).hasLeader) {
+        const tree::Tree data = index.leader() ? index.node(index.leader()).tree : index.treeAfter(newest);
+        if (const tree::Znode* znode = data.find(path)) out.emplace(*znode->data);
+    }
+    return out;
+}
+
+QString valuesText(const std::set<std::string>& values) {
+    return toStringList(values, [](const std::string& each) { return TxnText::describeData(tree::Data(each)); })
+        .join(u" | ");
+}
+
+bool hasViolation(const TraceIndex& index) {
+    return !index.violations().empty() && index.violations().front().recordSeq <= index.shownState().seq();
+}
+
+QString leadershipText(const QString& letter, const TraceIndex& index) {
+    if (!index.leader()) return BranchComparison::tr("%1 has no leader.").arg(letter);
+    const NodeSpan* first = &index.intervals().spanAt(index.leader(), index.shownState().seq());
+    while (first->seq > 0 && index.intervals().spanAt(index.leader(), first->seq - 1).isServing)
+        first = &index.intervals().spanAt(index.leader(), first->seq - 1);
+    return BranchComparison::tr("In %1, node %2 has led since %3.")
+        .arg(letter, toQString(index.leader()), toQString(first->startTime));
+}
+
 }  // namespace
 
 BranchComparison::BranchComparison(const Run& currentRun, LiveStatus& currentStatus, std::size_t branch)
+    : BranchComparison(currentRun, currentStatus, currentRun.index.settings()) {
+    m_branch = branch;
+}
+
+BranchComparison::BranchComparison(const Run& currentRun, LiveStatus& currentStatus, RivalProtocol rival,
+                                   const trace::EnsembleSettings& settings)
+    : BranchComparison(currentRun, currentStatus, settings) {
+    m_rival = rival;
+}
+
+BranchComparison::BranchComparison(const Run& currentRun, LiveStatus& currentStatus,
+                                   const trace::EnsembleSettings& settings)
     : m_current(currentRun),
       m_currentStatus(currentStatus),
-      m_branch(branch),
-      m_run(currentRun.index.settings()),
-      m_sink(tr("Switch to this branch to change it.")) {
+      m_run(settings),
+      m_sink(tr("Commands apply only to the other side.")) {
     for (const TraceIndex* index : {&currentRun.index, &std::as_const(m_run).index})
         connect(index, &TraceIndex::updated, this, &BranchComparison::findDifference);
     connect(&currentRun.index, &TraceIndex::cursorChanged, this, &BranchComparison::followCursor);
@@ -84,9 +139,11 @@ void BranchComparison::followCursor() {
     m_run.viewState.setCursor(cursor);
     m_run.seekToCursor();
     m_status.setDisplayTime(cursor.time);
+    emit changed();
 }
 
 void BranchComparison::findDifference() {
+    if (m_rival) return followCursor();
     const RecordStore& a = m_current.index.records();
     const RecordStore& b = m_run.index.records();
     std::uint64_t seq = std::max({m_equalUpTo + 1, a.firstSeq(), b.firstSeq()});
@@ -103,7 +160,7 @@ void BranchComparison::findDifference() {
         m_difference = Difference{{a.at(seq).at}, {}};
     }
     followCursor();
-    if (summary() != before) emit differenceChanged();
+    if (summary() != before) emit changed();
 }
 
 std::optional<BranchComparison::Difference> BranchComparison::describeDifference(std::uint64_t seq) const {
@@ -121,7 +178,7 @@ std::optional<BranchComparison::Difference> BranchComparison::describeDifference
     const VirtualTime time = std::min(timeIn(a), timeIn(b));
     const bool isInCurrent = timeIn(a) == time;
     QString first = nextStepText(m_current, m_currentStatus.branches().current(), seq, time);
-    QString second = nextStepText(m_run, m_branch, seq, time);
+    QString second = nextStepText(m_run, *m_branch, seq, time);
     if (!isInCurrent || !issuedCommandAt(a, seq)) std::swap(first, second);  // Name the cause first.
     std::uint64_t last = seq;  // The position includes the immediate effects, so that the difference is visible.
     while (a.at(last + 1).cause >= seq && a.at(last + 1).at == time)
@@ -129,7 +186,52 @@ std::optional<BranchComparison::Difference> BranchComparison::describeDifference
     return Difference{{time, isInCurrent ? last : 0}, tr("%1, while %2.").arg(first, second)};
 }
 
+QString BranchComparison::letterOf(bool isCurrent) const {
+    return BranchState::letterOf(m_rival ? !isCurrent : isCurrent ? m_currentStatus.branches().current() : *m_branch);
+}
+
+QString BranchComparison::labelOf(bool isCurrent) const {
+    const BranchState& branches = m_currentStatus.branches();
+    if (m_branch)
+        return isCurrent ? tr("%1 (current)").arg(branches.labelOf(branches.current())) : branches.labelOf(*m_branch);
+    return tr("%1: %2").arg(letterOf(isCurrent),
+                            BranchState::nameOf(isCurrent ? branches.protocols().front() : *m_rival));
+}
+
+QString BranchComparison::outcome() const {
+    constexpr qsizetype MaxSentences = 3;
+    const TraceIndex& current = m_current.index;
+    std::set<std::string> paths = recentlyWrittenPaths(current);
+    paths.merge(recentlyWrittenPaths(m_run.index));
+    const bool hasRoles = traitsOf(current.settings().protocol).hasRoles;
+    if (hasRoles) paths = {std::string()};
+
+    QStringList out;
+    if (hasViolation(current) != hasViolation(m_run.index))
+        out << tr("Only %1 violates an invariant.").arg(letterOf(hasViolation(current)));
+    for (const std::string& path : paths) {
+        const std::set<std::string> own = valuesOf(path, current);
+        const std::set<std::string> other = valuesOf(path, m_run.index);
+        const QString subject = hasRoles ? tr("The chosen value") : TxnText::elidedPath(path);
+        if (own == other || out.size() == MaxSentences) continue;
+        out << (own.empty() || other.empty()
+                    ? tr("%1 is %2 only in %3.")
+                          .arg(subject, valuesText(own.empty() ? other : own), letterOf(other.empty()))
+                    : tr("%1 is %2 in %3, but %4 in %5.")
+                          .arg(subject, valuesText(own), letterOf(true), valuesText(other), letterOf(false)));
+    }
+    if (!out.isEmpty()) return out.join(u' ');
+    return hasRoles        ? tr("The runs have the same outcome so far.")
+           : paths.empty() ? tr("Neither run has a recent write.")
+                           : tr("The recently written znodes are equal in both runs.");
+}
+
 QString BranchComparison::summary() const {
+    if (!m_refusedCommand.isEmpty())
+        return tr("%1 could not run \"%2\".").arg(letterOf(false), abbreviated(m_refusedCommand));
+    if (m_rival && traitsOf(m_rival->protocol).hasRoles) return tr("Both runs get the same commands.");
+    if (m_rival)
+        return leadershipText(letterOf(true), m_current.index) + u' ' + leadershipText(letterOf(false), m_run.index);
     if (!m_difference) return tr("The branches are identical so far.");
     const QString time = toQString(m_difference->position.time);
     if (m_difference->text.isEmpty()) return tr("The first difference is before %1.").arg(time);

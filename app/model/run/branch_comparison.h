@@ -1,5 +1,6 @@
-// A second branch that is shown beside the current one. Its cursor follows the position that the current branch
-// displays, and its trace is searched for the first difference. The owner supplies that trace.
+// A second run that is shown beside the current branch: another branch, or another protocol under the same commands.
+// Its cursor follows the position that the current branch displays, and its trace is searched for the first difference.
+// The owner supplies that trace.
 #pragma once
 
 #include "app/model/run/view_context.h"
@@ -17,18 +18,33 @@ public:
     /// `currentRun` and `currentStatus` belong to the current branch, and must outlive this object.
     BranchComparison(const Run& currentRun, LiveStatus& currentStatus, std::size_t branch);
 
-    std::size_t branch() const { return m_branch; }
+    /// `settings` describes the ensemble of `rival`.
+    BranchComparison(const Run& currentRun, LiveStatus& currentStatus, RivalProtocol rival,
+                     const trace::EnsembleSettings& settings);
+
+    /// Exactly one of these is set.
+    std::optional<std::size_t> branch() const { return m_branch; }
+    std::optional<RivalProtocol> rival() const { return m_rival; }
+    /// Returns the heading of the current or of the other run, such as "B: Multi-Paxos".
+    QString labelOf(bool isCurrent) const;
+    /// Records a command that the rival could not execute.
+    void noteRefusal(const QString& command) { m_refusedCommand = command; }
     /// Returns the context for the views of the other branch. Its sink accepts no commands.
     ViewContext context() { return {m_run, m_sink, m_status}; }
     /// Returns nullopt while the branches are identical up to the end of the current one.
     const std::optional<Difference>& firstDifference() const { return m_difference; }
-    /// Returns the time and the description of the first difference, or says that there is none.
+    /// Says how the data and the invariants of the runs differ at the playhead.
+    QString outcome() const;
+    /// Describes the first difference between two branches, or says since when two protocols have had their leaders.
     QString summary() const;
 
 signals:
-    void differenceChanged();
+    /// Emitted when outcome() or summary() may have changed.
+    void changed();
 
 private:
+    BranchComparison(const Run& currentRun, LiveStatus& currentStatus, const trace::EnsembleSettings& settings);
+    QString letterOf(bool isCurrent) const;
     void followCursor();
     void followViewOptions();
     void findDifference();
@@ -36,7 +52,9 @@ private:
 
     const Run& m_current;
     const LiveStatus& m_currentStatus;
-    const std::size_t m_branch;
+    std::optional<std::size_t> m_branch;
+    std::optional<RivalProtocol> m_rival;
+    QString m_refusedCommand;
     Run m_run;
     LiveStatus m_status;
     ReadOnlySink m_sink;

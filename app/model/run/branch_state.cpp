@@ -7,6 +7,13 @@
 
 namespace qs::app {
 
+QString BranchState::nameOf(RivalProtocol protocol) {
+    const ProtocolTraits& traits = traitsOf(protocol.protocol);
+    const QString name = traits.isLeaderless() ? tr("AP store") : toQString(traits.name);
+    return protocol.variant == ProtocolVariant::None ? name
+                                                     : tr("%1 with the %2 bug").arg(name, toQString(protocol.variant));
+}
+
 QString BranchState::letterOf(std::size_t index) {
     constexpr std::size_t LetterCount = 26;
     const QChar letter(static_cast<char16_t>(u'A' + index % LetterCount));

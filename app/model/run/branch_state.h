@@ -35,6 +35,11 @@ public:
     /// Returns the branch that is shown beside the current one, or null.
     BranchComparison* comparison() const { return m_comparison; }
 
+    /// Returns the protocol of the run, followed by those that can be shown beside it. Empty without a simulator.
+    const std::vector<RivalProtocol>& protocols() const { return m_protocols; }
+    void setProtocols(std::vector<RivalProtocol> protocols) { m_protocols = std::move(protocols); }
+    /// Returns a name such as "ZAB" or "ZAB with the early-ack bug".
+    static QString nameOf(RivalProtocol protocol);
     /// Returns the letter that identifies a branch in the views, such as "B".
     static QString letterOf(std::size_t index);
     /// Returns the letter and the name of a branch, such as "B: kill leader at 4.003 s".
@@ -66,9 +71,12 @@ signals:
     void removeRequested(std::size_t index);
     /// Requests that a branch be shown beside the current one. Pass nullopt to show only the current branch.
     void comparisonRequested(std::optional<std::size_t> index);
+    /// Requests that another protocol run the commands of the current branch, and be shown beside it.
+    void rivalRequested(qs::RivalProtocol rival);
 
 private:
     std::vector<BranchHeader> m_branches{1};
+    std::vector<RivalProtocol> m_protocols;
     std::size_t m_current = 0;
     Mode m_mode = Mode::Unavailable;
     bool m_isFull = false;

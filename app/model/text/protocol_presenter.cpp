@@ -1,5 +1,6 @@
 #include "app/model/text/protocol_presenter.h"
 
+#include "app/model/store/history_walk.h"
 #include "app/model/store/txn_text.h"
 
 namespace qs::app {
@@ -37,6 +38,24 @@ void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& 
 
 bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index) {
     return index.isLinkCut(leader, voter) || index.isLinkCut(voter, leader) || !index.node(voter).isAlive;
+}
+
+std::set<std::string> recentlyWrittenPaths(const TraceIndex& index) {
+    std::set<std::string> out;
+    const auto add = [&out](std::string_view path) {
+        if (!path.empty() && out.size() < MaxRecentPaths) out.emplace(path);
+        return out.size() < MaxRecentPaths;
+    };
+    add(index.shownState().lastWrittenPath());
+    for (const auto& [id, node] : index.nodes()) {
+        node.versions.forEachFrom(std::string(), [&add](const auto& path, const auto&) { return add(path); });
+        const trace::TxnRef last =
+            traitsOf(index.settings().protocol).hasRequestLog ? node.lastAppliedTxn : node.lastLoggedTxn;
+        walkHistoryBackward(last, index.tables(), [&add](const tree::Txn&, const tree::TxnBody& change) {
+            return add(tree::pathOf(change));
+        });
+    }
+    return out;
 }
 
 }  // namespace qs::app

@@ -138,6 +138,11 @@ inline const ProtocolPresenter& presenterOf(const TraceIndex& index) {
 /// Requires: ProtocolTraits::hasLeader.
 const LeaderPresenter& leaderPresenterOf(Protocol protocol);
 
+constexpr std::size_t MaxRecentPaths = 12;
+/// Returns the paths of the znodes that were written most recently, in alphabetical order. For an AP store, returns the
+/// first paths of each node.
+std::set<std::string> recentlyWrittenPaths(const TraceIndex& index);
+
 // --- For presenters ------------------------------------------------------------------------------------------------
 
 const LeaderPresenter& zabPresenter();

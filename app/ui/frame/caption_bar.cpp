@@ -121,6 +121,7 @@ QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
 }
 
 void CaptionBar::updateAppearance() {
+    setFixedHeight(scaled(Height));
     const int side = scaled(StepButtonSize);
     for (auto* step : findChildren<QToolButton*>()) {
         step->setFixedSize(side, side);

@@ -144,7 +144,6 @@ void WindowFrame::setNotice(const QString& message) {
 
 /// Sets the heights of the bars below the main view. The heights depend only on the font size.
 void WindowFrame::setBarHeights() {
-    m_captionBar->setFixedHeight(scaled(CaptionBar::Height));
     // The bar grows when it also shows the overview of a long history.
     m_timeBar->focusProxy()->setFixedHeight(scaled(TimeBarHeight));
 }

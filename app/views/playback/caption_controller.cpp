@@ -8,6 +8,7 @@
 #include "app/common/slow_motion.h"
 #include "app/model/clients/client_info.h"
 #include "app/model/history/caption_causes.h"
+#include "app/model/run/branch_comparison.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
@@ -47,12 +48,13 @@ std::optional<command::Recipe> recipeOf(const Caption& caption, const TraceIndex
 
 }  // namespace
 
-CaptionController::CaptionController(const ViewContext& context, QObject* parent)
+CaptionController::CaptionController(const ViewContext& context, QObject* parent, Scope scope)
     : QObject(parent),
       m_index(context.run.index),
       m_requests(context.run.clients.requests),
       m_state(context.run.viewState),
       m_live(context.live),
+      m_scope(scope),
       m_backAction(makeAction(tr("&Back to previous caption"), tr("Back"), QKeySequence(u"Alt+Left"_s),
                               &CaptionController::goBack)),
       m_forwardAction(makeAction(tr("&Forward to next caption"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
@@ -81,6 +83,14 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
     connect(&context.live, &LiveStatus::playbackChanged, this, &CaptionController::refreshForward);
     connect(&context.live, &LiveStatus::ensembleFailed, this, &CaptionController::refreshNow);
     connect(&context.live, &LiveStatus::refreshRequested, this, &CaptionController::refreshNow);
+    connect(&m_live.branches(), &BranchState::comparisonChanged, this, &CaptionController::followComparison);
+    followComparison();
+}
+
+void CaptionController::followComparison() {
+    if (const BranchComparison* comparison = m_live.branches().comparison())
+        connect(comparison, &BranchComparison::changed, this,
+                [this] { m_index.isLive() ? refreshThrottled() : refreshNow(); });
     refreshNow();
 }
 
@@ -149,7 +159,9 @@ CaptionController::CaptionParts CaptionController::currentText() const {
     const quint64 seq = m_index.shownState().seq();
     if (m_index.isLive() && !m_live.failureReason().isEmpty())
         return {tr("The ensemble has stopped."), asSentence(m_live.failureReason()), {}};
-    CaptionParts event = eventText(seq);
+    if (m_scope == Scope::Pane) return eventText(seq);
+    const BranchComparison* comparison = m_live.branches().comparison();
+    CaptionParts event = comparison ? CaptionParts{{}, comparison->outcome(), comparison->summary()} : eventText(seq);
     const QString brief = (event.title + u' ' + event.description).trimmed();
     if (const trace::Narration* narration = m_index.captions().narrationAt(seq))
         return {{}, tr("\u201c%1\u201d").arg(translated(narration->message)), brief};
@@ -329,7 +341,16 @@ void CaptionController::goTo(const Cursor& cursor) {
 }
 
 void CaptionController::goBack() {
-    if (const auto cursor = m_index.captions().previousCaptionCursor(m_index.shownState().seq())) goTo(*cursor);
+    std::optional<Cursor> cursor = m_index.captions().previousCaptionCursor(m_index.shownState().seq());
+    if (BranchComparison* comparison = m_live.branches().comparison(); comparison && cursor) {
+        // Two runs share only the time, so go to the latest caption of either one before the playhead.
+        for (const TraceIndex* index : {&m_index, &std::as_const(comparison->context().run.index)}) {
+            const auto stop = index->captions().lastStop(index->records().lastSeqAt(m_index.now() - VirtualTime{1}));
+            if (stop && stop->time > cursor->time && stop->time < m_index.now())
+                cursor = index == &m_index ? *stop : Cursor{stop->time};
+        }
+    }
+    if (cursor) goTo(*cursor);
 }
 
 void CaptionController::goForward() {
@@ -337,7 +358,13 @@ void CaptionController::goForward() {
         dismissNotice();
         return emit m_live.nextCaptionRequested();
     }
-    if (const auto cursor = m_index.captions().nextCaptionCursor(m_index.shownState().seq())) {
+    std::optional<Cursor> cursor = m_index.captions().nextCaptionCursor(m_index.shownState().seq());
+    if (BranchComparison* comparison = m_live.branches().comparison()) {
+        const TraceIndex& other = comparison->context().run.index;
+        const auto next = other.captions().nextCaptionCursor(other.records().lastSeqAt(m_index.now()));
+        if (next && next->time < (cursor ? cursor->time : m_index.liveState().now())) cursor = Cursor{next->time};
+    }
+    if (cursor) {
         goTo(*cursor);
     } else {
         goToLive();

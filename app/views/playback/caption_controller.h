@@ -27,7 +27,10 @@ public:
         bool operator==(const CaptionParts&) const = default;
     };
 
-    explicit CaptionController(const ViewContext& context, QObject* parent = nullptr);
+    /// While two runs are shown side by side, the caption of the window compares them, and each pane has its own.
+    enum class Scope { Window, Pane };
+
+    explicit CaptionController(const ViewContext& context, QObject* parent = nullptr, Scope scope = Scope::Window);
 
     const CaptionParts& captionText() const { return m_captionText; }
     /// Returns the current notice (a status message that is not tied to an event), or an empty string if there is none.
@@ -71,6 +74,7 @@ private:
     void showNotice(const QString& notice);
     void dismissOnPauseChange();
     void goTo(const Cursor& cursor);
+    void followComparison();
     void goBack();
     void goForward();
     void goToCause();
@@ -80,6 +84,7 @@ private:
     const RequestTracker& m_requests;
     ViewState& m_state;
     LiveStatus& m_live;
+    const Scope m_scope;
     QAction* m_backAction;
     QAction* m_forwardAction;
     QAction* m_whyAction;

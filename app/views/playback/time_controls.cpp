@@ -20,7 +20,7 @@ namespace {
 constexpr int ClockIntervalMs = 1000;
 constexpr int SlowMotionClockIntervalMs = 100;
 constexpr int StepWidth = 88;
-constexpr int SpeedWidth = 116;  ///< Fits the widest speed label and the menu arrow.
+constexpr int SpeedWidth = 112;  ///< Fits the widest speed label and the menu arrow.
 
 }  // namespace
 
@@ -32,7 +32,6 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
       m_step(addButton(u"timeStep"_s, playback.stepAction(), 1)),
       m_speedButton(makeToolButton(u"timePace"_s, {}, {}, this)),
       m_speedMenu(playback.speedMenu()) {
-    m_speedButton->setAutoRaise(true);
     m_speedButton->setPopupMode(QToolButton::InstantPopup);
     m_speedButton->setMenu(playback.speedMenu());
     m_row->addWidget(m_speedButton);
@@ -47,18 +46,6 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     connect(&m_live, &LiveStatus::refreshRequested, this, &TimeControls::refreshTime);
     connect(&m_index, &TraceIndex::cursorChanged, this, &TimeControls::refreshTime);
     refreshSpeed();
-}
-
-void TimeControls::addBranchButton(QAction* action) {
-    m_branchButton = makeToolButton(u"timeBranch"_s, {}, {}, this);
-    m_branchButton->setDefaultAction(action);
-    m_branchButton->setAutoRaise(true);
-    m_row->addWidget(m_branchButton);
-}
-
-void TimeControls::setNarrow(bool isNarrow) {
-    if (m_branchButton)
-        m_branchButton->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
 }
 
 void TimeControls::updateSizes() {

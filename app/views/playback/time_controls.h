@@ -19,11 +19,6 @@ public:
     TimeControls(const TraceIndex& index, const LiveStatus& live, const PlaybackController& playback,
                  QWidget* parent = nullptr);
 
-    /// Adds the button that starts a branch.
-    void addBranchButton(QAction* action);
-    /// In a narrow window, the branch button shows only its icon.
-    void setNarrow(bool isNarrow);
-
 protected:
     void updateSizes() override;
 
@@ -37,7 +32,6 @@ private:
     const LiveStatus& m_live;
     QPushButton* m_step;
     QToolButton* m_speedButton;
-    QToolButton* m_branchButton = nullptr;
     QMenu* const m_speedMenu;
     bool m_showsCatchingUp = false;
     QTimer m_throttleTimer;       ///< Runs after each clock update until the next one is due.

@@ -1,10 +1,11 @@
 // The main view of the Explore tab and of lessons. A switch selects either the topology, with the transaction log below
-// it, or the sequence diagram. While two branches are shown side by side, the tool bar names their first difference.
+// it, or the sequence diagram.
 #pragma once
 
 #include <QWidget>
 
 #include "app/model/run/view_context.h"
+#include "app/ui/widgets/segmented_control.h"
 
 class QToolButton;
 
@@ -25,17 +26,14 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QLayout* createToolBar();
-    QWidget* createDifferenceBanner();
+    QWidget* createToolBar();
     void fillZnodeMenu();
     void showMode();
     void showZnode();
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    const BranchState& m_branches;
-    QToolButton* m_topologyButton = nullptr;
-    QToolButton* m_sequenceButton = nullptr;
+    SegmentedControl* m_modes = nullptr;
     QToolButton* m_znodeButton = nullptr;
     QWidget* m_pings = nullptr;
     BranchPanes* m_panes;

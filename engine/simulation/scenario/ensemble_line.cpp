@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "engine/base/format.h"
+#include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::scenario {
@@ -329,6 +330,31 @@ std::string formatEnsembleLine(const simulator::SimulatorConfig& c) {
     if (c.variant != defaults.variant) out += fmt::format(" variant={}", c.variant);
     if (!c.weights.empty()) out += " weights=" + formatWeights(c.weights);
     if (!c.groups.empty()) out += " groups=" + formatGroups(c.groups);
+    return out;
+}
+
+simulator::SimulatorConfig withProtocol(simulator::SimulatorConfig config, RivalProtocol rival) {
+    config.protocol = rival.protocol;
+    config.variant = rival.variant;
+    if (traitsOf(rival.protocol).hasRoles) config.paxosSettings.rules.variant = rival.variant;
+    if (!traitsOf(rival.protocol).hasReadOnlyMode) config.isReadOnlyModeEnabled = false;
+    return config;
+}
+
+std::vector<RivalProtocol> rivalsOf(const simulator::SimulatorConfig& config) {
+    using enum ProtocolVariant;
+    std::vector<RivalProtocol> out;
+    for (const ProtocolVariant variant :
+         {None, EarlyAck, IgnoreAccepted, VolatilePromises, HalfQuorum, ResultsInSlots}) {
+        for (const Protocol protocol : AllProtocols) {
+            const bool isOther = protocol != config.protocol || variant != config.variant;
+            if (!isOther || !supportsVariant(protocol, variant) ||
+                traitsOf(protocol).hasRoles != traitsOf(config.protocol).hasRoles)
+                continue;
+            const auto parsed = parseEnsembleLine(formatEnsembleLine(withProtocol(config, {protocol, variant})));
+            if (parsed && parsed->membership() == config.membership()) out.push_back({protocol, variant});
+        }
+    }
     return out;
 }
 

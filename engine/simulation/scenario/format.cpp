@@ -149,6 +149,7 @@ std::string formatView(const SavedView& view, const std::vector<BranchHeader>& b
     std::string out = "view";
     if (!branches.empty()) out += " branch " + quoteText(branches[view.branch].name.text);
     if (view.besideBranch) out += " beside " + quoteText(branches[*view.besideBranch].name.text);
+    if (view.rival) out += fmt::format(" versus {} variant={}", view.rival->protocol, view.rival->variant);
     if (view.time) out += " at " + formatDuration(*view.time);
     if (view.time && view.recordSeq != 0) out += fmt::format(" record {}", view.recordSeq);
     if (!view.tab.empty()) out += " tab " + view.tab;

@@ -266,12 +266,22 @@ private:
         return index.value_or(0);
     }
 
+    RivalProtocol rival(LineReader& in) const {
+        const Token name = in.nextToken("a protocol");
+        const std::string variant = in.nextHasKey("variant") ? in.readValue("variant") : "none";
+        for (const RivalProtocol& each : rivalsOf(m_out.config))
+            if (toString(each.protocol) == name.text && toString(each.variant) == variant) return each;
+        in.failExpected(name, "another protocol or variant that can run this ensemble");
+        return {};
+    }
+
     void view(LineReader& in, const Token& verb) {
         if (m_out.view || !m_blocks.empty()) return in.fail(verb, "`view` must appear only once, without indentation");
         SavedView& out = m_out.view.emplace();
         if (in.consume("branch")) out.branch = earlierBranch(in);
         if (in.consume("beside")) out.besideBranch = earlierBranch(in);
         if (out.besideBranch == out.branch) in.fail(verb, "a branch cannot be shown beside itself");
+        if (!out.besideBranch && in.consume("versus")) out.rival = rival(in);
         if (in.consume("at")) out.time = in.readDuration();
         if (out.time && in.consume("record")) out.recordSeq = in.readNumber("a record number", 1, UINT64_MAX);
         if (in.consume("tab")) out.tab = in.readName();

@@ -299,7 +299,8 @@ struct SavedView {
     std::uint64_t recordSeq = 0;                   ///< The last record before that position, or 0 to use `time`.
     std::string tab = {};                          ///< Such as "explore". May be empty.
     bool showsSequenceDiagram = false;
-    std::string znode = {};  ///< The znode on the node cards. May be empty.
+    std::string znode = {};                   ///< The znode on the node cards. May be empty.
+    std::optional<RivalProtocol> rival = {};  ///< Shown side by side, instead of a branch.
     bool operator==(const SavedView&) const = default;
 };
 
@@ -356,6 +357,11 @@ std::vector<LessonPage> lessonPages(const Scenario& scenario);
 Result<void> validateLesson(const Scenario& scenario);
 /// Formats a TEXT token of the grammar: a quoted string and its optional translation.
 std::string formatQuotedText(const BilingualText& bilingual);
+/// Returns the other protocols and variants that can run the commands of this ensemble on the same nodes.
+std::vector<RivalProtocol> rivalsOf(const simulator::SimulatorConfig& config);
+/// Returns the ensemble with another protocol, and with all settings that both protocols have.
+simulator::SimulatorConfig withProtocol(simulator::SimulatorConfig config, RivalProtocol rival);
+
 /// Formats the `view` line, without a line feed.
 std::string formatView(const SavedView& view, const std::vector<BranchHeader>& branches);
 

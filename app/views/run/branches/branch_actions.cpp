@@ -4,8 +4,10 @@
 #include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QToolButton>
 
 #include "app/common/plain_text.h"
+#include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
@@ -18,17 +20,17 @@ using namespace Qt::StringLiterals;
 BranchActions::BranchActions(const ViewContext& context, QWidget& window)
     : QObject(&window),
       m_branches(context.live.branches()),
+      m_state(context.run.viewState),
       m_window(window),
       m_fork(named(new QAction(lineIcon(Icon::Branch), tr("Bran&ch from here"), this), u"forkBranch"_s)),
       m_sideBySide(named(new QAction(lineIcon(Icon::Compare), tr("Side b&y side"), this), u"sideBySide"_s)) {
     m_fork->setShortcut(QKeySequence(u"Ctrl+B"_s));
-    m_fork->setIconText(tr("Branch from here"));
     m_sideBySide->setShortcut(QKeySequence(u"Ctrl+Shift+B"_s));
-    m_sideBySide->setIconText(tr("Side by side"));
-    m_sideBySide->setToolTip(tr("Show two branches with one playhead (Ctrl+Shift+B)"));
+    m_sideBySide->setToolTip(tr("Show two branches, or two protocols, with one playhead (Ctrl+Shift+B)"));
     m_sideBySide->setCheckable(true);
     connect(m_fork, &QAction::triggered, this, [this] { emit m_branches.forkRequested(false); });
     connect(m_sideBySide, &QAction::triggered, this, [this](bool on) {
+        if (on && m_branches.all().size() == 1) return emit m_branches.rivalRequested(m_branches.protocols().at(1));
         emit m_branches.comparisonRequested(on ? std::optional(m_branches.closestRelative()) : std::nullopt);
     });
     connect(&m_branches, &BranchState::changed, this, &BranchActions::refresh);
@@ -42,32 +44,64 @@ void BranchActions::refresh() {
     m_fork->setToolTip(m_branches.isFull() ? tr("This run has too many branches. Delete one to start another.")
                        : isReady ? tr("Branch from here: try something else, and keep the current run (Ctrl+B)")
                                  : tr("Branches require the simulator, outside a lesson or challenge."));
-    m_sideBySide->setEnabled(isReady && m_branches.all().size() > 1);
+    m_sideBySide->setEnabled(isReady && (m_branches.all().size() > 1 || m_branches.protocols().size() > 1));
     m_sideBySide->setChecked(m_branches.comparison());
 }
 
 void BranchActions::addTo(QMenu& menu) {
     menu.addActions({m_fork, m_sideBySide});
-    QMenu* list = menu.addMenu(tr("Bra&nches"));
-    connect(list, &QMenu::aboutToShow, this, [this, list] {
-        qDeleteAll(list->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
-        for (std::size_t i = 0; i < m_branches.all().size(); ++i)
-            addBranchActionsTo(*list->addMenu(toButtonText(m_branches.labelOf(i))), i);
-    });
-    const auto enableList = [this, list] { list->menuAction()->setEnabled(m_sideBySide->isEnabled()); };
-    connect(m_sideBySide, &QAction::enabledChanged, list, enableList);
-    enableList();
 }
 
-void BranchActions::addBranchActionsTo(QMenu& menu, std::size_t branch) {
-    const bool isOther = branch != m_branches.current();
-    menu.addAction(tr("&Switch to this branch"), this, [this, branch] { emit m_branches.switchRequested(branch); })
-        ->setEnabled(isOther);
-    menu.addAction(tr("Show &beside the current branch"), this,
-                   [this, branch] { emit m_branches.comparisonRequested(branch); })
-        ->setEnabled(isOther);
-    menu.addAction(tr("&Rename..."), this, [this, branch] { promptForName(branch); });
-    menu.addAction(tr("&Delete..."), this, [this, branch] { confirmRemove(branch); });
+QWidget* BranchActions::createButton() {
+    QToolButton* button = makeToolButton(
+        u"timeBranch"_s, {}, tr("Switch branches, or show another branch or protocol side by side"), nullptr);
+    button->setPopupMode(QToolButton::InstantPopup);
+    button->setMenu(new QMenu(button));
+    connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillMenu(*button->menu()); });
+    const auto showBranch = [this, button] {
+        button->setText(tr("Branch %1").arg(BranchState::letterOf(m_branches.current())));
+        button->setFixedWidth(scaled(96));
+        // The end of a replay can remove a branch, which would invalidate the index that a menu or dialog holds.
+        button->setEnabled(m_branches.mode() == BranchState::Mode::Ready);
+    };
+    connect(&m_branches, &BranchState::changed, button, showBranch);
+    onFontChange(button, showBranch);
+    showBranch();
+    return button;
+}
+
+void BranchActions::fillMenu(QMenu& menu) {
+    const std::size_t current = m_branches.current();
+    const BranchComparison* comparison = m_branches.comparison();
+    const auto addChoice = [&](const QString& text, bool isChecked, const std::function<void()>& choose) {
+        QAction* action = menu.addAction(toButtonText(text), this, choose);
+        action->setCheckable(true);
+        action->setChecked(isChecked);
+    };
+    const auto addNeighbor = [&](const QString& name, bool isShown, const std::function<void()>& show) {
+        addChoice(tr("Show beside %1").arg(name), isShown, [=, this] { isShown ? m_sideBySide->trigger() : show(); });
+    };
+
+    menu.clear();
+    for (std::size_t i = 0; i < m_branches.all().size(); ++i)
+        addChoice(m_branches.labelOf(i), i == current, [this, i] { emit m_branches.switchRequested(i); });
+    menu.addSeparator();
+    menu.addAction(m_fork);
+    menu.addAction(tr("&Rename..."), this, [this, current] { promptForName(current); });
+    menu.addAction(tr("&Delete..."), this, [this, current] { confirmRemove(current); })
+        ->setEnabled(m_branches.all().size() > 1);
+    menu.addSeparator();
+    for (std::size_t i = 0; i < m_branches.all().size(); ++i)
+        if (i != current)
+            addNeighbor(m_branches.labelOf(i), comparison && comparison->branch() == i,
+                        [this, i] { emit m_branches.comparisonRequested(i); });
+    for (const RivalProtocol rival : m_branches.protocols())
+        if (rival != m_branches.protocols().front())
+            addNeighbor(BranchState::nameOf(rival), comparison && comparison->rival() == rival,
+                        [this, rival] { emit m_branches.rivalRequested(rival); });
+    if (comparison && comparison->firstDifference())
+        menu.addAction(tr("&Go to the first difference"), this,
+                       [this, position = comparison->firstDifference()->position] { m_state.setCursor(position); });
 }
 
 void BranchActions::promptForName(std::size_t branch) {

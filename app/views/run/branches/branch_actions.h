@@ -16,19 +16,19 @@ public:
     /// `window` becomes the parent of this object and of its dialogs.
     BranchActions(const ViewContext& context, QWidget& window);
 
-    QAction* forkAction() const { return m_fork; }
-    /// Returns the checkable action that shows the closest relative beside the current branch.
-    QAction* sideBySideAction() const { return m_sideBySide; }
+    /// Adds the actions that have shortcuts.
     void addTo(QMenu& menu);
-    /// Adds the actions for one branch.
-    void addBranchActionsTo(QMenu& menu, std::size_t branch);
-    void promptForName(std::size_t branch);
+    /// Returns a button that names the current branch, with a menu of all branches and protocols.
+    QWidget* createButton();
 
 private:
     void refresh();
+    void fillMenu(QMenu& menu);
+    void promptForName(std::size_t branch);
     void confirmRemove(std::size_t branch);
 
     BranchState& m_branches;
+    ViewState& m_state;
     QWidget& m_window;
     QAction* m_fork;
     QAction* m_sideBySide;

@@ -3,7 +3,6 @@
 #include <QAbstractScrollArea>
 #include <QPainter>
 
-#include "app/model/run/branch_comparison.h"
 #include "app/ui/style/fonts.h"
 
 namespace qs::app {
@@ -17,7 +16,7 @@ constexpr QSize SideBySideSlideSize(1280, 720);
 }  // namespace
 
 Slide::Slide(const ViewContext& context, QWidget* view)
-    : m_context(context), m_view(view), m_captions(context), m_panes(context, false) {
+    : m_context(context), m_view(view), m_captions(context), m_panes(context) {
     context.run.viewState.selectRecord(0);
     context.run.viewState.selectNode({});
     const QSize whole = (context.live.branches().comparison() ? SideBySideSlideSize : SlideSize) * fontScale();
@@ -46,8 +45,6 @@ QSize Slide::size(bool hasCaption) const {
 }
 
 CaptionContent Slide::caption() {
-    if (const BranchComparison* comparison = m_context.live.branches().comparison(); comparison && !m_view)
-        return {{}, comparison->summary(), {}};
     m_captions.refreshNow();
     const CaptionController::CaptionParts& text = m_captions.captionText();
     return {text.title, text.description, text.explanation};

@@ -22,7 +22,6 @@ public:
     QSize size(bool hasCaption = true) const;
     /// Returns false while a view is still reading a long trace, which needs the event loop.
     bool isReady() const { return m_view || !m_panes.isCatchingUp(); }
-    /// Side by side, the caption names the first difference, because each pane has its own caption.
     CaptionContent caption();
     /// Paints the slide at the origin.
     void paint(QPainter& p, bool hasCaption = true);

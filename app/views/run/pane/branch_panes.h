@@ -1,5 +1,5 @@
-// Shows the current branch of a run, and beside it the branch that it is compared with, if any. Side by side, each pane
-// has a header with the name of its branch and the caption at the shared playhead.
+// Shows the current branch of a run, and beside it the run that it is compared with, if any. Side by side, each pane
+// has a header with the name of its run and the caption at the shared playhead.
 #pragma once
 
 #include "app/views/run/pane/run_pane.h"
@@ -11,8 +11,7 @@ namespace qs::app {
 class BranchPanes : public QWidget {
     Q_OBJECT
 public:
-    /// If `hasButtons` is false, the headers have only text.
-    BranchPanes(const ViewContext& context, bool hasButtons, QWidget* parent = nullptr);
+    explicit BranchPanes(const ViewContext& context, QWidget* parent = nullptr);
 
     RunPane& currentPane() const { return *m_currentPane; }
     /// See RunPane::isCatchingUp().
@@ -20,10 +19,9 @@ public:
 
 private:
     void showComparison();
-    QWidget* createHeader(const ViewContext& context, std::size_t branch);
+    QWidget* createHeader(const ViewContext& context, bool isCurrent);
 
     const ViewContext m_context;
-    const bool m_hasButtons;
     RunPane* m_currentPane;
     QBoxLayout* m_row;
     QBoxLayout* m_currentColumn;
