@@ -112,6 +112,13 @@ void LiveSession::restorePresenterMode() {
     QTimer::singleShot(0, m_window.get(), [this] { m_window->presenterMode().setPresenting(true); });
 }
 
+void LiveSession::startPresentation() {
+    if (!m_run.viewState.isPresenting() || !std::exchange(m_awaitsPresentation, false) || m_run.hasUnsavedChanges())
+        return;
+    m_run.viewState.setCursor(m_run.index.captions().presentationStart());
+    emit m_live.noticePosted(MainWindow::tr("Page Down steps. Space or the period key plays to your next caption."));
+}
+
 void LiveSession::start() {
     if (std::exchange(m_started, true)) return;
     m_handle.start();
@@ -276,6 +283,7 @@ void LiveSession::connectWindowSignals() {
             [this](const StopCondition& goal) { m_handle.call(&TimeControl::runUntil, goal); });
     connect(&m_live, &LiveStatus::narrationRequested, m_window.get(),
             [this](const QString& what) { m_handle.call(&RunRecorder::showCaption, what); });
+    connect(&m_window->presenterMode(), &PresenterMode::toggled, this, &LiveSession::startPresentation);
     const RunFiles& files = m_window->runFiles();
     connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
     connect(&m_window->preferences(), &Preferences::changed, this, [this] {
@@ -306,6 +314,8 @@ void LiveSession::stopAt(quint64 record) {
                                  ? MainWindow::tr("The run is paused where you left it. Press Space to continue.")
                                  : MainWindow::tr("The run is paused where you left it. Press Space to continue. From "
                                                   "now on, clients send only the requests that you issue."));
+    m_awaitsPresentation = true;
+    startPresentation();
 }
 
 }  // namespace qs::app

@@ -66,6 +66,8 @@ private:
     void startLesson();
     void openWindow();
     void restorePresenterMode();
+    /// Rewinds a saved run that the user has not changed, the first time that it is presented.
+    void startPresentation();
     void rebuild();
     void showFailure(const Text& why);
     void connectBackendSignals();
@@ -92,6 +94,7 @@ private:
     std::optional<ChallengeController> m_challenge;
     std::optional<scenario::SavedView> m_savedView;  ///< The view to restore when the saved run has been replayed.
     bool m_started = false;
+    bool m_awaitsPresentation = false;
     bool m_isReplaying = false;  ///< Whether a saved run is still being replayed.
     /// An external client has been connected since the speed was last chosen, so a reconnect must not change it.
     bool m_hasAdaptedSpeed = false;

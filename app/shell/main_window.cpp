@@ -94,6 +94,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     }
     if (info.challenge.kind != Challenge::Kind::None) m_files->markAsChallengeAttempt();
     new EnterKeyFilter(this);
+    connect(m_presenter, &PresenterMode::toggled, &m_run.viewState, &ViewState::setPresenting);
     connect(&m_sink, &LiveCommandSink::commandRejected, &m_live, &LiveStatus::noticePosted);
     connect(m_files, &RunFiles::noticePosted, &m_live, &LiveStatus::noticePosted);
     connect(m_playback, &PlaybackController::manualStepRequested, this,
@@ -149,6 +150,8 @@ WindowFrame* MainWindow::makeFrame() {
         bar->setRunQuestion(showsTopic ? translated(m_info.question) : QString());
     };
     connect(m_narrator, &CaptionController::changed, bar, updateCaption);
+    connect(&m_run.viewState, &ViewState::mainViewChanged, bar,
+            [this, bar] { bar->setButtonsVisible(!m_run.viewState.isPresenting()); });
     updateCaption();
     auto* band = new TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
@@ -183,7 +186,8 @@ void MainWindow::addWorkspaces() {
         return page;
     };
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, makeStart, {}, false, false});
-    const Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge);
+    Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge);
+    explore.allowsOverlays = true;
     const Workspace recipes = recipesWorkspace(
         m_context, {[this](const command::RunRecipe& recipe) { startRecipe(recipe); },
                     [this] { m_frame->open(u"explore"_s); }, [this] { m_playback->setPaused(false); },

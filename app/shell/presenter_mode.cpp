@@ -42,6 +42,7 @@ bool PresenterMode::isShortcutActive(const Shortcut& key) const {
 void PresenterMode::enter() {
     m_savedState = m_window.window()->windowState();
     m_focus = m_window.focusWidget();
+    m_pointer = QCursor::pos();
     m_largeFont =
         std::make_unique<ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
     m_window.menuBar()->hide();
@@ -61,6 +62,11 @@ void PresenterMode::leave() {
 
 /// Handles the single-key shortcuts while the mode is on. Key events for dialogs and other windows are left alone.
 bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
+    // The window system also reports a move when the window under the pointer changes.
+    if (event->type() == QEvent::MouseMove && watched->isWindowType()) {
+        const QPoint position = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
+        if (std::exchange(m_pointer, position) != position) m_frame.revealBars();
+    }
     const bool press = event->type() == QEvent::KeyPress;
     if (!press && event->type() != QEvent::ShortcutOverride) return QObject::eventFilter(watched, event);
     auto* key = static_cast<QKeyEvent*>(event);

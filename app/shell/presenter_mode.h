@@ -49,6 +49,7 @@ private:
     WindowFrame& m_frame;
     QList<Shortcut> m_keys;
     bool m_on = false;
+    QPoint m_pointer;
     std::unique_ptr<ScopedFontScale> m_largeFont;
     /// The window state and focus widget to restore on exit.
     Qt::WindowStates m_savedState;

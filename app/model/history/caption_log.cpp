@@ -295,4 +295,15 @@ std::optional<Cursor> CaptionLog::nextCaptionCursor(std::uint64_t seq) const {
     return next == std::numeric_limits<std::uint64_t>::max() ? std::nullopt : lastStop(m_records->endOfStep(next));
 }
 
+std::optional<Cursor> CaptionLog::nextNarrationCursor(std::uint64_t seq) const {
+    const auto next = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::precedingSeq);
+    return next == m_narrations.end() ? std::nullopt : std::optional(Cursor{next->at, next->precedingSeq});
+}
+
+Cursor CaptionLog::presentationStart() const {
+    std::uint64_t seq = m_commands.empty() ? m_records->lastSeq() : m_commands.front().seq - 1;
+    if (!m_narrations.empty()) seq = std::min(seq, m_narrations.front().precedingSeq);
+    return m_records->firstSeq() > 1 ? Cursor() : Cursor{m_records->at(seq).at, seq};
+}
+
 }  // namespace qs::app

@@ -38,6 +38,11 @@ public:
     /// nullopt if there is none.
     std::optional<Cursor> previousCaptionCursor(std::uint64_t seq) const;
     std::optional<Cursor> nextCaptionCursor(std::uint64_t seq) const;
+    /// Returns the position of the first narration after record `seq`, if any.
+    std::optional<Cursor> nextNarrationCursor(std::uint64_t seq) const;
+    /// Returns where a presentation begins: at the first narration, or just before the first command if that is
+    /// earlier.
+    Cursor presentationStart() const;
     /// Returns the last position with a caption or narration at or before record `seq`.
     std::optional<Cursor> lastStop(std::uint64_t seq) const;
     /// Returns the cursor position at which to show the caption. It ends the step in which the node sent the messages

@@ -82,11 +82,13 @@ bool hasViolation(const TraceIndex& index) {
 
 QString leadershipText(const QString& letter, const TraceIndex& index) {
     if (!index.leader()) return BranchComparison::tr("%1 has no leader.").arg(letter);
-    const NodeSpan* first = &index.intervals().spanAt(index.leader(), index.shownState().seq());
-    while (first->seq > 0 && index.intervals().spanAt(index.leader(), first->seq - 1).isServing)
-        first = &index.intervals().spanAt(index.leader(), first->seq - 1);
+    VirtualTime since;
+    for (const NodeSpan* span = &index.intervals().spanAt(index.leader(), index.shownState().seq());
+         span->seq > 0 && span->isServing && span->role == trace::Role::Leading;
+         span = &index.intervals().spanAt(index.leader(), span->seq - 1))
+        since = span->startTime;
     return BranchComparison::tr("In %1, node %2 has led since %3.")
-        .arg(letter, toQString(index.leader()), toQString(first->startTime));
+        .arg(letter, toQString(index.leader()), toQString(since));
 }
 
 }  // namespace
@@ -127,6 +129,7 @@ void BranchComparison::followViewOptions() {
     m_run.viewState.setPingsShown(state.arePingsShown());
     m_run.viewState.setSequenceDiagramShown(state.isSequenceDiagramShown());
     m_run.viewState.setLogCollapsed(state.isLogCollapsed());
+    m_run.viewState.setPresenting(state.isPresenting());
 }
 
 void BranchComparison::followCursor() {

@@ -34,6 +34,10 @@ void ViewState::setLogCollapsed(bool collapsed) {
     if (std::exchange(m_isLogCollapsed, collapsed) != collapsed) emit mainViewChanged();
 }
 
+void ViewState::setPresenting(bool on) {
+    if (std::exchange(m_isPresenting, on) != on) emit mainViewChanged();
+}
+
 }  // namespace qs::app
 
 #include "moc_view_state.cpp"

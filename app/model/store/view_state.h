@@ -42,6 +42,7 @@ public:
     /// Returns true if the main view shows the sequence diagram instead of the topology.
     bool isSequenceDiagramShown() const { return m_isSequenceDiagramShown; }
     bool isLogCollapsed() const { return m_isLogCollapsed; }
+    bool isPresenting() const { return m_isPresenting; }
 
     void showRecipe(std::optional<command::Recipe> recipe) { select(m_recipe, recipe); }
     void setAwaitingPrediction(bool on) { select(m_isAwaitingPrediction, on); }
@@ -58,12 +59,13 @@ public:
     void setPingsShown(bool shown);
     void setSequenceDiagramShown(bool shown);
     void setLogCollapsed(bool collapsed);
+    void setPresenting(bool on);
 
 signals:
     void selectionChanged();  ///< Emitted when a selection changes.
     void cursorChanged();
     void messageFilterChanged();
-    /// Emitted when isSequenceDiagramShown() or isLogCollapsed() changes.
+    /// Emitted when isSequenceDiagramShown(), isLogCollapsed() or isPresenting() changes.
     void mainViewChanged();
     /// A view emits this to have the Recipes tab show `path` as that recipe.
     void recipeRequested(qs::command::Recipe recipe, const std::string& path);
@@ -88,6 +90,7 @@ private:
     bool m_arePingsShown = false;
     bool m_isSequenceDiagramShown = false;
     bool m_isLogCollapsed = false;
+    bool m_isPresenting = false;
 };
 
 }  // namespace qs::app

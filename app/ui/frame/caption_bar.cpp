@@ -70,17 +70,16 @@ CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent
     setObjectName(u"sentenceBar"_s);
     setAccessibleName(tr("Caption"));
     m_textArea->setAttribute(Qt::WA_TransparentForMouseEvents);
-    auto* row = hbox(this, {BarMargin, 0, BarMargin, 0}, {});
-    row->setSpacing(4);
-    if (actions.back) row->addWidget(makeStepButton(actions.back, u"sentenceBack"_s));
-    if (actions.forward) row->addWidget(makeStepButton(actions.forward, u"sentenceForward"_s));
-    if (actions.pauseAtCaptions) row->addWidget(makeStepButton(actions.pauseAtCaptions, u"sentenceStops"_s));
-    if (actions.back) row->addSpacing(12);
-    row->addWidget(m_textArea, 1);
-    row->addSpacing(12);
-    if (actions.goLive) row->addWidget(makeGoLiveButton(actions.goLive));
-    row->addSpacing(8);
-    if (actions.explain) row->addWidget(makeButton(actions.explain, u"sentenceWhy"_s));
+    hbox(this, {BarMargin, 0, BarMargin, 0}, {m_leftButtons, {m_textArea, 1}, m_rightButtons})->setSpacing(12);
+    QHBoxLayout* left = hbox(m_leftButtons, NoMargins, {});
+    QHBoxLayout* right = hbox(m_rightButtons, NoMargins, {});
+    left->setSpacing(4);
+    if (actions.back) left->addWidget(makeStepButton(actions.back, u"sentenceBack"_s));
+    if (actions.forward) left->addWidget(makeStepButton(actions.forward, u"sentenceForward"_s));
+    if (actions.pauseAtCaptions) left->addWidget(makeStepButton(actions.pauseAtCaptions, u"sentenceStops"_s));
+    if (actions.goLive) right->addWidget(makeGoLiveButton(actions.goLive));
+    if (actions.explain) right->addWidget(makeButton(actions.explain, u"sentenceWhy"_s));
+    setButtonsVisible(true);
     updateAppearance();
     onFontChange(this, [this] { updateAppearance(); });
 }
@@ -145,6 +144,12 @@ void CaptionBar::setRunQuestion(const QString& question) {
     update();
 }
 
+void CaptionBar::setButtonsVisible(bool visible) {
+    for (QWidget* buttons : {m_leftButtons, m_rightButtons})
+        buttons->setVisible(visible && buttons->layout()->count() > 0);
+    update();
+}
+
 QRect CaptionBar::textRect() const {
     return QRect(m_textArea->x(), 0, m_textArea->width(), height());
 }
@@ -155,8 +160,13 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     p.fillRect(rect(), theme.surface);
     p.fillRect(0, 0, width(), 1, theme.border);
     const QRect box = textRect();
-    const QFont bold = uiFont(FontSize::Caption, true);
-    const QFont plain = uiFont(FontSize::Caption);
+    const bool wraps = QFontMetrics(uiFont(FontSize::Caption, true)).horizontalAdvance(m_caption.title) +
+                           scaled(TitleGap) +
+                           QFontMetrics(uiFont(FontSize::Caption)).horizontalAdvance(m_caption.description) >
+                       box.width();
+    const FontSize size = wraps && !m_topic.isEmpty() ? FontSize::Body : FontSize::Caption;
+    const QFont bold = uiFont(size, true);
+    const QFont plain = uiFont(size);
     // Three lines fit only in smaller fonts.
     const QFont small = uiFont(m_topic.isEmpty() ? FontSize::Body : FontSize::Small);
     const QFont headline = uiFont(FontSize::Small, true);
@@ -171,7 +181,7 @@ void CaptionBar::paintEvent(QPaintEvent*) {
 
     const int gap = scaled(m_topic.isEmpty() ? 4 : 1);
     const int first = QFontMetrics(plain).height();
-    const QFont& below = isLong && m_topic.isEmpty() ? plain : small;
+    const QFont& below = isLong ? plain : small;
     const int second = why.isEmpty() ? 0 : gap + QFontMetrics(below).height();
     const int above = m_topic.isEmpty() ? 0 : QFontMetrics(headline).height() + gap;
     QRect line(box.x(), (height() - above - first - second) / 2, box.width(), 0);
@@ -180,7 +190,7 @@ void CaptionBar::paintEvent(QPaintEvent*) {
         drawText(p, font, color, line.adjusted(x, 0, 0, 0), TextFlags, text);
     };
     if (!m_topic.isEmpty()) {
-        draw(headline, theme.mutedText, elideWords(m_topic, headline, box.width()), 0);
+        draw(headline, theme.accent, elideWords(m_topic, headline, box.width()), 0);
         line.moveTop(line.y() + above);
     }
     draw(bold, theme.text, title, 0);

@@ -45,6 +45,8 @@ public:
     /// Sets the question that the current run illustrates. The question is shown above every caption. An empty string
     /// hides it.
     void setRunQuestion(const QString& question);
+    /// Without the buttons, the text has the full width.
+    void setButtonsVisible(bool visible);
     /// Returns the area in which the text is drawn.
     QRect textRect() const;
     const CaptionContent& caption() const { return m_caption; }
@@ -61,6 +63,8 @@ private:
 
     CaptionContent m_caption;
     QString m_topic;
+    QWidget* m_leftButtons = new QWidget(this);
+    QWidget* m_rightButtons = new QWidget(this);
     QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.
 };
 

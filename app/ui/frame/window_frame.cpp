@@ -37,10 +37,16 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
       m_captionBar(captionBar),
       m_buttonArea(new QWidget(this)),
       m_playbackControls(playbackControls),
-      m_controlBar(new ControlBar(playbackControls, m_buttonArea, this)),
-      m_timeBar(timeBar) {
+      m_timeBar(timeBar),
+      m_lowerBars(new QWidget(this)) {
+    vbox(m_lowerBars, NoMargins, {new ControlBar(playbackControls, m_buttonArea), m_timeBar})->setSpacing(0);
+    m_lowerBars->setAutoFillBackground(true);
+    m_tabs->setAutoFillBackground(true);
+    m_revealTimer.setSingleShot(true);
+    connect(&m_revealTimer, &QTimer::timeout, this,
+            [this] { QApplication::activePopupWidget() ? revealBars() : updateBarVisibility(); });
     vbox(m_buttonArea, NoMargins, {});
-    vbox(this, NoMargins, {m_tabs, {m_body, 1}, m_captionBar, m_controlBar, m_timeBar})->setSpacing(0);
+    vbox(this, NoMargins, {m_tabs, {m_body, 1}, m_captionBar, m_lowerBars})->setSpacing(0);
     connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
     connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabs->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
@@ -126,8 +132,33 @@ void WindowFrame::updateBarVisibility() {
     // navigation buttons.
     constexpr int ShortWindowHeight = 640;
     const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
-    m_controlBar->setVisible(shown.hasTimeBar && !isTight);
-    m_timeBar->setVisible(shown.hasTimeBar && !isTight);
+    const bool showsBars = !m_presenterMode || m_revealTimer.isActive();
+    m_tabs->setVisible(showsBars);
+    m_lowerBars->setVisible(showsBars && shown.hasTimeBar && !isTight);
+
+    auto* column = static_cast<QBoxLayout*>(layout());
+    column->removeWidget(m_tabs);
+    column->removeWidget(m_lowerBars);
+    if (m_presenterMode && shown.allowsOverlays) return placeOverlays();
+    column->insertWidget(0, m_tabs);
+    column->addWidget(m_lowerBars);
+}
+
+/// Positions the bars while they are not in the layout. The caption remains visible below them.
+void WindowFrame::placeOverlays() {
+    if (layout()->indexOf(m_tabs) >= 0) return;
+    const int lowerHeight = m_lowerBars->sizeHint().height();
+    m_tabs->setGeometry(0, 0, width(), m_tabs->height());
+    m_lowerBars->setGeometry(0, height() - m_captionBar->height() - lowerHeight, width(), lowerHeight);
+    m_tabs->raise();
+    m_lowerBars->raise();
+}
+
+void WindowFrame::revealBars() {
+    constexpr int RevealMs = 3000;
+    if (!m_presenterMode) return;
+    m_revealTimer.start(RevealMs);
+    if (m_tabs->isHidden()) updateBarVisibility();
 }
 
 void WindowFrame::setPresenterMode(bool on) {
@@ -140,6 +171,7 @@ void WindowFrame::setPresenterMode(bool on) {
 
 void WindowFrame::setNotice(const QString& message) {
     m_tabs->noticeBar().setNotice(message);
+    if (!message.isEmpty()) revealBars();
 }
 
 /// Sets the heights of the bars below the main view. The heights depend only on the font size.
@@ -152,12 +184,8 @@ void WindowFrame::setBarHeights() {
 /// time.
 bool WindowFrame::event(QEvent* event) {
     if (event->type() == QEvent::LayoutRequest) setBarHeights();
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) placeOverlays();
     return QWidget::event(event);
-}
-
-void WindowFrame::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    if (m_presenterMode) updateBarVisibility();
 }
 
 }  // namespace qs::app

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QList>
+#include <QTimer>
 #include <QWidget>
 
 #include "app/ui/frame/caption_bar.h"
@@ -43,8 +44,10 @@ public:
     FrameBody& body() { return *m_body; }
     NavigationRail& rail() { return m_body->rail(); }
 
-    /// Turns presenter mode on or off. Presenter mode hides the sidebar and the panels, and shows an exit button.
+    /// Turns presenter mode on or off. Presenter mode hides everything but the main view and the caption.
     void setPresenterMode(bool on);
+    /// In presenter mode, shows the tabs, the controls and the time bar for a few seconds.
+    void revealBars();
     /// Shows a notice that is unrelated to the events of the run. An empty string clears it.
     void setNotice(const QString& message);
 
@@ -58,21 +61,22 @@ protected:
     /// sidebar and the open panels.
     bool focusNextPrevChild(bool next) override;
     bool event(QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     int indexOf(const QString& name) const;
     void ensureView(int workspace);
     void setBarHeights();
     void updateBarVisibility();
+    void placeOverlays();
 
     TabStrip* m_tabs;
     FrameBody* m_body;
     CaptionBar* m_captionBar;
     QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
     QWidget* m_playbackControls;
-    QWidget* m_controlBar;
     QWidget* m_timeBar;
+    QWidget* m_lowerBars;  ///< The control bar and the time bar.
+    QTimer m_revealTimer;  ///< Active while the bars are revealed.
     QList<Workspace> m_workspaces;
     QList<QWidget*> m_views;
     /// The button row of each workspace. An entry is null if the workspace has no row or its row has not been created

@@ -1,10 +1,12 @@
 #include "app/ui/widgets/enter_key_filter.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QComboBox>
 #include <QDialog>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QPlainTextEdit>
 #include <QToolButton>
 
 namespace qs::app {
@@ -24,6 +26,11 @@ EnterKeyFilter::EnterKeyFilter(QObject* parent) : QObject(parent) {
 }
 
 bool EnterKeyFilter::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride &&
+        (qobject_cast<QAbstractItemView*>(watched) || qobject_cast<QPlainTextEdit*>(watched))) {
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        if (key == Qt::Key_PageUp || key == Qt::Key_PageDown) event->accept();
+    }
     const bool down = event->type() == QEvent::KeyPress;
     if (!down && event->type() != QEvent::KeyRelease) return false;
     auto* button = qobject_cast<QAbstractButton*>(watched);

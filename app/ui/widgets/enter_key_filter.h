@@ -1,5 +1,6 @@
 // Keyboard handling for buttons and combo boxes outside dialogs. Enter clicks the focused button or opens the focused
-// combo box. These widgets ignore Space, which is the window's shortcut for pausing the run.
+// combo box. These widgets ignore Space, which is the window's shortcut for pausing the run. A focused list or editor
+// keeps Page Up and Page Down, which otherwise move through the run.
 #pragma once
 
 #include <QObject>

@@ -64,6 +64,9 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
       m_goToLiveAction(
           makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &CaptionController::goToLive)),
       m_wasPaused(context.live.speedSetting().paused) {
+    // Presentation remotes send these keys.
+    m_backAction->setShortcuts({m_backAction->shortcut(), Qt::Key_PageUp});
+    m_forwardAction->setShortcuts({m_forwardAction->shortcut(), Qt::Key_PageDown});
     m_backAction->setIcon(lineIcon(Icon::Back));
     m_forwardAction->setIcon(lineIcon(Icon::Forward));
     m_whyAction->setIcon(lineIcon(Icon::Cause));
@@ -335,8 +338,9 @@ quint64 CaptionController::displayedCause() const {
 void CaptionController::goTo(const Cursor& cursor) {
     dismissNotice();
     const Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
-    m_state.selectRecord(caption && m_index.captions().cursorFor(*caption) == cursor ? caption->record.seq
-                                                                                     : cursor.recordSeq);
+    m_state.selectRecord(m_state.isPresenting()                                        ? 0
+                         : caption && m_index.captions().cursorFor(*caption) == cursor ? caption->record.seq
+                                                                                       : cursor.recordSeq);
     m_state.setCursor(cursor);
 }
 

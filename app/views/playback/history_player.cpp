@@ -18,6 +18,10 @@ constexpr double MaxBacklogUs = 100'000;
 
 HistoryPlayer::HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent)
     : QObject(parent), m_index(index), m_state(state), m_live(live) {
+    // The player moves only by time. A cursor on a record means that the user has jumped to a moment.
+    connect(&state, &ViewState::cursorChanged, this, [this] {
+        if (m_state.cursor() && m_state.cursor()->recordSeq != 0 && !m_index.hasLaterHistory()) stop();
+    });
     m_frameTimer.setInterval(FrameMs);
     m_frameTimer.setTimerType(Qt::PreciseTimer);
     connect(&m_frameTimer, &QTimer::timeout, this, [this] { advance(m_wallClock.nsecsElapsed() / 1000); });
@@ -55,7 +59,7 @@ void HistoryPlayer::step() {
 
 double HistoryPlayer::speed(quint64 eventSeq, VirtualTime next) {
     const SpeedSettings& pace = m_live.speedSetting();
-    if (!pace.autoSlowMotion) return pace.factor;
+    if (!pace.autoSlowMotion && !m_state.isPresenting()) return pace.factor;
     const double wanted =
         m_index.leader() ? slow_motion::WriteMessageDurationUs : slow_motion::ElectionMessageDurationUs;
     double shortest = 0;
@@ -85,8 +89,11 @@ void HistoryPlayer::advance(qint64 wallUs) {
     if (reached == now && next > now) return;
     const VirtualTime until = std::min(reached, next);  // the speed may change at the next event
     m_backlogUs = std::max(0.0, m_backlogUs - static_cast<double>((until - now).us) / factor);
-    const std::optional<Cursor> nextCaption = m_index.captions().nextCaptionCursor(seq);
-    if (m_live.speedSetting().pausesAtCaptions && nextCaption && nextCaption->time <= until) {
+    const std::optional<Cursor> nextCaption =
+        m_live.speedSetting().pausesAtCaptions  ? m_index.captions().nextCaptionCursor(seq)
+        : m_state.isPresenting() && isPlaying() ? m_index.captions().nextNarrationCursor(seq)
+                                                : std::nullopt;
+    if (nextCaption && m_index.records().at(nextCaption->recordSeq).at <= until) {
         m_state.setCursor(nextCaption);
         return stop();
     }

@@ -1,6 +1,7 @@
 // Replays the recorded run by moving the cursor from a point in history to the live state. In slow motion, messages
 // move at the same speed as in the live view, and idle periods last at most one second. With "Pause at each caption",
-// the replay stops at the next caption. Replaying does not affect the ensemble.
+// the replay stops at the next caption. In presenter mode, it stops at the trainer's own captions. Replaying does not
+// affect the ensemble.
 #pragma once
 
 #include <QElapsedTimer>

@@ -14,12 +14,11 @@ namespace qs::app {
 
 namespace {
 
-// If the view exceeds the base width and height, the whole scene is scaled up, by a factor of at most MaxFitScale.
-constexpr qreal BaseWidth = 1004;
-constexpr qreal BaseHeight = 480;
-constexpr qreal PaxosBaseHeight = 600;
-constexpr qreal MinSceneWidth = 760;
-constexpr qreal MaxFitScale = 1.5;
+// A view that exceeds the base size scales the whole scene up.
+constexpr QSizeF BaseSize(1004, 440);
+constexpr QSizeF PaxosBaseSize(1004, 600);
+constexpr QSizeF EnlargedBaseSize(850, 340);
+constexpr qreal MinEnlargedScale = 1.5;
 constexpr int AnimationMs = 300;
 
 }  // namespace
@@ -61,22 +60,24 @@ void TopologyView::setCamera(const Camera& camera) {
     repaintAll();
 }
 
-int TopologyView::minimumSceneHeight() const {
-    if (hasRoles()) return 400;
-    const int nodes = m_members.allMembers().size();
-    return nodes <= 3 ? 250 : nodes <= 6 ? 300 : 270;
+void TopologyView::setEnlarged(bool on) {
+    if (std::exchange(m_isEnlarged, on) != on) relayout();
 }
 
 void TopologyView::relayout() {
     constexpr qreal Steps = 20;  // quantize the scale so that a small resize does not rescale the scene
-    const qreal baseHeight = hasRoles() ? PaxosBaseHeight : BaseHeight;
-    const QSizeF area = contentsRect().size();
-    const qreal ratio = std::min(area.width() / BaseWidth, area.height() / baseHeight) / fontScale();
-    // A scene that does not fit with large fonts, as in presenter mode, shrinks to at most the default font size.
-    const qreal space = std::min(area.width() / MinSceneWidth, area.height() / minimumSceneHeight()) / fontScale();
-    const qreal fit = m_isCompact ? 1
-                      : space < 1 ? std::max(std::floor(space * Steps) / Steps, std::min(1.0, 1 / fontScale()))
-                                  : std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
+    const auto scaleToFit = [area = QSizeF(contentsRect().size())](QSizeF scene) {
+        return std::floor(std::min(area.width() / scene.width(), area.height() / scene.height()) * Steps) / Steps;
+    };
+    const int nodes = m_members.allMembers().size();
+    const QSizeF minSize = hasRoles()   ? QSizeF(760, 400)
+                           : nodes <= 3 ? QSizeF(420, 250)
+                           : nodes <= 6 ? QSizeF(560, 300)
+                                        : QSizeF(840, 330);
+    const qreal wanted = m_isEnlarged ? std::max(MinEnlargedScale, scaleToFit(EnlargedBaseSize))
+                                      : std::max(fontScale(), scaleToFit(hasRoles() ? PaxosBaseSize : BaseSize));
+    // A scene that does not fit shrinks, but not below the default font size.
+    const qreal fit = m_isCompact ? 1 : std::clamp(scaleToFit(minSize), 1.0, wanted) / fontScale();
     m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
     m_fitScale = fit;
     placeNodes(false);

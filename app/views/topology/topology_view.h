@@ -38,8 +38,8 @@ public:
         return m_camera.toView(linkLine(m_layout, link).pointAt(t));
     }
 
-    /// Returns the height in pixels that the scene needs at the default font size.
-    int minimumSceneHeight() const;
+    /// Magnifies the scene for a projector, so that the text on cards is at least 18 pixels high.
+    void setEnlarged(bool on);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -71,6 +71,7 @@ private:
     TopologyLayout m_to;
     QVariantAnimation m_animation;
     bool m_isCompact = false;
+    bool m_isEnlarged = false;
     bool m_hasClientLabels = false;
     qreal m_fitScale = 1;  ///< The magnification of the whole scene.
     Camera m_camera;

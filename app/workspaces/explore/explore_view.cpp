@@ -93,6 +93,7 @@ void ExploreView::showMode() {
     const bool isSequence = m_state.isSequenceDiagramShown();
     const Protocol protocol = m_index.settings().protocol;
     m_modes->setCurrentIndex(isSequence);
+    m_modes->parentWidget()->setVisible(!m_state.isPresenting());
     m_pings->setVisible(traitsOf(protocol).hasZnodes);
     m_znodeButton->setVisible(!isSequence && traitsOf(protocol).hasZnodes);
 }

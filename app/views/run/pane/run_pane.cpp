@@ -92,6 +92,7 @@ void RunPane::showMode() {
     QWidget* hidden = isSequence ? static_cast<QWidget*>(m_topology) : m_sequence;
     const bool hadFocus = hidden->hasFocus();
     if (m_log) m_log->setVisible(!isSequence);
+    m_topology->setEnlarged(m_state.isPresenting());
     hidden->hide();
     shown->show();
     setFocusProxy(shown);
