@@ -55,6 +55,8 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
         addCommand(tr("Add &voter"), {}, command::AddServer{false});
         addCommand(tr("Add o&bserver"), {}, command::AddServer{true});
     }
+    if (m_info.capabilities.canSaveRuns)
+        menu.addAction(tr("Add captio&n..."), this, &EnsembleActions::promptForNarration);
     if (!m_info.capabilities.runsInBackground) return;
     menu.addSeparator();
     menu.addAction(tr("Stop clus&ter..."), this, &EnsembleActions::confirmStopServers)->setObjectName(u"endServers"_s);

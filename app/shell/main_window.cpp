@@ -31,6 +31,7 @@
 #include "app/views/playback/proposal_controller.h"
 #include "app/views/playback/quick_write_controller.h"
 #include "app/views/playback/time_controls.h"
+#include "app/views/run/branches/branch_actions.h"
 #include "app/views/run/export/export_dialog.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/clusters/clusters_tab.h"
@@ -119,9 +120,9 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     setCentralWidget(m_frame);
     m_panels = new WindowPanels(m_info, m_context, *m_frame);
     addWorkspaces();
-    const WindowMenus::Targets targets{*m_frame, *m_panels,     *m_actions,      *m_branchActions,
-                                       *m_files, *m_narrator,   m_run.viewState, *m_presenter,
-                                       m_live,   m_preferences, m_theme,         m_language};
+    const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
+                                       *m_branchActions, *m_files,     *m_narrator,
+                                       m_run.viewState,  *m_presenter, m_live};
     const bool hasZnodes = traitsOf(m_run.index.settings().protocol).hasZnodes;
     const auto* menus = new WindowMenus(*this, targets, m_info, hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);

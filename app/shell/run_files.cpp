@@ -57,26 +57,8 @@ void RunFiles::createNewActions() {
 
 void RunFiles::addOpenActionsTo(QMenu& menu) {
     addNewActionsTo(menu);
-    QMenu* open = menu.addMenu(tr("&Open"));
-    open->setToolTipsVisible(true);
-    open->addAction(tr("&Play from the start..."), QKeySequence::Open, this, [this] { promptForScenarioFile(false); })
-        ->setToolTip(tr("Play a scenario file in a new ensemble"));
-    open->addAction(tr("&Continue saved run..."), QKeySequence(u"Ctrl+Shift+O"_s), this,
-                    [this] { promptForScenarioFile(true); })
-        ->setToolTip(tr("Replay a saved run and pause where it was saved"));
-    const auto promptForRecording = [this] {
-        const QString filter = tr("Recordings and traces (*.qsrec *.trace);;All files (*)");
-        const QString file = FileDialog(&m_window, tr("Open recording"), filter).getFileName();
-        if (!file.isEmpty()) openRecording(file);
-    };
-    open->addAction(tr("&Recording or trace..."), this, promptForRecording)
-        ->setToolTip(tr("Inspect a saved recording, or a file from the --trace option"));
-    const auto promptForDataDirectory = [this] {
-        const QString directory = chooseDirectory(&m_window, tr("Open data directory"));
-        if (!directory.isEmpty()) openScenarioFile(directory, false);
-    };
-    open->addAction(tr("&Data directory..."), this, promptForDataDirectory)
-        ->setToolTip(tr("Inspect the snapshots and transaction logs of a ZooKeeper server without changing them"));
+    menu.addAction(tr("&Open..."), QKeySequence::Open, this, &RunFiles::promptForFile)
+        ->setToolTip(tr("Open a scenario, a saved run, a recording, or a snapshot or log of a ZooKeeper server"));
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
@@ -257,11 +239,11 @@ void RunFiles::startChallenge(const Challenge& challenge) {
     confirmEndRun(open);
 }
 
-void RunFiles::promptForScenarioFile(bool replay) {
-    FileDialog dialog(&m_window, replay ? tr("Continue saved run") : tr("Play from the start"),
-                      tr("Scenarios (*.scenario);;All files (*)"));
-    const QString file = dialog.getFileName();
-    if (!file.isEmpty()) openScenarioFile(file, replay);
+void RunFiles::promptForFile() {
+    const QString filter =
+        tr("Scenarios, recordings and server data (*.scenario *.qsrec *.trace snapshot.* log.*);;All files (*)");
+    const QString file = FileDialog(&m_window, tr("Open"), filter).getFileName();
+    if (!file.isEmpty()) openScenarioFile(file, false);
 }
 
 void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t page) {
@@ -271,11 +253,12 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
             QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
-        const auto open = [this, file = *scenario, replay, page](std::size_t branch) {
-            confirmEndRun([this, what = ScenarioFile{file, replay, page, branch}] { emit openRequested(what); });
+        const bool isSavedRun = replay || (scenario->view && !isLesson(*scenario));
+        const auto open = [this, file = *scenario, isSavedRun, page](std::size_t branch) {
+            confirmEndRun([this, what = ScenarioFile{file, isSavedRun, page, branch}] { emit openRequested(what); });
         };
         if (isLesson(*scenario) || scenario->branches.empty()) return open(0);
-        if (replay && scenario->view) return open(scenario->view->branch);
+        if (scenario->view) return open(scenario->view->branch);
         promptForBranch(*scenario, m_window, open);
     };
     delete m_loader;

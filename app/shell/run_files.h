@@ -74,7 +74,7 @@ public:
     void startDefaultCluster();
     /// Shows a named cluster in `workspace`. With `starts`, starts the cluster if it is stopped.
     void openCluster(const QString& name, const QString& workspace, bool starts);
-    void promptForScenarioFile(bool replay);
+    void promptForFile();
     /// Opens a scenario file, or a recording. The file is read before the current run ends, so an invalid file leaves
     /// the run intact. Large files are read in the background, and a later call cancels the read. `page` is the page on
     /// which a lesson starts.

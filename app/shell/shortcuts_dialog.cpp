@@ -3,7 +3,6 @@
 #include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QMenu>
-#include <QMenuBar>
 #include <QRegularExpression>
 #include <QVBoxLayout>
 
@@ -39,20 +38,20 @@ void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys
             // Remove the mnemonic: the ampersand or, in a title like "简体中文(&C)", the parenthesized suffix.
             QString text = action->text();
             text.remove(QRegularExpression(QStringLiteral("\\(&\\w\\)"))).remove(u'&');
-            keys.append({action->shortcut().toString(QKeySequence::NativeText), text});
+            keys.append({QKeySequence::listToString(action->shortcuts().mid(0, 2), QKeySequence::NativeText), text});
         }
     }
 }
 
-void ShortcutsDialog::addAllSections(const QMenuBar& menus, const PresenterMode& presenter) {
+void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const PresenterMode& presenter) {
     ShortcutList presenterKeys;
     for (const PresenterMode::Shortcut& key : presenter.shortcuts())
         if (presenter.isPresenting() ? presenter.isShortcutActive(key) : key.requiredWorkspace.isEmpty())
             presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
     if (presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
     ShortcutList menuKeys;
-    collect(menus.actions(), menuKeys);
-    addSection(tr("Menus"), menuKeys);
+    collect(actions, menuKeys);
+    addSection(tr("Window"), menuKeys);
     addSection(tr("Topology view"),
                {{tr("Arrow keys"), tr("Select a node or link")},
                 {tr("Ctrl+K, Ctrl+Shift+K"), tr("Crash or restart the selected node")},

@@ -4,7 +4,6 @@
 
 #include <QDialog>
 
-class QMenuBar;
 class QVBoxLayout;
 
 namespace qs::app {
@@ -19,7 +18,7 @@ public:
     explicit ShortcutsDialog(QWidget* parent);
 
     /// Adds the sections for the menus, the views and presenter mode.
-    void addAllSections(const QMenuBar& menus, const PresenterMode& presenter);
+    void addAllSections(const QList<QAction*>& actions, const PresenterMode& presenter);
     void addSection(const QString& title, const ShortcutList& keys);
 
 private:

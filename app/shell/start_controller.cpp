@@ -98,7 +98,7 @@ StartPage* makeStartPage(RunFiles& files) {
     QObject::connect(page, &StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
     QObject::connect(&files, &RunFiles::recentFilesChanged, page,
                      [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });
-    QObject::connect(page, &StartPage::openFileRequested, &files, [&files] { files.promptForScenarioFile(false); });
+    QObject::connect(page, &StartPage::openFileRequested, &files, [&files] { files.promptForFile(); });
     return page;
 }
 

@@ -1,8 +1,6 @@
 #include "app/shell/theme_manager.h"
 
 #include <QAction>
-#include <QActionGroup>
-#include <QMenu>
 
 namespace qs::app {
 
@@ -20,18 +18,6 @@ void ThemeManager::setTheme(const QString& name) {
 
 QList<std::pair<QString, QString>> ThemeManager::availableThemes() {
     return {{u"system"_s, tr("&System default")}, {u"light"_s, tr("&Light")}, {u"dark"_s, tr("&Dark")}};
-}
-
-void ThemeManager::addActionsTo(QMenu& menu) {
-    auto* group = new QActionGroup(&menu);
-    for (const auto& [name, title] : availableThemes()) {
-        QAction* action = menu.addAction(title, this, [this, name = name] { setTheme(name); });
-        action->setCheckable(true);
-        const auto refresh = [this, action, name = name] { action->setChecked(name == this->themeName()); };
-        group->addAction(action);
-        connect(this, &ThemeManager::themeChanged, action, refresh);
-        refresh();
-    }
 }
 
 }  // namespace qs::app

@@ -1,12 +1,10 @@
-// Manages the color theme (light, dark or the system default), its menu entries, and the resulting Theme for
+// Manages the color theme (light, dark or the system default) and the resulting Theme for
 // custom-painted widgets.
 #pragma once
 
 #include <QObject>
 
 #include "app/ui/style/theme.h"
-
-class QMenu;
 
 namespace qs::app {
 
@@ -23,7 +21,6 @@ public:
     const Theme& theme() const { return m_theme; }
     /// Returns (name, menu title) pairs, with titles in the current language.
     static QList<std::pair<QString, QString>> availableThemes();
-    void addActionsTo(QMenu& menu);
 
 signals:
     void themeChanged();

@@ -8,14 +8,12 @@
 #include <QTextEdit>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/language_manager.h"
 #include "app/model/store/text.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/guide_window.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/shortcuts_dialog.h"
-#include "app/shell/theme_manager.h"
 #include "app/shell/window_panels.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/searchable.h"
@@ -37,20 +35,6 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-void addLanguageActions(QMenu& menu, LanguageManager& language) {
-    auto* group = new QActionGroup(&menu);
-    for (const auto& [name, title] : LanguageManager::availableLanguages()) {
-        QAction* action = menu.addAction(title, &language, [&language, name = name] { language.setLanguage(name); });
-        action->setCheckable(true);
-        action->setChecked(name == language.languageName());
-        group->addAction(action);
-    }
-}
-
-}  // namespace
-
 WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, bool hasZnodes)
     : QObject(&window), m_window(window), m_targets(targets) {
     m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
@@ -66,39 +50,30 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
         ensemble->addSeparator();
         targets.branchActions.addTo(*ensemble);
     }
-    if (hasZnodes) {
-        m_znodeMenu = bar->addMenu(tr("&Znode"));
-        m_znodeMenu->setToolTipsVisible(true);
-        m_znodeMenu->addActions(targets.panels.znodePanel().znodeActions());
-    }
+    // This shortcut also works while the Znodes panel is closed.
+    if (hasZnodes) m_createZnode = targets.panels.znodePanel().createAction();
     addViewMenu();
     addHelpMenu();
     connect(&targets.frame, &WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
-    const auto refresh = [this] { updateFor(m_targets.frame.currentWorkspace()); };
-    // The connection is queued so that the main view has switched by the time the menu is updated.
-    connect(&targets.viewState, &ViewState::mainViewChanged, this, refresh, Qt::QueuedConnection);
-    refresh();
+    updateFor(targets.frame.currentWorkspace());
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
     window.addActions(bar->actions());
     connect(&targets.frame.panelColumn(), &PanelColumn::windowOpened, this,
-            [bar](QWidget* panel) { panel->addActions(bar->actions()); });
+            [this](QWidget* panel) { panel->addActions(m_window.actions()); });
 }
 
 void WindowMenus::updateFor(const Workspace& workspace) {
     m_runActions.setEnabled(workspace.hasTimeBar);
     m_panelActions.setEnabled(workspace.hasRail);
-    if (m_znodeMenu) m_znodeMenu->menuAction()->setEnabled(workspace.showsEnsemble);
+    if (m_createZnode)
+        workspace.showsEnsemble ? m_window.addAction(m_createZnode) : m_window.removeAction(m_createZnode);
     m_find->setEnabled(workspace.hasRail || workspace.name == u"learn" ||
                        dynamic_cast<Searchable*>(m_targets.frame.currentView()));
-    m_canvasMenu->clear();
-    if (canvas()) m_canvasMenu->addActions(canvas()->viewActions());
-    m_canvasMenu->setEnabled(canvas());
 }
 
 void WindowMenus::addFileMenu(const LessonState* lesson) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&File"));
     menu.setToolTipsVisible(true);
-    menu.addAction(tr("Start pa&ge"), this, [this] { m_targets.frame.open(u"start"_s); });
     m_targets.files.addOpenActionsTo(menu);
     menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested);
     menu.addSeparator();
@@ -110,7 +85,7 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     exportView->setToolTip(tr("Save or copy a picture, a sequence diagram, an animation or a web page"));
     m_runActions.addAction(exportView);
     menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
-        ->setEnabled(lesson != nullptr);
+        ->setVisible(lesson != nullptr);
     menu.addSeparator();
     menu.addAction(tr("&Quit"), QKeySequence::Quit, &m_window, &QWidget::close);
 }
@@ -147,8 +122,8 @@ void WindowMenus::addViewMenu() {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
     for (int i = 0; i < m_targets.frame.workspaces().size(); ++i) {
         const Workspace& workspace = m_targets.frame.workspaces().at(i);
-        menu.addAction(workspace.title, QKeySequence(u"Ctrl+%1"_s.arg(workspace.shortcutDigit)), this,
-                       [this, i] { m_targets.frame.open(i); });
+        m_window.addAction(workspace.title, QKeySequence(u"Ctrl+%1"_s.arg(workspace.shortcutDigit)), this,
+                           [this, i] { m_targets.frame.open(i); });
     }
     QMenu* panels = menu.addMenu(tr("P&anels"));
     addPanelsTo(*panels);
@@ -175,29 +150,20 @@ void WindowMenus::addViewMenu() {
         m_panelActions.addAction(each);
     menu.addSeparator();
     QAction* present = menu.addAction(tr("&Presenter mode"), this, &WindowMenus::togglePresenterMode);
-    present->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(u"Ctrl+Shift+P"_s)});
-    m_canvasMenu = menu.addMenu(tr("Topology v&iew"));
+    present->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(u"Shift+F5"_s), QKeySequence(u"Ctrl+Shift+P"_s)});
     menu.addAction(tr("&Zoom in"), this, [this] { zoom(1); })
         ->setShortcuts({QKeySequence(u"Ctrl++"_s), QKeySequence(u"Ctrl+="_s)});
     menu.addAction(tr("Zoom o&ut"), QKeySequence(u"Ctrl+-"_s), this, [this] { zoom(-1); });
-    QAction* reducedMotion = menu.addAction(tr("Reduced &motion"));
-    reducedMotion->setCheckable(true);
-    connect(reducedMotion, &QAction::toggled, &m_targets.preferences, &Preferences::setReducedMotion);
-    const auto refresh = [this, reducedMotion] { reducedMotion->setChecked(m_targets.preferences.reducedMotion()); };
-    connect(&m_targets.preferences, &Preferences::changed, reducedMotion, refresh);
-    refresh();
-    m_targets.theme.addActionsTo(*menu.addMenu(tr("&Theme")));
-    addLanguageActions(*menu.addMenu(tr("La&nguage")), m_targets.language);
 }
 
 void WindowMenus::addPanelsTo(QMenu& menu) {
     int number = 0;
     for (const Panel& panel : m_targets.frame.panelColumn().panels()) {
+        if (!panel.isAvailable) continue;
         QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this, [this, name = panel.name] {
             m_targets.frame.panelColumn().toggle(name, false);
         });
         action->setCheckable(true);
-        action->setEnabled(panel.disabledReason.isEmpty());
         const auto refresh = [this, action, name = panel.name] {
             action->setChecked(m_targets.frame.panelColumn().openPanels().contains(name));
         };
@@ -279,7 +245,7 @@ void WindowMenus::togglePresenterMode() {
 
 void WindowMenus::showShortcuts() {
     ShortcutsDialog sheet(&m_window);
-    sheet.addAllSections(*m_window.menuBar(), m_targets.presenter);
+    sheet.addAllSections(m_window.actions(), m_targets.presenter);
     sheet.exec();
 }
 

@@ -11,13 +11,10 @@ namespace qs::app {
 
 class BranchActions;
 class EnsembleActions;
-class LanguageManager;
 class LiveStatus;
 class CaptionController;
-class Preferences;
 class PresenterMode;
 class RunFiles;
-class ThemeManager;
 class TopologyCanvas;
 class ViewState;
 class WindowFrame;
@@ -38,9 +35,6 @@ public:
         ViewState& viewState;
         PresenterMode& presenter;
         LiveStatus& live;
-        Preferences& preferences;
-        ThemeManager& theme;
-        LanguageManager& language;
     };
 
     /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a workspace is open.
@@ -74,8 +68,7 @@ private:
     QActionGroup m_runActions{this};    ///< Actions that are enabled only in workspaces that display the current run.
     QActionGroup m_panelActions{this};  ///< Actions that are enabled only in workspaces that have panels.
     QAction* m_find = nullptr;
-    QMenu* m_canvasMenu = nullptr;
-    QMenu* m_znodeMenu = nullptr;  ///< Null if the protocol has no znodes.
+    QAction* m_createZnode = nullptr;  ///< Null if the protocol has no znodes.
 };
 
 }  // namespace qs::app

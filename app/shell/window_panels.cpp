@@ -174,17 +174,15 @@ QList<Panel> WindowPanels::describePanels() {
                          [this] { return makeInvariants(); }, violated}};
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &Panel::name); };
     if (hasRoles()) {
-        findPanel(u"znodes"_s)->disabledReason = tr("Paxos chooses a single value and has no znodes.");
-        findPanel(u"clients"_s)->disabledReason =
-            tr("Paxos has no client connections. Click Propose to send a value to a proposer.");
+        findPanel(u"znodes"_s)->isAvailable = false;
+        findPanel(u"clients"_s)->isAvailable = false;
         const auto events = findPanel(u"events"_s);
         panels.insert(events, {u"ballots"_s, tr("Ballots"), Icon::TransactionLog,
                                tr("What each acceptor has promised and accepted"),
                                [this] { return new BallotGrid(m_index, m_state); }});
     }
     if (m_index.liveState().isLeaderless()) {
-        findPanel(u"znodes"_s)->disabledReason =
-            tr("In an AP store, each node has its own data. Use a client to read the data.");
+        findPanel(u"znodes"_s)->isAvailable = false;
     }
     if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,

@@ -27,8 +27,7 @@ public:
     RailButton(const Panel& panel, QWidget* parent) : QAbstractButton(parent), m_icon(panel.icon) {
         setObjectName(QStringLiteral("rail_") + panel.name);
         setText(panel.title);
-        setToolTip(panel.disabledReason.isEmpty() ? panel.toolTip : panel.disabledReason);
-        setEnabled(panel.disabledReason.isEmpty());
+        setToolTip(panel.toolTip);
         setCheckable(true);
         setFocusPolicy(Qt::TabFocus);
         setAttribute(Qt::WA_Hover);
@@ -56,10 +55,10 @@ protected:
         if (isChecked()) {
             p.fillRect(rect(), theme.selectionBackground);
             p.fillRect(0, 0, scaled(MarkWidth), height(), theme.accent);
-        } else if (underMouse() && isEnabled()) {
+        } else if (underMouse()) {
             p.fillRect(rect(), theme.surface);
         }
-        const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.mutedText : theme.controlBorder;
+        const QColor ink = isChecked() ? theme.text : theme.mutedText;
         const QFont font = uiFont(FontSize::Small);
         const int line = QFontMetrics(font).height();
         const bool hasLabel = m_showLabels && height() >= scaled(RailIconSize) + line;
@@ -105,8 +104,9 @@ NavigationRail::NavigationRail(QWidget* parent) : QWidget(parent), m_group(new Q
 }
 
 void NavigationRail::setPanels(const QList<Panel>& panels) {
-    m_panels = panels;
     for (const Panel& panel : panels) {
+        if (!panel.isAvailable) continue;
+        m_panels << panel;
         auto* button = new RailButton(panel, this);
         m_group->addButton(button);
         m_buttons.append(button);

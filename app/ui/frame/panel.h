@@ -18,7 +18,7 @@ struct Panel {
     QString toolTip;
     std::function<QWidget*()> createWidget;  ///< Creates the panel when it is first opened.
     std::function<int()> badgeCount = {};    ///< Returns the number shown on the icon, or 0 for none. Optional.
-    QString disabledReason = {};             ///< Why the panel is unavailable in this window. Empty if it is available.
+    bool isAvailable = true;                 ///< False if the protocol has nothing to show in this panel.
 };
 
 }  // namespace qs::app

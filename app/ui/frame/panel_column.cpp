@@ -51,7 +51,7 @@ PanelFrame* PanelColumn::ensureFrame(const QString& name) {
 
 bool PanelColumn::isAvailable(const QString& name) const {
     return std::any_of(m_panels.begin(), m_panels.end(),
-                       [&](const Panel& each) { return each.name == name && each.disabledReason.isEmpty(); });
+                       [&](const Panel& each) { return each.name == name && each.isAvailable; });
 }
 
 QWidget* PanelColumn::panel(const QString& name) {

@@ -90,7 +90,10 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
 }
 
 QList<QAction*> PlaybackController::actions() const {
-    return {m_pause, m_stepMessage, m_stepEvent, m_untilMenu->menuAction(), m_speedMenu->menuAction()};
+    QList<QAction*> out{m_pause, m_stepMessage, m_stepEvent};
+    for (QAction* action : m_speedMenu->actions() + m_untilMenu->actions())
+        if (!action->shortcut().isEmpty()) out << action;
+    return canControlTime() ? out : QList<QAction*>();
 }
 
 void PlaybackController::makeUntilMenu() {
@@ -112,7 +115,7 @@ void PlaybackController::makeUntilMenu() {
         });
     }
     m_untilMenu->addSeparator();
-    m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &PlaybackController::showRunUntilDialog);
+    m_untilMenu->addAction(tr("Run &until a condition..."), Qt::Key_F7, this, &PlaybackController::showRunUntilDialog);
 }
 
 QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, const SpeedSettings& setting) {
@@ -167,6 +170,8 @@ void PlaybackController::makeSpeedMenu() {
     makeExclusive(*others);
     m_speedMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { stepSpeed(-1); });
     m_speedMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { stepSpeed(1); });
+    m_speedMenu->addSeparator();
+    m_speedMenu->addMenu(m_untilMenu);
 }
 
 void PlaybackController::requestSpeed(const SpeedSettings& setting) {

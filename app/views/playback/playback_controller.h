@@ -29,7 +29,7 @@ public:
     QAction* pauseAction() const { return m_pause; }
     /// Returns the action that pauses the run, or advances to the next message if the run is already paused.
     QAction* stepAction() const { return m_stepMessage; }
-    /// Returns the actions for the Ensemble menu: pause or resume, both step actions, run until and speed.
+    /// Returns the actions for the Ensemble menu: those that have a shortcut. The others are in speedMenu().
     QList<QAction*> actions() const;
     QMenu* speedMenu() const { return m_speedMenu; }
     /// Returns the action that sets the playback speed to real time.

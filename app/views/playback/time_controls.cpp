@@ -71,6 +71,8 @@ void TimeControls::refreshSpeed() {
                            : isVarying                             ? speedText(speed.currentSpeed)
                                                                    : speedLabel(m_live.speedSetting()));
     offerRealTime(waits);
+    for (QWidget* button : findChildren<QPushButton*>())
+        button->setVisible(m_live.capabilities().hasTimeControl);
     m_speedButton->setEnabled(m_live.capabilities().hasTimeControl);
     QStringList tip;
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
@@ -83,8 +85,7 @@ void TimeControls::refreshSpeed() {
     refreshTime();
 }
 
-/// If `offered` is true, clicking the speed button switches to real time instead of opening the speed menu. The speeds
-/// remain available in the Ensemble menu.
+/// If `offered` is true, clicking the speed button switches to real time instead of opening the speed menu.
 void TimeControls::offerRealTime(bool offered) {
     if (offered == (m_speedButton->menu() == nullptr)) return;
     m_speedButton->setMenu(offered ? nullptr : m_speedMenu);

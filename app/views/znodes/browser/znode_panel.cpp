@@ -280,8 +280,8 @@ void ZnodePanel::connectNavigationActions() {
     connect(m_actions, &ZnodeActions::comparisonRequested, m_replicas, &ReplicaBar::openComparison);
 }
 
-QList<QAction*> ZnodePanel::znodeActions() const {
-    return m_actions->allActions();
+QAction* ZnodePanel::createAction() const {
+    return m_actions->createAction();
 }
 
 void ZnodePanel::takeUnsavedEditsFrom(ZnodePanel& other) {

@@ -36,8 +36,8 @@ public:
     ZnodePanel(const TraceIndex& index, ViewState& state, const ClientInfo& clients, CommandSink& sink,
                QWidget* parent = nullptr);
 
-    /// Returns the actions on the selected znode, for menus and shortcuts.
-    QList<QAction*> znodeActions() const;
+    /// Returns the action that creates a znode.
+    QAction* createAction() const;
     /// Refreshes immediately. Otherwise, the panel refreshes a few times per second.
     void refreshNow();
     void revealZnode(const std::string& path);
