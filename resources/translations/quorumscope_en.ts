@@ -521,6 +521,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>GridPainter</name>
+    <message numerus="yes">
+        <source>%n more row(s)</source>
+        <translation>
+            <numerusform>%n more row</numerusform>
+            <numerusform>%n more rows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>HistoricalTreeView</name>
     <message numerus="yes">
         <source>%n change(s) so far…</source>

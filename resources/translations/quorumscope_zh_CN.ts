@@ -625,18 +625,6 @@
         <translation>并排显示(&amp;Y)</translation>
     </message>
     <message>
-        <source>Branch from here</source>
-        <translation>从此处创建分支</translation>
-    </message>
-    <message>
-        <source>Side by side</source>
-        <translation>并排显示</translation>
-    </message>
-    <message>
-        <source>Show two branches with one playhead (Ctrl+Shift+B)</source>
-        <translation>用同一个播放位置显示两个分支（Ctrl+Shift+B）</translation>
-    </message>
-    <message>
         <source>This run has too many branches. Delete one to start another.</source>
         <translation>此次运行的分支过多。请先删除一个分支。</translation>
     </message>
@@ -647,18 +635,6 @@
     <message>
         <source>Branches require the simulator, outside a lesson or challenge.</source>
         <translation>分支只能在模拟器中使用，且不能在课程或挑战进行期间使用。</translation>
-    </message>
-    <message>
-        <source>Bra&amp;nches</source>
-        <translation>分支(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Switch to this branch</source>
-        <translation>切换到此分支(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Show &amp;beside the current branch</source>
-        <translation>与当前分支并排显示(&amp;B)</translation>
     </message>
     <message>
         <source>&amp;Rename...</source>
@@ -688,22 +664,25 @@
         <source>&amp;Delete</source>
         <translation>删除(&amp;D)</translation>
     </message>
-</context>
-<context>
-    <name>BranchBar</name>
     <message>
-        <source>Branches</source>
-        <translation>分支</translation>
+        <source>Show two branches, or two protocols, with one playhead (Ctrl+Shift+B)</source>
+        <translation>用同一个播放头显示两个分支或两种协议（Ctrl+Shift+B）</translation>
     </message>
     <message>
-        <source>Right-click to rename, delete or compare this branch.</source>
-        <translation>右键单击可重命名、删除或比较此分支。</translation>
+        <source>Switch branches, or show another branch or protocol side by side</source>
+        <translation>切换分支，或并排显示另一个分支或协议</translation>
     </message>
     <message>
-        <source>Forked from branch %1 at %2.
-%3</source>
-        <translation>在 %2 从分支 %1 分出。
-%3</translation>
+        <source>Branch %1</source>
+        <translation>分支 %1</translation>
+    </message>
+    <message>
+        <source>Show beside %1</source>
+        <translation>并排显示 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Go to the first difference</source>
+        <translation>转到第一处差异(&amp;G)</translation>
     </message>
 </context>
 <context>
@@ -725,10 +704,6 @@
         <translation>%1 没有执行</translation>
     </message>
     <message>
-        <source>Switch to this branch to change it.</source>
-        <translation>切换到此分支后才能更改它。</translation>
-    </message>
-    <message>
         <source>%1, while %2.</source>
         <translation>%1；%2。</translation>
     </message>
@@ -743,6 +718,62 @@
     <message>
         <source>First difference at %1: %2</source>
         <translation>第一处差异在 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 has no leader.</source>
+        <translation>%1 没有 Leader。</translation>
+    </message>
+    <message>
+        <source>In %1, node %2 has led since %3.</source>
+        <translation>在 %1 中，节点 %2 自 %3 起担任 Leader。</translation>
+    </message>
+    <message>
+        <source>Commands apply only to the other side.</source>
+        <translation>只能对另一侧发出命令。</translation>
+    </message>
+    <message>
+        <source>%1 (current)</source>
+        <translation>%1（当前）</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Only %1 violates an invariant.</source>
+        <translation>只有 %1 违反了不变式。</translation>
+    </message>
+    <message>
+        <source>The chosen value</source>
+        <translation>选定的值</translation>
+    </message>
+    <message>
+        <source>%1 is %2 only in %3.</source>
+        <translation>%1 仅在 %3 中为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is %2 in %3, but %4 in %5.</source>
+        <translation>%1 在 %3 中为 %2，而在 %5 中为 %4。</translation>
+    </message>
+    <message>
+        <source>The runs have the same outcome so far.</source>
+        <translation>到目前为止，两次运行的结果相同。</translation>
+    </message>
+    <message>
+        <source>Neither run has a recent write.</source>
+        <translation>两次运行最近都没有写入。</translation>
+    </message>
+    <message>
+        <source>The recently written znodes are equal in both runs.</source>
+        <translation>最近写入的 znode 在两次运行中相同。</translation>
+    </message>
+    <message>
+        <source>%1 could not run &quot;%2&quot;.</source>
+        <translation>%1 无法执行“%2”。</translation>
+    </message>
+    <message>
+        <source>Both runs get the same commands.</source>
+        <translation>两次运行收到相同的命令。</translation>
     </message>
 </context>
 <context>
@@ -781,20 +812,9 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1 at %2</source>
         <translation>%1（%2）</translation>
     </message>
-</context>
-<context>
-    <name>BranchPanes</name>
     <message>
-        <source>Current</source>
-        <translation>当前</translation>
-    </message>
-    <message>
-        <source>Switch</source>
-        <translation>切换</translation>
-    </message>
-    <message>
-        <source>Actions apply to the current branch</source>
-        <translation>操作作用于当前分支</translation>
+        <source>This run is too long to repeat with another protocol.</source>
+        <translation>本次运行太长，无法用另一种协议重演。</translation>
     </message>
 </context>
 <context>
@@ -802,6 +822,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>AP store</source>
+        <translation>AP 存储</translation>
+    </message>
+    <message>
+        <source>%1 with the %2 bug</source>
+        <translation>带 %2 缺陷的 %1</translation>
     </message>
 </context>
 <context>
@@ -1104,6 +1132,42 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Go to the end of the recording (Ctrl+End)</source>
         <translation>跳到录制的末尾（Ctrl+End）</translation>
+    </message>
+    <message>
+        <source>Before that: %1 %2</source>
+        <translation>此前：%1%2</translation>
+    </message>
+    <message>
+        <source>Node %1 receives %2 from node %3.</source>
+        <translation>节点 %1 收到节点 %3 的 %2。</translation>
+    </message>
+    <message>
+        <source>Node %1 finishes a disk write.</source>
+        <translation>节点 %1 完成一次磁盘写入。</translation>
+    </message>
+    <message>
+        <source>Node %1 receives a client&apos;s request.</source>
+        <translation>节点 %1 收到客户端的请求。</translation>
+    </message>
+    <message>
+        <source>The client receives the response.</source>
+        <translation>客户端收到响应。</translation>
+    </message>
+    <message>
+        <source>It sends %1.</source>
+        <translation>它发送 %1。</translation>
+    </message>
+    <message>
+        <source>It appends the transaction to its log.</source>
+        <translation>它将事务追加到日志。</translation>
+    </message>
+    <message>
+        <source>It applies the transaction.</source>
+        <translation>它应用该事务。</translation>
+    </message>
+    <message>
+        <source>It responds to the client.</source>
+        <translation>它响应客户端。</translation>
     </message>
 </context>
 <context>
@@ -2029,16 +2093,48 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>节点 %1 用 Leader 的快照替换了自己的数据。</translation>
     </message>
     <message>
-        <source>The most up-to-date node wins. Ties go to the higher node ID.</source>
-        <translation>数据最新的节点胜出；数据相同时，节点 ID 较大者胜出。</translation>
-    </message>
-    <message>
         <source>A session and its ephemeral znodes survive a reconnect. Most clients restore watches.</source>
         <translation>重连后会话及其临时节点依然有效。大多数客户端会恢复 Watch。</translation>
     </message>
     <message>
         <source>%1 is safe however late a message arrives.</source>
         <translation>无论消息多晚到达，%1 都是安全的。</translation>
+    </message>
+    <message>
+        <source>Node %1 beats node %2 by epoch: %3 &gt; %4.</source>
+        <translation>节点 %1 凭 epoch 胜过节点 %2：%3 &gt; %4。</translation>
+    </message>
+    <message>
+        <source>Node %1 beats node %2 by last zxid: %3 &gt; %4.</source>
+        <translation>节点 %1 凭最新 zxid 胜过节点 %2：%3 &gt; %4。</translation>
+    </message>
+    <message>
+        <source>Node %1 beats node %2 by ID, as epoch and zxid are equal.</source>
+        <translation>epoch 和 zxid 相同，节点 %1 凭 ID 胜过节点 %2。</translation>
+    </message>
+    <message>
+        <source>The previous vote no longer counts.</source>
+        <translation>之前的选票不再有效。</translation>
+    </message>
+    <message>
+        <source>Votes compare the epoch first, then the last zxid, and then the ID.</source>
+        <translation>选票先比较 epoch，再比较最新 zxid，最后比较 ID。</translation>
+    </message>
+    <message>
+        <source>An acknowledged write is lost</source>
+        <translation>一次已确认的写入丢失</translation>
+    </message>
+    <message>
+        <source>A write is lost</source>
+        <translation>一次写入丢失</translation>
+    </message>
+    <message>
+        <source>Node %1 replaces %2 with %3.</source>
+        <translation>节点 %1 将 %2 替换为 %3。</translation>
+    </message>
+    <message>
+        <source>The writes were concurrent, and the later timestamp wins (last-writer-wins).</source>
+        <translation>两次写入是并发的，时间戳较晚者胜出（最后写入者胜）。</translation>
     </message>
 </context>
 <context>
@@ -6208,6 +6304,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Add o&amp;bserver</source>
         <translation>添加 Observer(&amp;B)</translation>
     </message>
+    <message>
+        <source>Add captio&amp;n...</source>
+        <translation>添加字幕(&amp;N)...</translation>
+    </message>
 </context>
 <context>
     <name>EnsembleButtonRow</name>
@@ -6569,14 +6669,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Last written znode</source>
         <translation>最近写入的 znode</translation>
-    </message>
-    <message>
-        <source>Go to difference</source>
-        <translation>转到差异处</translation>
-    </message>
-    <message>
-        <source>Move the playhead to the first difference between the branches</source>
-        <translation>将播放位置移到两个分支的第一处差异</translation>
     </message>
 </context>
 <context>
@@ -7509,6 +7601,23 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>GridPainter</name>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>Nodes %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more row(s)</source>
+        <translation>
+            <numerusform>另有 %n 行</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>GuideWindow</name>
     <message>
         <source>Guide</source>
@@ -8076,6 +8185,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>held</source>
         <translation>已暂扣</translation>
+    </message>
+    <message>
+        <source>node %1 already leads</source>
+        <translation>节点 %1 已是 Leader</translation>
     </message>
 </context>
 <context>
@@ -9261,6 +9374,10 @@ token (czxid) %4</source>
         <source>The Recipes tab cannot show this run.</source>
         <translation>“典型应用”标签页无法显示此次运行。</translation>
     </message>
+    <message>
+        <source>Page Down steps. Space or the period key plays to your next caption.</source>
+        <translation>按 Page Down 逐步前进。按空格或句点键播放到你的下一条字幕。</translation>
+    </message>
 </context>
 <context>
     <name>MergeDialog</name>
@@ -9346,6 +9463,17 @@ token (czxid) %4</source>
         <translation>
             <numerusform>另有 %n 条消息，见消息面板</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>MessageLabel</name>
+    <message>
+        <source>VOTE for %1</source>
+        <translation>VOTE 投 %1</translation>
+    </message>
+    <message>
+        <source>REPLY: %1 leads</source>
+        <translation>REPLY：Leader 为 %1</translation>
     </message>
 </context>
 <context>
@@ -9701,6 +9829,10 @@ token (czxid) %4</source>
         <source>inferred</source>
         <translation>推断</translation>
     </message>
+    <message>
+        <source>votes for</source>
+        <translation>投给</translation>
+    </message>
 </context>
 <context>
     <name>NodeInboxPanel</name>
@@ -9751,14 +9883,6 @@ token (czxid) %4</source>
     <message>
         <source>Select a message or timer above.</source>
         <translation>请先在上方选择消息或定时器。</translation>
-    </message>
-    <message>
-        <source>Dro&amp;p (outside model)</source>
-        <translation>丢弃(&amp;P)：超出故障模型</translation>
-    </message>
-    <message>
-        <source>D&amp;uplicate (outside model)</source>
-        <translation>重复(&amp;U)：超出故障模型</translation>
     </message>
     <message>
         <source>F&amp;ire</source>
@@ -12957,10 +13081,6 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>Cu&amp;stom condition...</source>
-        <translation>自定义条件(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Slow &amp;motion while messages are in flight</source>
         <translation>有在途消息时慢放(&amp;M)</translation>
     </message>
@@ -13011,6 +13131,10 @@ token (czxid) %4</source>
     <message>
         <source>A new &amp;leader takes over</source>
         <translation>新 Leader 上任(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Run &amp;until a condition...</source>
+        <translation>运行到满足条件(&amp;U)...</translation>
     </message>
 </context>
 <context>
@@ -14533,26 +14657,6 @@ token (czxid) %4</source>
         <translation>在新窗口中启动另一个集群，当前集群继续运行</translation>
     </message>
     <message>
-        <source>&amp;Open</source>
-        <translation>打开(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Play from the start...</source>
-        <translation>从头播放(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Play a scenario file in a new ensemble</source>
-        <translation>在新集群中播放场景文件</translation>
-    </message>
-    <message>
-        <source>&amp;Continue saved run...</source>
-        <translation>从保存处继续运行(&amp;C)...</translation>
-    </message>
-    <message>
-        <source>Replay a saved run and pause where it was saved</source>
-        <translation>重放已保存的运行记录，并在保存的位置暂停</translation>
-    </message>
-    <message>
         <source>Open re&amp;cent</source>
         <translation>最近打开(&amp;C)</translation>
     </message>
@@ -14609,18 +14713,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 no longer exists and has been removed from the recent files.</source>
         <translation>%1 已不存在，已从最近打开的文件中移除。</translation>
-    </message>
-    <message>
-        <source>Continue saved run</source>
-        <translation>从保存处继续运行</translation>
-    </message>
-    <message>
-        <source>Play from the start</source>
-        <translation>从头播放</translation>
-    </message>
-    <message>
-        <source>Scenarios (*.scenario);;All files (*)</source>
-        <translation>场景 (*.scenario);;所有文件 (*)</translation>
     </message>
     <message>
         <source>Cannot play file</source>
@@ -14685,22 +14777,6 @@ token (czxid) %4</source>
         <translation>保存录制文件</translation>
     </message>
     <message>
-        <source>Recordings and traces (*.qsrec *.trace);;All files (*)</source>
-        <translation>录制文件和追踪文件 (*.qsrec *.trace);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Open recording</source>
-        <translation>打开录制文件</translation>
-    </message>
-    <message>
-        <source>&amp;Recording or trace...</source>
-        <translation>录制文件或追踪文件(&amp;R)...</translation>
-    </message>
-    <message>
-        <source>Inspect a saved recording, or a file from the --trace option</source>
-        <translation>查看已保存的录制文件，或 --trace 选项写出的文件</translation>
-    </message>
-    <message>
         <source>Save recor&amp;ding...</source>
         <translation>保存录制文件(&amp;D)...</translation>
     </message>
@@ -14725,24 +14801,24 @@ token (czxid) %4</source>
         <translation>无法打开录制文件</translation>
     </message>
     <message>
-        <source>Open data directory</source>
-        <translation>打开数据目录</translation>
-    </message>
-    <message>
-        <source>&amp;Data directory...</source>
-        <translation>数据目录(&amp;D)...</translation>
-    </message>
-    <message>
-        <source>Inspect the snapshots and transaction logs of a ZooKeeper server without changing them</source>
-        <translation>查看 ZooKeeper 服务器的快照和事务日志，不做任何修改</translation>
-    </message>
-    <message>
         <source>Create a named cluster of server processes on this machine</source>
         <translation>在本机上创建由服务器进程组成的命名集群</translation>
     </message>
     <message>
         <source>The servers of %1 will stop. Their data will be kept.</source>
         <translation>%1 的服务器将停止。数据会保留。</translation>
+    </message>
+    <message>
+        <source>&amp;Open...</source>
+        <translation>打开(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Open a scenario, a saved run, a recording, or a snapshot or log of a ZooKeeper server</source>
+        <translation>打开场景、已保存的运行、录制，或 ZooKeeper 服务器的快照或日志</translation>
+    </message>
+    <message>
+        <source>Scenarios, recordings and server data (*.scenario *.qsrec *.trace snapshot.* log.*);;All files (*)</source>
+        <translation>场景、录制和服务器数据 (*.scenario *.qsrec *.trace snapshot.* log.*);;所有文件 (*)</translation>
     </message>
 </context>
 <context>
@@ -14919,10 +14995,6 @@ token (czxid) %4</source>
 <context>
     <name>SequenceText</name>
     <message>
-        <source>for node %1, zxid %2</source>
-        <translation>投给节点 %1，zxid %2</translation>
-    </message>
-    <message>
         <source>accepted epoch %1</source>
         <translation>已接受的 epoch 为 %1</translation>
     </message>
@@ -15049,6 +15121,14 @@ token (czxid) %4</source>
     <message>
         <source>%1 (inferred)</source>
         <translation>%1（推断）</translation>
+    </message>
+    <message>
+        <source>for node %1, epoch %2, zxid %3</source>
+        <translation>投给节点 %1，epoch %2，zxid %3</translation>
+    </message>
+    <message>
+        <source>node %1 already leads</source>
+        <translation>节点 %1 已是 Leader</translation>
     </message>
 </context>
 <context>
@@ -15521,10 +15601,6 @@ token (czxid) %4</source>
         <translation>演示模式</translation>
     </message>
     <message>
-        <source>Menus</source>
-        <translation>菜单</translation>
-    </message>
-    <message>
         <source>Topology view</source>
         <translation>拓扑图</translation>
     </message>
@@ -15727,6 +15803,10 @@ token (czxid) %4</source>
     <message>
         <source>Next or previous difference between two nodes</source>
         <translation>两个节点之间的下一处或上一处差异</translation>
+    </message>
+    <message>
+        <source>Window</source>
+        <translation>窗口</translation>
     </message>
 </context>
 <context>
@@ -16712,12 +16792,12 @@ token (czxid) %4</source>
         <translation>%1，始于 %2</translation>
     </message>
     <message>
-        <source>Click to go to this time. Double-click to open the sequence diagram.</source>
-        <translation>单击跳转到该时刻，双击打开时序图。</translation>
-    </message>
-    <message>
         <source>Branch %1 starts at %2.</source>
         <translation>分支 %1 始于 %2。</translation>
+    </message>
+    <message>
+        <source>Click to go to this time, or scroll to zoom. Double-click to open the sequence diagram.</source>
+        <translation>单击转到此时刻，滚动可缩放。双击打开时序图。</translation>
     </message>
 </context>
 <context>
@@ -16845,14 +16925,6 @@ token (czxid) %4</source>
     <message>
         <source>node %1</source>
         <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
     </message>
 </context>
 <context>
@@ -16985,10 +17057,6 @@ token (czxid) %4</source>
     <message>
         <source>Copy as &amp;text</source>
         <translation>复制为文本(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Co&amp;py image</source>
-        <translation>复制图片(&amp;P)</translation>
     </message>
     <message>
         <source>Remove from ensemble</source>
@@ -17381,6 +17449,22 @@ token (czxid) %4</source>
         <translation>
             <numerusform>%n 个客户端</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Others</source>
+        <translation>其他</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>Round %1</source>
+        <translation>第 %1 轮</translation>
+    </message>
+    <message>
+        <source>quorum: %1 of %2</source>
+        <translation>法定人数：%1/%2</translation>
     </message>
 </context>
 <context>
@@ -19003,16 +19087,8 @@ token (czxid) %4</source>
         <translation>集群(&amp;N)</translation>
     </message>
     <message>
-        <source>&amp;Znode</source>
-        <translation>znode(&amp;Z)</translation>
-    </message>
-    <message>
         <source>&amp;File</source>
         <translation>文件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Start pa&amp;ge</source>
-        <translation>开始页(&amp;G)</translation>
     </message>
     <message>
         <source>Connect to Zoo&amp;Keeper...</source>
@@ -19075,28 +19151,12 @@ token (czxid) %4</source>
         <translation>演示模式(&amp;P)</translation>
     </message>
     <message>
-        <source>Topology v&amp;iew</source>
-        <translation>拓扑图(&amp;I)</translation>
-    </message>
-    <message>
         <source>&amp;Zoom in</source>
         <translation>放大(&amp;Z)</translation>
     </message>
     <message>
         <source>Zoom o&amp;ut</source>
         <translation>缩小(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Reduced &amp;motion</source>
-        <translation>减少动效(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Theme</source>
-        <translation>主题(&amp;T)</translation>
-    </message>
-    <message>
-        <source>La&amp;nguage</source>
-        <translation>语言(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;%1  %2</source>
@@ -19226,14 +19286,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>各项不变式的检查结果</translation>
     </message>
     <message>
-        <source>Paxos chooses a single value and has no znodes.</source>
-        <translation>Paxos 只选定一个值，没有 znode。</translation>
-    </message>
-    <message>
-        <source>Paxos has no client connections. Click Propose to send a value to a proposer.</source>
-        <translation>Paxos 没有客户端连接。单击“提议”即可将值发送给提议者。</translation>
-    </message>
-    <message>
         <source>Ballots</source>
         <translation>提案编号</translation>
     </message>
@@ -19248,10 +19300,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>The log output of each server process</source>
         <translation>各服务器进程的日志输出</translation>
-    </message>
-    <message>
-        <source>In an AP store, each node has its own data. Use a client to read the data.</source>
-        <translation>在 AP 存储中，各节点的数据相互独立。请通过客户端读取数据。</translation>
     </message>
 </context>
 <context>
@@ -19550,6 +19598,14 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>close session</source>
         <translation>关闭会话</translation>
+    </message>
+    <message>
+        <source>epoch</source>
+        <translation>epoch</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
     </message>
 </context>
 <context>
