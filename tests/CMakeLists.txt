@@ -44,7 +44,7 @@ endfunction()
 
 # These tests start first, so that no core is idle while the last of them finishes.
 string(JOIN "|" longest_tests mutants_killed interop_apache_scenarios random_events_full bench_window bench_znodes
-       "tst_(clipped_labels|external_text|frames|long_runs|random_events|znode_tree_model)")
+       "tst_(window_layout|clipped_labels|external_text|frames|long_runs|random_events|znode_tree_model)")
 
 # qs_add_test(NAME LABELS COMMAND... [ENVIRONMENT NAME=VALUE...]) adds a test. The "full" and "slow" labels exclude a
 # test from the default run. Timeouts only catch hangs, so they are generous enough for busy machines and sanitizers.
@@ -88,7 +88,7 @@ string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/
        "app/backend/simulator/tst_(simulator_backend|external_connection|gateway)" app/shell/
        "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
 # These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.
-set(sweeps "tst_(captions_fit|clipped_labels|compare_report|external_text|frames|long_runs|membership_views|narrator)")
+set(sweeps "tst_(captions_fit|clipped_labels|compare_report|external_text|frames|long_runs|membership_views|moments|narrator|window_layout)")
 
 # tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory are linked into one
 # executable, such as test_engine_protocols. Its first argument selects the test file to run. Each file has its own

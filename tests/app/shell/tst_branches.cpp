@@ -3,21 +3,24 @@
 #include <QComboBox>
 #include <QFileDialog>
 #include <QLabel>
+#include <QMenu>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QTabBar>
 #include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
 #include "app/model/run/branch_comparison.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
+#include "app/ui/frame/caption_bar.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/views/playback/history_player.h"
 #include "app/views/playback/playback_controller.h"
 #include "tests/support/temporary_settings.h"
 
@@ -47,6 +50,16 @@ class TestBranches : public QObject {
     template <class T>
     T* find(const QString& name = {}) {
         return m_host.findChild<T*>(name);
+    }
+    CaptionContent caption() { return find<CaptionBar>(u"sentenceBar"_s)->caption(); }
+    /// Selects an item of the branch menu.
+    void choose(const QString& text) {
+        QMenu* menu = find<QToolButton>(u"timeBranch"_s)->menu();
+        emit menu->aboutToShow();
+        const QList<QAction*> items = menu->actions();
+        const auto item = std::ranges::find(items, text, &QAction::text);
+        QVERIFY(item != items.end());
+        (*item)->trigger();
     }
     /// Returns the commands in the trace, each with its time in ms.
     QStringList commands() {
@@ -81,7 +94,7 @@ private slots:
         QVERIFY(index().isLive() && index().node(NodeId{1}).isAlive && !index().node(NodeId{2}).isAlive);
         QCOMPARE(context().live.displayTime().ms(), 1500);
 
-        find<QTabBar>(u"branchTabs"_s)->setCurrentIndex(0);
+        choose(u"A: original"_s);
         QTRY_VERIFY(isReady());
         QCOMPARE(commands(), original);
         QCOMPARE(index().records().lastSeq(), recordCount);
@@ -161,11 +174,10 @@ private slots:
         QCOMPARE(branches().labelOf(branches().current()), u"B: early"_s);
         QCOMPARE(index().now().ms(), 1200);
         QVERIFY(context().run.viewState.isSequenceDiagramShown());
-        QTRY_COMPARE(find<QLabel>(u"firstDifference"_s)->text().section(u',', 0, 0),
-                     u"First difference at 1.500 s: B runs \"kill 2\""_s);
+        QTRY_COMPARE(caption().explanation.section(u',', 0, 0), u"First difference at 1.500 s: B runs \"kill 2\""_s);
         const TraceIndex& other = branches().comparison()->context().run.index;
         QTRY_COMPARE(other.now().ms(), 1200);
-        find<QAbstractButton>(u"goToDifference"_s)->click();
+        choose(u"&Go to the first difference"_s);
         QCOMPARE(other.now().ms(), 1500);
         QVERIFY(!index().node(NodeId{2}).isAlive && other.node(NodeId{2}).isAlive);
     }
@@ -193,7 +205,7 @@ private slots:
         QTRY_VERIFY(isReady());
         QCOMPARE(index().now().ms(), 1000);
         QCOMPARE(branches().all().size(), std::size_t{2});
-        QCOMPARE(branches().labelOf(branches().comparison()->branch()), u"B: c"_s);
+        QCOMPARE(branches().labelOf(branches().comparison()->branch().value()), u"B: c"_s);
         QCOMPARE(branches().forksOfCurrent().front().time.ms(), 1000);
     }
 
@@ -235,6 +247,49 @@ private slots:
         };
         QTRY_COMPARE(valueIn(branches().comparison()->context().run.index), std::string("b"));
         QCOMPARE(valueIn(index()), std::string("a"));
+    }
+
+    void anotherProtocolGetsSameCommands() {
+        open("at 2s kill leader\nat 4s\n");
+        choose(u"Show beside Multi-Paxos"_s);
+        QTRY_COMPARE(caption().explanation.count(u"has led since 2."_s), 2);
+        const TraceIndex& other = branches().comparison()->context().run.index;
+        QVERIFY(other.settings().protocol == Protocol::MultiPaxos);
+        context().sink.submit(command::Restart{{command::NodeSelector::all()}});
+        QTRY_COMPARE(other.liveState().runningVoters().size(), 3);
+    }
+
+    void captionSaysHowOutcomesDiffer() {
+        open("at 1s client amy at 1\nat 2s cut 1<->all\nclient amy: create /hello b\nat 3s\nview versus eventual\n");
+        QTRY_COMPARE(caption().description, u"/hello is \"b\" only in B."_s);
+        QVERIFY(!scenario::parse("at 1s\nview versus paxos\n", {}).ok());
+    }
+
+    void savedRunIsPresentedWithClicker() {
+        open("at 1s say \"one\"\nat 100s kill 1\nat 200s say \"two\"\nat 300s say \"three\"\nat 301s\nview\n");
+        QVERIFY(QTest::qWaitForWindowActive(&m_host));
+        const auto press = [this](Qt::Key key) { QTest::keyClick(m_host.windowHandle(), key); };
+        press(Qt::Key_F5);
+        QCOMPARE(caption().description, u"“one”"_s);
+        press(Qt::Key_Period);
+        QTRY_COMPARE_WITH_TIMEOUT(caption().description, u"“two”"_s, TimeoutMs);
+        QVERIFY(!find<HistoryPlayer>()->isPlaying());
+        press(Qt::Key_PageDown);
+        QCOMPARE(caption().description, u"“three”"_s);
+        press(Qt::Key_PageUp);
+        press(Qt::Key_PageUp);
+        QCOMPARE(index().now().ms(), 100000);
+        press(Qt::Key_Escape);
+    }
+
+    /// The majority elects a leader while the old one still believes that it leads.
+    void offersElectionThatOverlapsOldLeader() {
+        open("at 2s cut 3<->all\nreset 3<->1,2\nat 8s\n");
+        find<QAction>(u"exportView"_s)->trigger();
+        const QString span = find<QComboBox>(u"exportSpan"_s)->currentText();
+        QVERIFY2(span.startsWith(u"Election at 2.0") && span.endsWith(u"won by node 2"), qPrintable(span));
+        find<QDialog>(u"exportDialog"_s)->findChildren<QRadioButton*>().at(3)->click();
+        QCOMPARE(find<QComboBox>(u"exportSpan"_s)->currentText(), u"Whole run"_s);
     }
 
     void copiesLastElection() {

@@ -18,11 +18,11 @@ private slots:
         const QFontMetrics metrics{QFont()};
         const QString first = u"It leads epoch 2.1 now."_s;
         const QString both = first + u" The others follow it."_s;
-        QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both), metrics), both);
-        QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both) - 1, metrics), first);
-        const QString cut = fitSentences(both, metrics.horizontalAdvance(first) - 1, metrics);
+        QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both), QFont()), both);
+        QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both) - 1, QFont()), first);
+        const QString cut = fitSentences(both, metrics.horizontalAdvance(first) - 1, QFont());
         QVERIFY(cut.startsWith(u"It leads"_s) && cut.endsWith(u'…'));
-        QCOMPARE(fitSentences(u"它领导。其他节点跟随。"_s, metrics.horizontalAdvance(u"它领导。其他节点"_s), metrics),
+        QCOMPARE(fitSentences(u"它领导。其他节点跟随。"_s, metrics.horizontalAdvance(u"它领导。其他节点"_s), QFont()),
                  u"它领导。"_s);
     }
 
@@ -31,10 +31,10 @@ private slots:
         const QString one = u"ZAB answered nobody at node 2;"_s;
         const QString both = one + u" the store answered everywhere."_s;
         const int width = metrics.horizontalAdvance(both);
-        QCOMPARE(firstLineOf(both, width, metrics), both);
-        QCOMPARE(firstLineOf(both, width - 1, metrics), one);
-        QCOMPARE(firstLineOf(both, metrics.horizontalAdvance(u"ZAB answered nobo"_s), metrics), u"ZAB answered"_s);
-        QCOMPARE(firstLineOf(u"甲；乙。"_s, metrics.horizontalAdvance(u"甲；乙"_s), metrics), u"甲；"_s);
+        QCOMPARE(firstLineOf(both, width, QFont()), both);
+        QCOMPARE(firstLineOf(both, width - 1, QFont()), one);
+        QCOMPARE(firstLineOf(both, metrics.horizontalAdvance(u"ZAB answered nobo"_s), QFont()), u"ZAB answered"_s);
+        QCOMPARE(firstLineOf(u"甲；乙。"_s, metrics.horizontalAdvance(u"甲；乙"_s), QFont()), u"甲；"_s);
     }
 
     void captionDoesNotChangeSize() {

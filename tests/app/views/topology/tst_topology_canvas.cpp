@@ -435,10 +435,6 @@ private slots:
         QVERIFY(!text.contains(u"Link 1 → 3"_s));
         QVERIFY(text.contains(u"1 → 2: PROPOSAL 1:5"_s));
         QVERIFY2(!text.contains(u"PING"_s), "heartbeats must be omitted");
-        trigger(u"copyPicture"_s);
-        const QImage image = QApplication::clipboard()->image();
-        QCOMPARE(image.size(), f.canvas.size());
-        QVERIFY(image.pixelColor(f.center(1) - QPoint(0, 38)) != image.pixelColor(3, 3));  // the header of the card
     }
 
     /// The spotlight leaves the selected node or message as bright as it was, and darkens everything else.

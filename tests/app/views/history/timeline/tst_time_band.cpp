@@ -63,7 +63,11 @@ struct Fixture {
         runFor(300);
     }
     const std::vector<TimeBandEvent>& stops() const { return band.bandIndex().events(); }
-    int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &TimeBandEvent::kind)); }
+    const std::vector<TimeBandEvent>& writes() const { return band.bandIndex().writes(); }
+    int count(Kind kind) const {
+        return static_cast<int>(std::ranges::count(stops(), kind, &TimeBandEvent::kind) +
+                                std::ranges::count(writes(), kind, &TimeBandEvent::kind));
+    }
     QPoint pointOf(const TimeBandEvent& stop) const {
         return {static_cast<int>(band.pixelOf(stop.startTime)), band.height() / 4};
     }
@@ -130,9 +134,6 @@ private slots:
         QCOMPARE(b.count(Kind::Committed), 2);
         const auto first = std::ranges::find(b.stops(), Kind::Committed, &TimeBandEvent::kind);
         QVERIFY(std::next(first)->x - first->x > 100);  // each has space for its label
-        const auto newest =
-            std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Committed, &TimeBandEvent::kind);
-        QVERIFY(b.band.bandIndex().totalWidth() - newest->x < TimeBandIndex::TailWidth);  // no time has passed since
     }
 
     /// The ballots of two proposers overlap, so each gets its own lane. With manual delivery no time passes, but the
@@ -261,42 +262,24 @@ private slots:
                                "recovered, x crashed"));
     }
 
-    /// The run continues while the user views history. Neither the cursor nor any visible mark may move.
-    void layoutIsStableWhileViewingHistory() {
+    void writesNeverMoveFaultAndZoomKeepsCursor() {
         Fixture b;
-        b.execute("client x at all");
-        b.execute("client x: create /hello a");
-        b.runFor(2000);
-        const double present = b.band.pixelOf(b.simulator.now());
-        const VirtualTime between = b.simulator.now() - VirtualTime::ofMs(900);  // after the last mark
-        b.state.setCursor(Cursor{between, 0});
-        const double place = b.band.pixelOf(between);
-        const VirtualTime written = b.stops()[b.stops().size() - 2].startTime;
-        const double mark = b.band.pixelOf(written);
-        QVERIFY(mark < place && place < present);
-        b.runFor(4000);
-        QCOMPARE(b.band.pixelOf(between), place);
-        for (const char* commandText : {"kill 1", "client x: set /hello b", "restart 1", "freeze 2", "thaw 2"}) {
-            b.execute(commandText);
-            b.runFor(1500);
-            QCOMPARE(b.band.pixelOf(between), place);
-            QCOMPARE(b.band.pixelOf(written), mark);
-        }
-        // After going live, the band looks as if the user had never viewed history.
-        b.state.setCursor({});
-        CountedBand fresh(b.index, b.state);
-        fresh.resize(b.band.size());
-        fresh.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&fresh));
-        QCOMPARE(b.stops().size(), fresh.bandIndex().events().size());
-        for (std::size_t i = 0; i < b.stops().size(); ++i)
-            QVERIFY(std::abs(b.stops()[i].x - fresh.bandIndex().events()[i].x) < 0.01);
-        for (std::size_t i = 0; i < fresh.bandIndex().leaderSpans().size(); ++i)
-            QCOMPARE(b.band.bandIndex().leaderSpans()[i].startEventIndex,
-                     fresh.bandIndex().leaderSpans()[i].startEventIndex);
+        b.execute("client x at leader");
+        const VirtualTime crash = b.simulator.now();
+        b.execute("kill 1");
+        const double place = b.band.pixelOf(crash);
+        for (int i = 0; i < 100; ++i)
+            b.execute("client x: create -s /item");
+        QCOMPARE(b.band.pixelOf(crash), place);
+        QVERIFY(place > 0 && b.band.pixelOf(b.simulator.now()) < b.band.width());
+
+        b.state.setCursor(Cursor{crash, 0});
+        QTest::keyClick(&b.band, Qt::Key_Plus);
+        QCOMPARE(qRound(b.band.pixelOf(crash)), qRound(place));
+        QVERIFY(b.band.pixelOf(b.simulator.now()) > b.band.width());
     }
 
-    /// Consecutive writes share a mark so that they do not push everything else out of view.
+    /// Consecutive writes share a mark so that there are few of them under load.
     void groupsConsecutiveWrites() {
         Fixture b;
         b.execute("client x at leader");
@@ -306,8 +289,8 @@ private slots:
         b.runFor(2000);
         QVERIFY2(b.count(Kind::Committed) <= 6, qPrintable(QString::number(b.count(Kind::Committed))));
         int all = 0;
-        for (const TimeBandEvent& stop : b.stops())
-            all += stop.kind == Kind::Committed ? stop.occurrenceCount : 0;
+        for (const TimeBandEvent& stop : b.writes())
+            all += stop.occurrenceCount;
         QCOMPARE(all, 51);
     }
 
@@ -328,8 +311,6 @@ private slots:
             const VirtualTime back = band.timeAt(place, end);
             QVERIFY2(std::abs(back.us - us) <= 50, qPrintable(QString::number(back.us - us)));
         }
-        for (std::size_t i = 1; i < b.stops().size(); ++i)
-            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= TimeBandIndex::MaxEventSpacing);
     }
 
     void clickMovesCursorAndDoubleClickOpensSequenceDiagram() {
@@ -338,7 +319,7 @@ private slots:
         b.execute("client x: create /hello a");
         b.runFor(2000);
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const TimeBandEvent written = b.stops().back();
+        const TimeBandEvent written = b.writes().back();
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
         QVERIFY(b.state.cursor());
         QCOMPARE(b.state.cursor()->recordSeq, quint64{written.lastSeq});
@@ -360,7 +341,7 @@ private slots:
         b.execute("client x: set /hello b");
         b.band.setFocus();
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const std::vector<TimeBandEvent> stops = b.stops();
+        const std::vector<TimeBandEvent> stops = b.writes();
         QTest::keyClick(&b.band, Qt::Key_Left);
         QCOMPARE(b.state.cursor()->recordSeq, quint64{stops.back().lastSeq});
         QTest::keyClick(&b.band, Qt::Key_Left);

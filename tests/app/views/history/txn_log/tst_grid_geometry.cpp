@@ -69,7 +69,7 @@ private slots:
         const GridGeometry before = grid(29'000'000);
         GridGeometry after = before;
         after.metrics.cellWidth = 84;
-        after.scrollX = scrollAfterZoom(before, 84, 400);
+        after.scrollX = scrollAfterZoom(before, after, 400);
         QCOMPARE(after.cellAt({400, 50}), before.cellAt({400, 50}));
     }
 };

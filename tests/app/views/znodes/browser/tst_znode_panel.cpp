@@ -66,7 +66,7 @@ struct Fixture {
         QCOMPARE(state.selectedZnode().toStdString(), path);
     }
     QAction* action(const char* name) const {
-        for (QAction* a : panel.znodeActions()) {
+        for (QAction* a : panel.findChild<QToolButton*>(u"znodeMore"_s)->menu()->actions()) {
             if (a->objectName() == QString::fromLatin1(name)) return a;
         }
         qFatal("no action %s", name);
@@ -956,7 +956,7 @@ private slots:
                 out = in<QLabel>(*dialog, "aclWho")->text();
                 dialog->close();
             });
-            for (QAction* action : panel.znodeActions())
+            for (QAction* action : panel.findChild<QToolButton*>(u"znodeMore"_s)->menu()->actions())
                 if (action->objectName() == u"znodeAcl"_s) action->trigger();
             return out;
         };
