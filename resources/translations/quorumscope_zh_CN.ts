@@ -337,15 +337,7 @@
     </message>
 </context>
 <context>
-    <name>ApStoreForm</name>
-    <message>
-        <source>&amp;Nodes</source>
-        <translation>节点(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Every node stores all data, and there is no leader. Scenario option: replicas=</source>
-        <translation>每个节点都保存全部数据，没有 Leader。场景选项：replicas=</translation>
-    </message>
+    <name>ApStoreFields</name>
     <message>
         <source>&amp;Read quorum</source>
         <translation>读法定人数(&amp;R)</translation>
@@ -6369,10 +6361,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>投票节点(&amp;V)</translation>
     </message>
     <message>
-        <source>Nodes that vote in elections and acknowledge proposals. Scenario option: replicas=</source>
-        <translation>参与选举投票并确认提案的节点。场景选项：replicas=</translation>
-    </message>
-    <message>
         <source>&amp;Observers</source>
         <translation>Observer(&amp;O)</translation>
     </message>
@@ -6488,22 +6476,6 @@ Select one of the last two items in the Partition menu.</source>
         <source>A hierarchical quorum needs more than half of the weight in a majority of the groups. Scenario option: groups=</source>
         <translation>分层 Quorum 要求在超过半数的分组中，各获得超过一半的权重。场景选项：groups=</translation>
     </message>
-    <message>
-        <source>Paxos</source>
-        <translation>Paxos</translation>
-    </message>
-    <message>
-        <source>Single-decree Paxos, which chooses one value</source>
-        <translation>Basic Paxos，只选定一个值</translation>
-    </message>
-    <message>
-        <source>AP store</source>
-        <translation>AP 存储</translation>
-    </message>
-    <message>
-        <source>An eventually consistent store whose nodes respond independently</source>
-        <translation>最终一致的存储，各节点独立响应请求</translation>
-    </message>
     <message numerus="yes">
         <source>%1: not enough ports below 65536 for %n node(s).</source>
         <translation>
@@ -6515,20 +6487,20 @@ Select one of the last two items in the Partition menu.</source>
         <translation>权重与分组：%1。</translation>
     </message>
     <message>
-        <source>&amp;Multi-Paxos instead of ZAB</source>
-        <translation>用 Multi-Paxos 代替 ZAB(&amp;M)</translation>
+        <source>Show &amp;more settings</source>
+        <translation>显示更多设置(&amp;M)</translation>
     </message>
     <message>
-        <source>Replicate the same znode tree with one Paxos instance per log slot</source>
-        <translation>为每个日志槽位运行一个 Paxos 实例，复制相同的 znode 树</translation>
+        <source>Protocol</source>
+        <translation>协议</translation>
     </message>
     <message>
-        <source>ZAB, Multi-Paxos</source>
-        <translation>ZAB、Multi-Paxos</translation>
+        <source>&amp;Acceptors</source>
+        <translation>接受者(&amp;A)</translation>
     </message>
     <message>
-        <source>Advanced</source>
-        <translation>高级</translation>
+        <source>&amp;Nodes</source>
+        <translation>节点(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -10572,7 +10544,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>PaxosForm</name>
+    <name>PaxosFields</name>
     <message>
         <source>Pr&amp;oposers</source>
         <translation>提议者(&amp;O)</translation>
@@ -10580,14 +10552,6 @@ token (czxid) %4</source>
     <message>
         <source>Nodes that propose values on behalf of clients. Scenario option: proposers=</source>
         <translation>代表客户端提议值的节点。场景选项：proposers=</translation>
-    </message>
-    <message>
-        <source>&amp;Acceptors</source>
-        <translation>接受者(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Nodes that vote on proposals. Scenario option: acceptors=</source>
-        <translation>对提案投票的节点。场景选项：acceptors=</translation>
     </message>
     <message>
         <source>Lear&amp;ners</source>
@@ -10647,7 +10611,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>none</source>
-        <translation>不退避</translation>
+        <translation>无</translation>
     </message>
     <message>
         <source>Retry &amp;timeout</source>
@@ -13217,6 +13181,29 @@ token (czxid) %4</source>
     <message>
         <source>The node is not running.</source>
         <translation>该节点未在运行。</translation>
+    </message>
+</context>
+<context>
+    <name>ProtocolText</name>
+    <message>
+        <source>The protocol of ZooKeeper</source>
+        <translation>ZooKeeper 使用的协议</translation>
+    </message>
+    <message>
+        <source>One Paxos instance per slot</source>
+        <translation>每个槽位一个 Paxos 实例</translation>
+    </message>
+    <message>
+        <source>Choose a single value</source>
+        <translation>选定一个值</translation>
+    </message>
+    <message>
+        <source>AP store</source>
+        <translation>AP 存储</translation>
+    </message>
+    <message>
+        <source>No leader, always available</source>
+        <translation>没有 Leader，始终可用</translation>
     </message>
 </context>
 <context>

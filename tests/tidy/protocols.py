@@ -20,7 +20,6 @@ ALLOWED = {
     "app/model/state/cluster_state.h",
     "app/views/history/txn_log/log_grid.cpp",
     "app/workspaces/compare/system_text.cpp",
-    "app/workspaces/start/ensemble_form.cpp",
     "engine/base/protocol.cpp",
     "engine/simulation/cli/report.cpp",
     "engine/simulation/fuzz/fuzz_run.cpp",

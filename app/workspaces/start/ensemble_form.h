@@ -1,44 +1,53 @@
 // The form for a new simulated ensemble. It has a field for each setting in EnsembleOptions except
-// SimulatorConfig::clockOriginMs, with the same limits as in scenario files. The current tab selects the protocol: ZAB,
-// Paxos or the AP store. ZAB has a second tab for advanced settings, and shares both tabs with Multi-Paxos.
+// SimulatorConfig::clockOriginMs, with the same limits as in scenario files. It starts with the protocol and the size.
+// The other settings are folded, and only those of the selected protocol appear.
 #pragma once
 
-#include <QTabWidget>
+#include <QToolButton>
 
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/segmented_control.h"
+#include "app/workspaces/start/ap_store_fields.h"
+#include "app/workspaces/start/paxos_fields.h"
+#include "app/workspaces/start/protocol_choices.h"
 #include "app/workspaces/start/simulator_fields.h"
 
 namespace qs::app {
 
-class PaxosForm;
-class ApStoreForm;
-
-class EnsembleForm : public QTabWidget {
+class EnsembleForm : public QWidget {
     Q_OBJECT
 public:
-    explicit EnsembleForm(QWidget* parent = nullptr);
+    /// `footer` appears below the folded settings.
+    EnsembleForm(QLayout* footer, QWidget* parent);
 
+    /// Unfolds the settings if any of them differs from its default, so that none applies unseen.
     void setOptions(const EnsembleOptions& value);
     EnsembleFormResult readOptions() const;
 
 signals:
     void changed();
+    void unfolded(bool isUnfolded);
 
 private:
     using enum FormPage::Column;
 
-    quint16 clientPort() const;  ///< 0 if external clients are disabled.
+    Protocol protocol() const { return m_choices.at(m_protocol->currentIndex()).protocol; }
+    void showProtocol();
+    void readLeaderOptionsInto(EnsembleFormResult& out) const;
 
-    FormPage* m_basicPage;
-    QSpinBox* m_voters;
+    const QList<ProtocolChoice> m_choices = protocolChoices();
+    SegmentedControl* m_protocol;
+    Label* m_sizeLabel;
+    QSpinBox* m_size;
+    QToolButton* m_more;
+    FormPage* m_page;
+    SimulatorFields m_simulator;
     QSpinBox* m_observers;
     FormPage::OptionalNumberField m_port;
     QCheckBox* m_readOnly;
-    SimulatorFields m_simulator;
     DurationSpinBox* m_tick;
     QSpinBox* m_initLimit;
     QSpinBox* m_syncLimit;
-    QCheckBox* m_multiPaxos;
-    FormPage* m_advancedPage;
     QSpinBox* m_snapCount;
     QSpinBox* m_commitLogCount;
     QLineEdit* m_startCounter;
@@ -46,8 +55,8 @@ private:
     DurationSpinBox* m_finalizeWait;
     QLineEdit* m_weights;
     QLineEdit* m_groups;
-    PaxosForm* m_paxos;
-    ApStoreForm* m_store;
+    PaxosFields m_paxos;
+    ApStoreFields m_store;
 };
 
 }  // namespace qs::app

@@ -24,7 +24,7 @@ void applySpec(QWidget& field, const FormPage::FieldSpec& spec) {
 FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout, new QFormLayout} {
     auto* columns = hbox({{m_columns[Left], 1}, {m_columns[Right], 1}});
     columns->setSpacing(fontMetrics().height());
-    vbox(this, {11, 8, 11, 0}, {columns, Spacer{1}});
+    vbox(this, NoMargins, {columns, Spacer{1}});
     for (QFormLayout* column : m_columns)
         column->setVerticalSpacing(4);
 }
@@ -32,6 +32,7 @@ FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout
 void FormPage::addRow(Column column, const FieldSpec& spec, QWidget* field) {
     applySpec(*field, spec);
     m_columns[column]->addRow(spec.label, field);
+    m_specs[column] << spec;
 }
 
 QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const simulator::Bounds<int>& range) {
@@ -68,6 +69,7 @@ QLineEdit* FormPage::addLineEdit(Column column, const FieldSpec& spec, const QSt
     auto* label = new Label(spec.label, this);
     label->setBuddy(line);
     m_columns[column]->addRow(label, row);
+    m_specs[column] << spec;
     return line;
 }
 
@@ -81,6 +83,7 @@ QCheckBox* FormPage::makeCheck(const FieldSpec& spec) {
 QCheckBox* FormPage::addCheckBox(Column column, const FieldSpec& spec) {
     QCheckBox* box = makeCheck(spec);
     m_columns[column]->addRow(box);
+    m_specs[column] << spec;
     return box;
 }
 
@@ -103,7 +106,16 @@ FormPage::OptionalNumberField FormPage::addOptionalNumberField(Column column, co
     connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
     box->setMinimumHeight(field->sizeHint().height());
     m_columns[column]->addRow(box, field);
+    m_specs[column] << isOn;
     return {box, field};
+}
+
+void FormPage::showFieldsOf(const ProtocolTraits& protocol) {
+    for (const Column column : {Left, Right}) {
+        int row = 0;
+        for (const FieldSpec& spec : m_specs[column])
+            m_columns[column]->setRowVisible(row++, !spec.isSupported || spec.isSupported(protocol));
+    }
 }
 
 }  // namespace qs::app

@@ -1,12 +1,14 @@
-// One page of the new ensemble form. It uses two columns so that the dialog fits on a small screen. Each field has a
-// label, an object name and a tooltip. Editing any field emits changed().
+// The optional settings of the new ensemble form. It uses two columns so that the dialog fits on a small screen. Each
+// field has a label, an object name and a tooltip. Editing any field emits changed().
 #pragma once
 
 #include <QWidget>
 #include <array>
+#include <functional>
 #include <initializer_list>
 
 #include "app/workspaces/start/duration_spin_box.h"
+#include "engine/base/protocol.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 class QCheckBox;
@@ -25,6 +27,8 @@ public:
         QString label;
         QString objectName;  ///< The widget's QObject::objectName().
         QString toolTip = {};
+        /// Selects the protocols that have the setting. If it is empty, all protocols do.
+        std::function<bool(const ProtocolTraits&)> isSupported = {};
     };
     /// A field for an optional number. A check box replaces the field's label and enables the number.
     struct OptionalNumberField {
@@ -45,9 +49,12 @@ public:
     /// `choices` holds the text and data of each item.
     QComboBox* addComboBox(Column column, const FieldSpec& spec,
                            std::initializer_list<std::pair<QString, int>> choices);
-    /// Adds a check box, described by `isPresenting`, that enables a number field, described by `number`.
+    /// Adds a check box, described by `isOn`, that enables a number field, described by `number`.
     OptionalNumberField addOptionalNumberField(Column column, const FieldSpec& isOn, const FieldSpec& number,
                                                const simulator::Bounds<int>& range);
+
+    /// Shows only the fields that the protocol supports.
+    void showFieldsOf(const ProtocolTraits& protocol);
 
 signals:
     void changed();
@@ -58,6 +65,7 @@ private:
     void addRow(Column column, const FieldSpec& spec, QWidget* field);
 
     std::array<QFormLayout*, 2> m_columns;
+    std::array<QList<FieldSpec>, 2> m_specs;  ///< One for each row of each column.
 };
 
 }  // namespace qs::app

@@ -5,8 +5,10 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_snippet_box.h"
+#include "app/ui/widgets/window_placement.h"
 #include "app/workspaces/start/ensemble_form.h"
 
 namespace qs::app {
@@ -15,12 +17,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int TextColumns = 56;
+constexpr int FormWidth = 690;
+constexpr int UnfoldedHeight = 590;
 
 }  // namespace
 
 NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent)
-    : QDialog(parent), m_form(new EnsembleForm(this)), m_problem(named(wrappingLabel(this), u"newProblem"_s)) {
+    : QDialog(parent), m_problem(named(wrappingLabel(this), u"newProblem"_s)) {
     setWindowTitle(tr("New ensemble"));
 
     QDialogButtonBox* buttons = makeDialogButtons(this);
@@ -28,12 +31,17 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
     m_start = named(buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole), u"newStart"_s);
     m_start->setDefault(true);
     auto* texts = new QFormLayout;
+    m_form = new EnsembleForm(texts, this);
     m_scenario = addText(*texts, tr("Scenario line"), u"newScenarioLine"_s);
     m_command = addText(*texts, tr("Command"), u"newCommandLine"_s);
     m_command->setPlaceholderText(tr("use a scenario file that starts with the line above"));
-    // The gaps are narrow because the dialog must fit a small screen.
-    auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_problem, buttons});
-    column->setSpacing(4);
+    vbox(this, {{m_form, 1}, m_problem, buttons})->addStrut(scaled(FormWidth));
+    const int unfoldedHeight = std::min(scaled(UnfoldedHeight), maxSizeOnScreen(*this).height());
+    connect(m_form, &EnsembleForm::unfolded, this, [this, unfoldedHeight](bool isUnfolded) {
+        m_form->layout()->activate();
+        layout()->activate();
+        resize(width(), isUnfolded ? unfoldedHeight : sizeHint().height());
+    });
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
     connect(restore, &QPushButton::clicked, this, [this] {
         EnsembleOptions defaults;
@@ -42,12 +50,13 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
     });
     m_form->setOptions(initial);
     m_form->setFocus();
+    // Center the unfolded size, so that the dialog need not move to stay on the screen.
+    if (parent) move(parent->mapToGlobal(parent->rect().center()) - QPoint(sizeHint().width(), unfoldedHeight) / 2);
     refresh();
 }
 
 QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& label, const QString& name) {
     auto* text = named(new CodeSnippetBox(this), name);
-    text->setMinimumWidth(TextColumns * text->fontMetrics().horizontalAdvance(u'x'));
     text->setAccessibleName(label);
     auto* row = hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
     form.addRow(label, row);

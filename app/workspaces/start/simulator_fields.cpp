@@ -18,28 +18,28 @@ constexpr quint32 MaxRandomSeed = 1'000'000;  ///< Keeps random seeds short enou
 
 }  // namespace
 
-SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
+SimulatorFields::SimulatorFields(FormPage& page) {
     using enum FormPage::Column;
-    auto* dice = makeToolButton(prefix + u"SeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), &page);
+    auto* dice = makeToolButton(u"newSeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), &page);
     dice->setAccessibleName(dice->toolTip());
     dice->setFocusPolicy(Qt::StrongFocus);
     m_seed = page.addLineEdit(
         Left,
-        {tr("S&eed"), prefix + u"Seed"_s,
+        {tr("S&eed"), u"newSeed"_s,
          tr("Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=")},
         {}, dice);
     QObject::connect(dice, &QToolButton::clicked, m_seed, [seed = m_seed] {
         seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, MaxRandomSeed)));
     });
-    m_paused = page.addCheckBox(Left, {tr("Start &paused"), prefix + u"Paused"_s});
+    m_paused = page.addCheckBox(Left, {tr("Start &paused"), u"newPaused"_s});
     m_latency = page.addDurationField(
         Right,
-        {tr("&Link delay"), prefix + u"Latency"_s,
+        {tr("&Link delay"), u"newLatency"_s,
          tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
         simulator::bounds::DurationRange);
     m_fsync = page.addDurationField(
         Right,
-        {tr("&fsync"), prefix + u"Fsync"_s,
+        {tr("&fsync"), u"newFsync"_s,
          tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
         simulator::bounds::DurationRange);
 }

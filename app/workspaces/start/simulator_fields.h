@@ -9,8 +9,8 @@ namespace qs::app {
 class SimulatorFields {
     Q_DECLARE_TR_FUNCTIONS(SimulatorFields)
 public:
-    /// Appends the fields to the page. Their object names start with `prefix`.
-    SimulatorFields(FormPage& page, const QString& prefix);
+    /// Appends the fields to the page.
+    explicit SimulatorFields(FormPage& page);
 
     void setOptions(const EnsembleOptions& value);
     void readOptionsInto(EnsembleFormResult& out) const;

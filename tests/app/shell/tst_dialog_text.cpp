@@ -92,6 +92,7 @@ private:
 
     static QDialog* dialogWithInvalidInput(const QString& field, const QString& text) {
         auto* dialog = new NewEnsembleDialog({});
+        dialog->findChild<QAbstractButton*>(u"newMore"_s)->click();
         auto* widget = dialog->findChild<QWidget*>(field);
         auto* line = qobject_cast<QLineEdit*>(widget);
         if (!line) line = widget->findChild<QLineEdit*>();
@@ -173,6 +174,7 @@ private slots:
         QFETCH(QString, language);
         m_language = std::make_unique<LanguageManager>(language);
         NewEnsembleDialog dialog({});
+        dialog.findChild<QAbstractButton*>(u"newMore"_s)->click();
         dialog.show();
         settle();
         QVERIFY2(dialog.minimumSizeHint().height() <= 430,

@@ -9,7 +9,6 @@
 #include <QSettings>
 #include <QSignalSpy>
 #include <QSpinBox>
-#include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -36,6 +35,33 @@ private slots:
     void votersFieldHasInitialFocus() {
         QTest::keyClicks(m_dialog->focusWidget(), u"7"_s);
         QCOMPARE(m_dialog->options().simulatorConfig.voterCount, 7);
+    }
+
+    void showsOnlySupportedSettingsOnRequest() {
+        const auto shown = [this] {
+            QStringList names = u"Voters Seed Port Tick ReadOnly Retry Grace"_s.split(u' ');
+            names.removeIf([this](const QString& name) { return !field<QWidget>(u"new"_s + name)->isVisible(); });
+            return names.join(u' ');
+        };
+        QCOMPARE(shown(), u"Voters"_s);
+        field<QToolButton>(u"newMore"_s)->click();
+        QCOMPARE(shown(), u"Voters Seed Port Tick ReadOnly"_s);
+        type(u"newFinalizeWait"_s, u"invalid"_s);
+        for (const auto& [protocol, fields] : {std::pair(u"multipaxos"_s, u"Voters Seed Port Tick"_s),
+                                               {u"paxos"_s, u"Voters Seed Retry"_s},
+                                               {u"eventual"_s, u"Voters Seed Port Grace"_s}}) {
+            field<QPushButton>(u"newProtocol-"_s + protocol)->click();
+            QCOMPARE(shown(), fields);
+            QVERIFY(line().startsWith(u"ensemble "_s + protocol));
+        }
+    }
+
+    void unfoldsRememberedSettings() {
+        EnsembleOptions options;
+        options.simulatorConfig.voterCount = 5;
+        QVERIFY(!NewEnsembleDialog(options).findChild<QToolButton*>(u"newMore"_s)->isChecked());
+        options.simulatorConfig.seed = 7;
+        QVERIFY(NewEnsembleDialog(options).findChild<QToolButton*>(u"newMore"_s)->isChecked());
     }
 
     void previewsMatchFields() {
@@ -88,13 +114,12 @@ private slots:
     }
 
     void appliesPaxosSettings() {
-        auto* tabs = m_dialog->findChild<QTabWidget*>();
-        tabs->setCurrentIndex(tabs->count() - 2);
+        field<QPushButton>(u"newProtocol-paxos"_s)->click();
         QVERIFY(line().startsWith(u"ensemble paxos proposers=2 acceptors=3 learners=1 seed=1 "_s));
         type(u"newProposers"_s, u"3"_s);
-        type(u"newAcceptors"_s, u"5"_s);
+        type(u"newVoters"_s, u"5"_s);
         type(u"newRetry"_s, u"70ms"_s);
-        type(u"newPaxosSeed"_s, u"42"_s);
+        type(u"newSeed"_s, u"42"_s);
         const simulator::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QVERIFY(chosen.paxosSettings.rules == PaxosRules::withSeparateRoles(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
@@ -107,10 +132,9 @@ private slots:
     }
 
     void appliesApStoreSettings() {
-        auto* tabs = m_dialog->findChild<QTabWidget*>();
-        tabs->setCurrentIndex(tabs->count() - 1);
+        field<QPushButton>(u"newProtocol-eventual"_s)->click();
         QVERIFY(line().startsWith(u"ensemble eventual replicas=3 seed=1 "_s));
-        type(u"newServers"_s, u"5"_s);
+        type(u"newVoters"_s, u"5"_s);
         type(u"newEntropy"_s, u"300ms"_s);
         type(u"newGrace"_s, u"2s"_s);
         field<QCheckBox>(u"newHandoff"_s)->click();
@@ -232,6 +256,7 @@ private slots:
     }
 
     void copiesPreviews() {
+        field<QToolButton>(u"newMore"_s)->click();
         QTest::mouseClick(field<QPushButton>(u"newScenarioLineCopy"_s), Qt::LeftButton);
         QCOMPARE(QGuiApplication::clipboard()->text(), line());
         QTest::mouseClick(field<QPushButton>(u"newCommandLineCopy"_s), Qt::LeftButton);
