@@ -35,7 +35,7 @@ bool LessonState::canContinue() const {
 }
 
 void LessonState::advance() {
-    if (canContinue()) requestContinue();
+    if (m_position.stage == Stage::Question || m_position.stage == Stage::Explanation) requestContinue();
 }
 
 }  // namespace qs::app

@@ -34,8 +34,9 @@ public:
     void setPosition(const LessonPosition& position);
     /// Does nothing once the answer has been revealed. If the page has a task, choosing advances to the task.
     void selectChoice(int choice);
-    /// Returns true if advance() may be called: any required guess has been made and the task is done.
+    /// Returns true if any required guess has been made and the task is done.
     bool canContinue() const;
+    /// Leaves an explanation or a question, even an unanswered one.
     void advance();
 
 signals:

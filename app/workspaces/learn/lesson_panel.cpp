@@ -1,6 +1,7 @@
 #include "app/workspaces/learn/lesson_panel.h"
 
 #include <QApplication>
+#include <QKeyEvent>
 #include <QPainter>
 #include <QRegularExpression>
 #include <QShortcut>
@@ -60,7 +61,7 @@ LessonPanel::LessonPanel(LessonState& lesson, const TraceIndex& index, QWidget* 
     createHeader(*column);
     createBody(*column);
     createFooter(*column);
-    new QShortcut(Qt::Key_PageDown, this, [this] { (m_doIt->isVisible() ? m_doIt : m_next)->click(); });
+    qApp->installEventFilter(this);
     connect(&m_lesson, &LessonState::changed, this, &LessonPanel::refresh);
     // The lesson's position can arrive before the last records of the step.
     connect(&index, &TraceIndex::updated, this, &LessonPanel::refreshQuorums);
@@ -160,7 +161,26 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
     connect(m_next, &QPushButton::clicked, this, &LessonPanel::advance);
 }
 
+/// Takes Page Down, which a clicker sends, wherever the focus is. The window keeps the key while the lesson waits for
+/// playback to move on, in history or at a pause.
+bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride) return false;
+    const auto* key = static_cast<QKeyEvent*>(event);
+    const auto* target = qobject_cast<QWidget*>(watched);
+    if (!key->matches(QKeySequence::MoveToNextPage) || !isVisible() || !target || target->window() != window())
+        return false;
+    const Stage stage = m_lesson.position().stage;
+    if (m_playbackState == PlaybackState::ViewingHistory ||
+        (m_playbackState == PlaybackState::Paused && stage == Stage::Playing))
+        return false;
+    event->accept();
+    if (event->type() == QEvent::KeyPress && !key->isAutoRepeat()) advance();
+    return true;
+}
+
 void LessonPanel::advance() {
+    if (m_lesson.position().stage == Stage::Task) return m_doIt->click();
+    if (m_lesson.position().stage == Stage::Failed) return m_back->click();
     if (m_lesson.position().stage != Stage::Finished) return m_lesson.advance();
     emit m_nextLesson.isEmpty() ? lessonListRequested() : nextLessonRequested();
 }
@@ -293,8 +313,10 @@ void LessonPanel::refreshText() {
         text = m_lesson.canContinue() ? tr("Click Next to see what happens.") : QString();
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
+    } else if (stage == Stage::Explanation && m_lesson.selectedChoiceIndex() < 0) {
+        text = translated(page->explanation);
     } else if (stage == Stage::Explanation) {
-        const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.selectedChoiceIndex()));
+        const auto guess = static_cast<std::size_t>(m_lesson.selectedChoiceIndex());
         const LessonChoice& chosen = page->choices.at(guess);
         verdict = chosen.isCorrect() ? tr("Correct.") : tr("Not quite.");
         if (!chosen.isCorrect()) text = translated(chosen.feedback) + u"\n\n"_s;
@@ -305,9 +327,8 @@ void LessonPanel::refreshText() {
     } else if (stage == Stage::Finished) {
         m_question->setWrappedText(tr("Recap"));
         m_situation->hide();
-        verdict = tr("You answered %1 of %2 correctly.")
-                      .arg(correctAnswerCount(m_lesson.lesson().file))
-                      .arg(m_lesson.lesson().pages.size());
+        if (const int correct = correctAnswerCount(m_lesson.lesson().file); correct > 0)
+            verdict = tr("You answered %1 of %2 correctly.").arg(correct).arg(m_lesson.lesson().pages.size());
         text = translated(m_lesson.lesson().recap.summary);
     }
     m_recap->setVisible(stage == Stage::Finished);

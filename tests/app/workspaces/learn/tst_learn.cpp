@@ -106,6 +106,23 @@ private slots:
         QCOMPARE(d.advanced.count(), 2);
     }
 
+    void pageDownSkipsQuestionDespiteWindowShortcut() {
+        Fixture d;
+        d.column.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&d.column));
+        QSignalSpy nextCaption(d.column.addAction(QString(), QKeySequence(Qt::Key_PageDown)), &QAction::triggered);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(d.advanced.count(), 1);
+        QCOMPARE(nextCaption.count(), 0);
+        d.state.setPosition({1, Stage::Explanation});
+        QCOMPARE(d.text("lessonVerdict"), QString());
+        QCOMPARE(d.text("lessonWords"), u"explanation"_s);
+        d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(d.advanced.count(), 1);
+        QCOMPARE(nextCaption.count(), 1);
+    }
+
     void pageWithoutTaskWaitsForNext() {
         Fixture d;
         d.state.setPosition({2, Stage::Question});
