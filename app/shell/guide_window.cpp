@@ -2,6 +2,7 @@
 
 #include <QDesktopServices>
 #include <QDialogButtonBox>
+#include <QDir>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -48,8 +49,38 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(named(new QT
     connect(m_page, &QTextBrowser::anchorClicked, this, &GuideWindow::openLink);
     connect(m_page, &QTextBrowser::sourceChanged, this, &GuideWindow::applySpacing);
     resize(QSize(em * 46, em * 44).boundedTo(maxSizeOnScreen(*this)));
-    m_page->setSource(QUrl(u"qrc:/guide/%1/index.md"_s.arg(tr("en", "folder of the guide in this language"))));
+    m_page->setSource(QUrl(u"qrc%1/index.md"_s.arg(directory())));
     m_page->setFocus();
+}
+
+QString GuideWindow::directory() {
+    return u":/guide/"_s + tr("en", "folder of the guide in this language");
+}
+
+QList<LessonEntry> GuideWindow::sections() {
+    static const QRegularExpression linkTarget(uR"(\]\([^)]*\))"_s);
+    QList<LessonEntry> out;
+    for (const QFileInfo& page : QDir(directory()).entryInfoList()) {
+        QFile file(page.filePath());
+        if (page.baseName() == u"index" || !file.open(QIODevice::ReadOnly)) continue;
+        QString title;
+        bool isCode = false;
+        for (const QString& line : QString::fromUtf8(file.readAll()).remove(linkTarget).split(u'\n')) {
+            if (line.startsWith(u"```")) isCode = !isCode;
+            if (!isCode && line.startsWith(u'#')) {
+                const QString heading = line.section(u' ', 1).remove(u'`');
+                if (title.isEmpty()) title = heading;
+                out.append({heading, page.fileName() + u'#' + fragmentOf(heading), 0, u"guide"_s, {title}});
+            }
+            if (!title.isEmpty()) out.last().keywords += line + u' ';
+        }
+    }
+    return out;
+}
+
+void GuideWindow::showSection(const QString& link, const QString& search) {
+    openLink(QUrl(link));
+    m_page->find(search.trimmed().section(u' ', 0, 0));
 }
 
 void GuideWindow::openLink(const QUrl& link) {

@@ -6,6 +6,7 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/model/store/text.h"
+#include "app/shell/guide_window.h"
 #include "app/shell/run_files.h"
 #include "app/workspaces/clusters/cluster_monitor.h"
 #include "app/workspaces/learn/lesson_progress.h"
@@ -56,19 +57,25 @@ LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& make
         QList<LessonEntry> out;
         const QHash<QString, QString> keywords = searchKeywords();
         for (const BuiltInScenario& each : listBuiltInScenarios()) {
-            if (each.pageCount == 0) continue;
             QStringList terms;
             for (const LessonTerm& term : each.terms)
                 terms << translated(term.name);
+            if (terms.isEmpty()) terms << translated(each.name);
             out.append({translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter, terms,
-                        keywords.value(each.file)});
+                        translated(each.name) + u' ' + keywords.value(each.file)});
         }
-        return out;
+        return out + GuideWindow::sections();
     };
     const auto open = [&files](const QString& file, int page) {
         files.openScenarioFile(file, false, static_cast<std::size_t>(page));
     };
-    return {list, open, makeView, lockWorkspace};
+    const auto openGuide = [&files](const QString& link, const QString& search) {
+        auto* guide = new GuideWindow(qobject_cast<QWidget*>(files.parent()));
+        guide->setAttribute(Qt::WA_DeleteOnClose);
+        guide->show();
+        guide->showSection(link, search);
+    };
+    return {list, open, makeView, lockWorkspace, openGuide};
 }
 
 StartPage* makeStartPage(RunFiles& files) {

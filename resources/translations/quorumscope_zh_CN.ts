@@ -8591,6 +8591,14 @@ Select one of the last two items in the Partition menu.</source>
         <source>Step %1 of %2</source>
         <translation>第 %1 步，共 %2 步</translation>
     </message>
+    <message>
+        <source>Guide</source>
+        <translation>用户指南</translation>
+    </message>
+    <message>
+        <source>Demo</source>
+        <translation>演示</translation>
+    </message>
 </context>
 <context>
     <name>LessonList</name>
@@ -8655,14 +8663,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>基于 znode 的协调模式。</translation>
     </message>
     <message>
-        <source>Search lessons and terms</source>
-        <translation>搜索课程和术语</translation>
-    </message>
-    <message>
-        <source>No lessons match the search.</source>
-        <translation>没有匹配的课程。</translation>
-    </message>
-    <message>
         <source>%1 of %2 completed</source>
         <translation>已完成 %1/%2</translation>
     </message>
@@ -8681,6 +8681,30 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>How Paxos replicates a whole log.</source>
         <translation>Paxos 如何复制整个日志。</translation>
+    </message>
+    <message>
+        <source>Demos</source>
+        <translation>演示</translation>
+    </message>
+    <message>
+        <source>Runs that play without questions.</source>
+        <translation>自动播放，无需答题。</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>用户指南</translation>
+    </message>
+    <message>
+        <source>Sections that match the search.</source>
+        <translation>与搜索匹配的章节。</translation>
+    </message>
+    <message>
+        <source>Search lessons, demos and the guide</source>
+        <translation>搜索课程、演示和指南</translation>
+    </message>
+    <message>
+        <source>No lesson, demo or guide section matches the search.</source>
+        <translation>没有与搜索匹配的课程、演示或指南章节。</translation>
     </message>
 </context>
 <context>

@@ -12,6 +12,7 @@ Workspace learnWorkspace(const ViewContext& context, LessonState* lesson, const 
         out.createView = [hooks] {
             auto* list = new LessonList(hooks.listLessons());
             QObject::connect(list, &LessonList::lessonSelected, list, hooks.openLesson);
+            QObject::connect(list, &LessonList::guideRequested, list, hooks.openGuide);
             return list;
         };
     }

@@ -12,11 +12,12 @@ namespace qs::app {
 
 /// Services that the main window provides to the Learn tab.
 struct LearnHooks {
-    std::function<QList<LessonEntry>()> listLessons;                ///< Returns the available lessons.
+    std::function<QList<LessonEntry>()> listLessons;                ///< Includes the demos and the guide.
     std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
     std::function<QWidget*()> createMainView;  ///< Creates the main view of the run, which contains a TopologyCanvas.
     /// The workspace that visualizes a distributed lock. Used by lessons in which clients compete for a lock.
     Workspace lockWorkspace;
+    std::function<void(const QString& link, const QString& search)> openGuide;
 };
 
 /// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.

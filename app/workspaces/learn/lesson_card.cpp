@@ -20,7 +20,9 @@ constexpr int QuestionLines = 3;
 }  // namespace
 
 LessonCard::LessonCard(const LessonEntry& lesson, QWidget* parent)
-    : QAbstractButton(parent), m_lesson(lesson), m_completedPages(completedPageCount(lesson.filePath)) {
+    : QAbstractButton(parent),
+      m_lesson(lesson),
+      m_completedPages(lesson.isLesson() ? completedPageCount(lesson.filePath) : 0) {
     setText(lesson.question);
     setToolTip(lesson.terms.join(tr(", ")));
     setAccessibleDescription(QStringList{lesson.terms.value(0), lengthText(), statusText()}.join(tr(", ")));
@@ -31,6 +33,7 @@ LessonCard::LessonCard(const LessonEntry& lesson, QWidget* parent)
 
 /// Estimates a minute and a half for each step.
 QString LessonCard::lengthText() const {
+    if (!m_lesson.isLesson()) return m_lesson.isInGuide() ? tr("Guide") : tr("Demo");
     return tr("%1 min").arg((3 * m_lesson.pageCount + 1) / 2);
 }
 
@@ -60,12 +63,13 @@ void LessonCard::paintEvent(QPaintEvent*) {
     p.setFont(uiFont(FontSize::Table));
     area.setTop(question.bottom() + scaled(3));
     p.setPen(theme.accent);
-    p.drawText(area, Qt::AlignTop, p.fontMetrics().elidedText(m_lesson.terms.value(0), Qt::ElideRight, area.width()));
+    p.drawText(area, Qt::AlignTop, elideWords(m_lesson.terms.value(0), p.font(), area.width()));
 
     area.setTop(area.bottom() - p.fontMetrics().height());
     const int side = scaled(LessonCardIconSize);
     const auto iconAt = [&](int x) { return QRectF(x, area.center().y() - side / 2.0 + 1, side, side); };
-    paintIcon(p, Icon::Clock, iconAt(area.left()), theme.mutedText);
+    const Icon icon = m_lesson.isLesson() ? Icon::Clock : m_lesson.isInGuide() ? Icon::File : Icon::Resume;
+    paintIcon(p, icon, iconAt(area.left()), theme.mutedText);
     p.setPen(theme.mutedText);
     p.drawText(area.adjusted(side + scaled(4), 0, 0, 0), Qt::AlignVCenter, lengthText());
     QRect status;

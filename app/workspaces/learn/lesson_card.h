@@ -5,14 +5,17 @@
 
 namespace qs::app {
 
-/// A built-in lesson, in the UI language.
+/// A built-in lesson, a demo or a section of the guide, in the UI language.
 struct LessonEntry {
     QString question;
-    QString filePath;
-    int pageCount = 0;
-    QString chapter = {};    ///< The name of its section in order.txt.
+    QString filePath;        ///< For the guide, a link to the section.
+    int pageCount = 0;       ///< 0 unless the entry is a lesson.
+    QString chapter = {};    ///< The name of its section in order.txt, or "guide".
     QStringList terms = {};  ///< The terms that the lesson teaches. The card shows the first one.
     QString keywords = {};   ///< Additional search keywords, separated by spaces.
+
+    bool isLesson() const { return pageCount > 0; }
+    bool isInGuide() const { return chapter == u"guide"; }
 };
 
 class LessonCard : public QAbstractButton {
@@ -23,7 +26,7 @@ public:
     explicit LessonCard(const LessonEntry& lesson, QWidget* parent = nullptr);
 
     const LessonEntry& lesson() const { return m_lesson; }
-    bool isCompleted() const { return m_completedPages >= m_lesson.pageCount; }
+    bool isCompleted() const { return m_lesson.isLesson() && m_completedPages >= m_lesson.pageCount; }
     QSize sizeHint() const override;
 
 protected:

@@ -15,6 +15,7 @@
 #include "app/ui/widgets/search_field.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/learn/scenario_thumbnail.h"
 #include "app/workspaces/learn/step_bar.h"
 
 namespace qs::app {
@@ -24,24 +25,43 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // The following lengths are in pixels at a font scale of 1.
-constexpr int ChapterHeadingWidth = 200;
-constexpr int LessonSearchWidth = 360;
+constexpr int ThumbnailWidth = 224;
+constexpr int ChapterProgressWidth = 160;
+constexpr int LessonSearchWidth = 420;
 constexpr int LessonGridGap = 12;
 constexpr int LessonListMargin = 24;
 
-/// Returns the title and the summary of a chapter in order.txt.
-std::pair<QString, QString> chapterText(const QString& chapter) {
+/// The heading of a chapter in order.txt.
+struct ChapterHeading {
+    QString title;
+    QString summary = {};
+    QString scenario = {};  ///< The scenario of the thumbnail, if there is one.
+    int timeMs = 0;         ///< The moment that the thumbnail shows.
+};
+
+ChapterHeading headingOf(const QString& chapter) {
     if (chapter == u"zab")
-        return {LessonList::tr("ZAB: replication and recovery"), LessonList::tr("How a leader orders every write.")};
-    if (chapter == u"paxos") return {LessonList::tr("Paxos"), LessonList::tr("How nodes agree on one value.")};
+        return {LessonList::tr("ZAB: replication and recovery"), LessonList::tr("How a leader orders every write."),
+                u"two_of_three"_s, 370};
+    if (chapter == u"paxos")
+        return {LessonList::tr("Paxos"), LessonList::tr("How nodes agree on one value."), u"paxos_two_phases"_s, 200};
     if (chapter == u"multipaxos")
-        return {LessonList::tr("Multi-Paxos"), LessonList::tr("How Paxos replicates a whole log.")};
-    if (chapter == u"cap") return {LessonList::tr("CAP and consistency"), LessonList::tr("What a read can guarantee.")};
+        return {LessonList::tr("Multi-Paxos"), LessonList::tr("How Paxos replicates a whole log."),
+                u"new_leader_fills_gaps"_s, 600};
+    if (chapter == u"cap")
+        return {LessonList::tr("CAP and consistency"), LessonList::tr("What a read can guarantee."),
+                u"minority_partition"_s, 4000};
     if (chapter == u"sessions")
-        return {LessonList::tr("Sessions and watches"), LessonList::tr("How clients track changes and failures.")};
+        return {LessonList::tr("Sessions and watches"), LessonList::tr("How clients track changes and failures."),
+                u"client_changes_server"_s, 1000};
     if (chapter == u"recipes")
-        return {LessonList::tr("Recipes"), LessonList::tr("Coordination patterns built on znodes.")};
-    return {chapter, {}};
+        return {LessonList::tr("Recipes"), LessonList::tr("Coordination patterns built on znodes."),
+                u"lock_held_twice"_s, 420};
+    if (chapter == u"demos")
+        return {LessonList::tr("Demos"), LessonList::tr("Runs that play without questions."), u"five_nodes_split"_s,
+                2000};
+    if (chapter == u"guide") return {LessonList::tr("Guide"), LessonList::tr("Sections that match the search.")};
+    return {chapter};
 }
 
 template <class LabelType = Label>
@@ -53,10 +73,23 @@ QLabel* listLabel(const QString& text, const QFont& font, QPalette::ColorRole co
     return label;
 }
 
-bool matchesSearch(const LessonEntry& lesson, const QString& search) {
-    const QString text = lesson.question + u' ' + lesson.terms.join(u' ') + u' ' + lesson.keywords;
-    return std::ranges::all_of(search.split(u' ', Qt::SkipEmptyParts),
-                               [&text](const QString& word) { return text.contains(word, Qt::CaseInsensitive); });
+/// Returns true if a word in `text` starts with `word`. A Chinese search term matches at any position, because Chinese
+/// has no spaces between words.
+bool containsWord(const QString& text, const QString& word) {
+    const auto isLatin = [](QChar c) { return c.isLetterOrNumber() && c.unicode() < 0x2E80; };
+    for (qsizetype at = 0; (at = text.indexOf(word, at, Qt::CaseInsensitive)) >= 0; ++at)
+        if (at == 0 || !isLatin(text.at(at - 1)) || !isLatin(text.at(at))) return true;
+    return false;
+}
+
+bool containsWords(const QString& text, const QStringList& words) {
+    return std::ranges::all_of(words, [&text](const QString& word) { return containsWord(text, word); });
+}
+
+bool matchesSearch(const LessonEntry& lesson, const QStringList& words) {
+    if (words.isEmpty()) return !lesson.isInGuide();
+    if (lesson.isInGuide()) return containsWords(lesson.keywords, words);
+    return containsWords(lesson.question + u' ' + lesson.terms.join(u' ') + u' ' + lesson.keywords, words);
 }
 
 class Banner : public QWidget {
@@ -72,15 +105,17 @@ protected:
 
 LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* current, QWidget* parent)
     : QWidget(parent),
-      m_search(new SearchField(tr("Search lessons and terms"), this)),
-      m_noResults(listLabel(tr("No lessons match the search."), uiFont(FontSize::Body))) {
+      m_search(new SearchField(tr("Search lessons, demos and the guide"), this)),
+      m_noResults(listLabel(tr("No lesson, demo or guide section matches the search."), uiFont(FontSize::Body))) {
     setObjectName(u"lessonList"_s);
-    const auto completed = std::ranges::count_if(
-        lessons, [](const LessonEntry& each) { return completedPageCount(each.filePath) >= each.pageCount; });
+    const auto completed = std::ranges::count_if(lessons, [](const LessonEntry& each) {
+        return each.isLesson() && completedPageCount(each.filePath) >= each.pageCount;
+    });
+    const auto total = std::ranges::count_if(lessons, &LessonEntry::isLesson);
     m_search->setFixedWidth(scaled(LessonSearchWidth));
     QHBoxLayout* header = hbox({listLabel(tr("Lessons"), uiFont(FontSize::Heading, true)),
-                                listLabel(tr("%1 of %2 completed").arg(completed).arg(lessons.size()),
-                                          uiFont(FontSize::Table), QPalette::PlaceholderText),
+                                listLabel(tr("%1 of %2 completed").arg(completed).arg(total), uiFont(FontSize::Table),
+                                          QPalette::PlaceholderText),
                                 Spacer{1}, m_search});
     header->setSpacing(scaled(LessonGridGap));
     QVBoxLayout* top = vbox(nullptr, {0, 0, scaled(LessonListMargin), 0}, {header});
@@ -135,40 +170,53 @@ QWidget* LessonList::createBanner(const QList<LessonEntry>& lessons, const Lesso
 
 QWidget* LessonList::createChapter(const QList<LessonEntry>& lessons) {
     Chapter& chapter = m_chapters.emplace_back(Chapter{new QWidget, new QGridLayout, {}});
+    chapter.grid->setAlignment(Qt::AlignTop);
     chapter.grid->setSpacing(scaled(LessonGridGap));
     for (const LessonEntry& lesson : lessons) {
         chapter.cards << new LessonCard(lesson, chapter.row);
         connect(chapter.cards.last(), &LessonCard::clicked, this, [this, lesson] { open(lesson); });
     }
     const auto completed = static_cast<int>(std::ranges::count_if(chapter.cards, &LessonCard::isCompleted));
-    const auto [titleText, summaryText] = chapterText(lessons.first().chapter);
+    const auto [titleText, summaryText, scenario, timeMs] = headingOf(lessons.first().chapter);
     QLabel* title = listLabel(titleText, uiFont(FontSize::Button, true));
     QLabel* summary = listLabel(summaryText, uiFont(FontSize::Table), QPalette::PlaceholderText);
-    for (QLabel* label : {title, summary})
-        label->setWordWrap(true);
-    auto* bar = new StepBar(static_cast<int>(lessons.size()), nullptr);
-    bar->setFilled(completed);
-    auto* heading = new QWidget;
-    heading->setFixedWidth(scaled(ChapterHeadingWidth));
-    QLabel* count = listLabel(tr("%1 of %2").arg(completed).arg(lessons.size()), uiFont(FontSize::Table));
-    vbox(heading, {0, 0, scaled(LessonGridGap), 0}, {title, summary, hbox({{bar, 1}, count}), Spacer{1}})
-        ->setSpacing(scaled(6));
-    hbox(chapter.row, {0, 0, 0, scaled(LessonListMargin)}, {heading, {chapter.grid, 1}})
-        ->setSpacing(scaled(LessonGridGap));
+    QHBoxLayout* heading = hbox({title, summary, Spacer{1}});
+    heading->setSpacing(scaled(LessonGridGap));
+    if (lessons.first().isLesson()) {
+        auto* bar = new StepBar(static_cast<int>(lessons.size()), nullptr);
+        bar->setFilled(completed);
+        bar->setFixedWidth(scaled(ChapterProgressWidth));
+        heading->addWidget(listLabel(tr("%1 of %2").arg(completed).arg(lessons.size()), uiFont(FontSize::Table)));
+        heading->addWidget(bar);
+    }
+    QHBoxLayout* body = hbox({{chapter.grid, 1}});
+    body->setSpacing(scaled(LessonGridGap));
+    if (!scenario.isEmpty())
+        body->insertWidget(0, new ScenarioThumbnail(scenario, VirtualTime::ofMs(timeMs), scaled(ThumbnailWidth)), 0,
+                           Qt::AlignTop);
+    vbox(chapter.row, {0, 0, 0, scaled(LessonListMargin)}, {heading, body})->setSpacing(scaled(8));
     return chapter.row;
 }
 
 void LessonList::arrangeCards() {
-    const int available = width() - scaled(ChapterHeadingWidth + 2 * LessonListMargin);
+    const int available = width() - scaled(ThumbnailWidth + 2 * LessonListMargin);
     const int columns = std::max(1, available / scaled(LessonCard::MinWidth + LessonGridGap));
+    const QStringList words = m_search->lineEdit().text().split(u' ', Qt::SkipEmptyParts);
     bool hasResults = false;
     for (const Chapter& chapter : m_chapters) {
+        QList<LessonCard*> ranked = chapter.cards;
+        std::stable_partition(ranked.begin(), ranked.end(), [&words](const LessonCard* card) {
+            return containsWords(card->lesson().question, words);
+        });
         int shown = 0;
-        for (LessonCard* card : chapter.cards) {
+        LessonCard* previous = nullptr;
+        for (LessonCard* card : ranked) {
             chapter.grid->removeWidget(card);
-            card->setVisible(matchesSearch(card->lesson(), m_search->lineEdit().text()));
+            card->setVisible(matchesSearch(card->lesson(), words));
             if (card->isHidden()) continue;
             chapter.grid->addWidget(card, shown / columns, shown % columns, Qt::AlignTop);
+            if (previous) setTabOrder(previous, card);
+            previous = card;
             ++shown;
         }
         for (int column = 0; column < std::max(columns, chapter.grid->columnCount()); ++column)
@@ -180,14 +228,15 @@ void LessonList::arrangeCards() {
 }
 
 void LessonList::open(const LessonEntry& lesson) {
+    if (lesson.isInGuide()) return emit guideRequested(lesson.filePath, m_search->lineEdit().text());
     emit lessonSelected(lesson.filePath, pageToResume(lesson.filePath, lesson.pageCount));
 }
 
 void LessonList::openHighlightedLesson() {
     if (auto* focused = qobject_cast<QAbstractButton*>(focusWidget())) return focused->click();
     for (const Chapter& chapter : m_chapters)
-        for (const LessonCard* card : chapter.cards)
-            if (!card->isHidden()) return open(card->lesson());
+        if (const QLayoutItem* first = chapter.grid->itemAt(0))
+            return static_cast<LessonCard*>(first->widget())->click();
 }
 
 void LessonList::focusSearchField() {

@@ -1,4 +1,5 @@
-// The lessons, grouped in chapters. A banner above them continues the lesson that the student opened last.
+// The lessons and demos, grouped in chapters. A search also lists sections of the guide. A banner above them continues
+// the lesson that the student opened last.
 #pragma once
 
 #include <QWidget>
@@ -29,6 +30,7 @@ signals:
     void lessonSelected(const QString& file, int page);
     /// Emitted to go back to the lesson being played.
     void returnRequested();
+    void guideRequested(const QString& link, const QString& search);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -52,7 +52,7 @@ void LessonView::updatePanel() {
     connect(m_panel, &LessonPanel::lessonListRequested, this, &LessonView::showList);
     const QList<LessonEntry> lessons = m_hooks.listLessons();
     const auto current = std::ranges::find(lessons, m_lesson.lesson().file, &LessonEntry::filePath);
-    if (lessons.end() - current > 1) {
+    if (lessons.end() - current > 1 && (current + 1)->isLesson()) {
         const LessonEntry next = *(current + 1);
         m_panel->setNextLesson(next.question);
         connect(m_panel, &LessonPanel::nextLessonRequested, this,
@@ -107,6 +107,7 @@ void LessonView::showList() {
     m_list = list;
     connect(list, &LessonList::lessonSelected, this, m_hooks.openLesson);
     connect(list, &LessonList::returnRequested, this, [this] { setCurrentWidget(m_player); });
+    connect(list, &LessonList::guideRequested, this, m_hooks.openGuide);
     addWidget(list);
     setCurrentWidget(list);
     list->setFocus();

@@ -5,11 +5,9 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/save_file.h"
-#include "app/model/run/run.h"
 #include "app/model/store/text.h"
-#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/views/topology/topology_canvas.h"
+#include "app/views/topology/run_picture.h"
 #include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/task_card.h"
 
@@ -35,22 +33,14 @@ QString ruledLines(int lines) {
 
 /// Returns an image of the topology at each question, in the light theme.
 Result<QList<QImage>> drawQuestions(const scenario::Scenario& lesson) {
-    Run run(simulator::Simulator(lesson.config).ensembleSettings());
-    ReadOnlySink sink;
-    TopologyCanvas canvas(run.index, run.viewState, sink);
-    canvas.setRequestTracker(run.clients.requests);
-    canvas.setTheme(lightTheme());
-    canvas.setReducedMotion(true);
-    canvas.resize(WorksheetCanvasSize * fontScale());
+    RunPicture picture(simulator::Simulator(lesson.config).ensembleSettings());
+    picture.canvas.setRequestTracker(picture.run.clients.requests);
+    picture.canvas.setReducedMotion(true);
     QList<QImage> out;
     const std::size_t lastPage = std::min(MaxWorksheetDiagrams, scenario::lessonPages(lesson).size());
     const Result<void> played = playLessonQuestions(lesson, lastPage, [&](const trace::Batch& batch) {
-        run.append(batch);
-        constexpr int Resolution = 2;
-        QImage image(canvas.size() * Resolution, QImage::Format_RGB32);
-        image.setDevicePixelRatio(Resolution);
-        canvas.render(&image);
-        out << image;
+        picture.run.append(batch);
+        out << picture.draw(WorksheetCanvasSize, 2 * WorksheetCanvasSize.width(), lightTheme());
     });
     QS_TRY(played);
     return out;

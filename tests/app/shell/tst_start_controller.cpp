@@ -6,12 +6,15 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTextBrowser>
 
+#include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/language_manager.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_controller.h"
 #include "app/ui/widgets/page_button.h"
+#include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/start/start_page.h"
 #include "tests/support/clipped_text.h"
@@ -91,11 +94,42 @@ private slots:
 
     /// Users search with their own terms and in their own language.
     void searchMatchesKeywords() {
-        make();
-        const auto* list = m_page->findChild<QAbstractItemView*>(u"startQuestions"_s);
+        LessonList list(makeLearnHooks(*m_files, {}, {}).listLessons());
+        const auto isFound = [](const LessonCard* card) { return !card->isHidden() && !card->lesson().isInGuide(); };
+        const QList<LessonCard*> cards = list.findChildren<LessonCard*>();
+        QCOMPARE(std::ranges::count_if(cards, isFound), std::ssize(listBuiltInScenarios()));
         for (const QString& word : {u"lock"_s, u"\u9501"_s, u"expire"_s, u"session"_s, u"split brain"_s}) {
-            m_page->findChild<QLineEdit*>()->setText(word);
-            QVERIFY2(list->model()->rowCount() >= 2, qPrintable(word));
+            list.findChild<QLineEdit*>()->setText(word);
+            QVERIFY2(std::ranges::count_if(cards, isFound) >= 2, qPrintable(word));
+        }
+    }
+
+    void searchOpensGuideAtMatch() {
+        for (const QString& name : {u"en"_s, u"zh_CN"_s}) {
+            const LanguageManager language(name);
+            const LearnHooks hooks = makeLearnHooks(*m_files, {}, {});
+            LessonList list(hooks.listLessons());
+            connect(&list, &LessonList::guideRequested, hooks.openGuide);
+            list.findChild<QLineEdit*>()->setText(u"junit"_s);
+            list.openHighlightedLesson();
+            auto* page = m_window->findChild<QTextBrowser*>();
+            QVERIFY(page);
+            QCOMPARE(page->textCursor().selectedText().toLower(), u"junit"_s);
+            QVERIFY(page->viewport()->rect().intersects(page->cursorRect()));
+            delete page->window();
+        }
+    }
+
+    void everyChapterHasAThumbnail() {
+        const LessonList list(makeLearnHooks(*m_files, {}, {}).listLessons());
+        QSet<QString> chapters;
+        for (const BuiltInScenario& each : listBuiltInScenarios())
+            chapters << each.chapter;
+        const QList<QWidget*> thumbnails = list.findChildren<QWidget*>(u"chapterThumbnail"_s);
+        QCOMPARE(thumbnails.size(), chapters.size());
+        for (QWidget* each : thumbnails) {
+            const QRect inside = each->rect().adjusted(10, 10, -10, -10);
+            QTRY_VERIFY(each->grab(inside).toImage() != each->grab(inside.translated(1, 1)).toImage());
         }
     }
 

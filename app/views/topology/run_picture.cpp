@@ -1,0 +1,21 @@
+#include "app/views/topology/run_picture.h"
+
+#include <QPainter>
+
+#include "app/ui/style/fonts.h"
+
+namespace qs::app {
+
+QImage RunPicture::draw(QSize sceneSize, qreal width, const Theme& theme) {
+    canvas.setTheme(theme);
+    canvas.resize(sceneSize * fontScale());
+    const qreal scale = width / canvas.width();
+    QImage image(canvas.size() * scale, QImage::Format_RGB32);
+    image.fill(theme.surface);
+    QPainter painter(&image);
+    painter.scale(scale, scale);
+    canvas.render(&painter);
+    return image;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,20 @@
+// Draws the topology view of a run that no window shows, at any magnification.
+#pragma once
+
+#include "app/model/run/run.h"
+#include "app/views/topology/topology_canvas.h"
+
+namespace qs::app {
+
+struct RunPicture {
+    explicit RunPicture(const trace::EnsembleSettings& settings) : run(settings) {}
+    /// Lays out the view for `sceneSize`, which is in pixels at font scale 1. Returns an image that is `width` pixels
+    /// wide.
+    QImage draw(QSize sceneSize, qreal width, const Theme& theme);
+
+    Run run;
+    ReadOnlySink sink;
+    TopologyCanvas canvas{run.index, run.viewState, sink};
+};
+
+}  // namespace qs::app

@@ -1,0 +1,48 @@
+#include "app/workspaces/learn/scenario_thumbnail.h"
+
+#include <QPainter>
+#include <QTimer>
+
+#include "app/common/built_in_scenarios.h"
+#include "app/ui/style/event_watcher.h"
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/theme.h"
+#include "app/views/topology/run_picture.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QSize ThumbnailSceneSize(780, 400);
+constexpr int ThumbnailPollMs = 20;
+
+}  // namespace
+
+ScenarioThumbnail::ScenarioThumbnail(const QString& name, VirtualTime time, int width)
+    : m_file(u"%1/%2.scenario"_s.arg(builtInScenarioDirectory(), name)), m_time(time) {
+    setObjectName(u"chapterThumbnail"_s);
+    setFixedSize(ThumbnailSceneSize.scaled(width, width, Qt::KeepAspectRatio));
+    onEvent(this, QEvent::PaletteChange, [this] { m_image = {}; });
+}
+
+void ScenarioThumbnail::paintEvent(QPaintEvent*) {
+    const Theme theme = themeOf(palette());
+    if (!m_playback.valid())
+        m_playback = std::async(std::launch::async, [this] { return playScenario(m_file, m_time); });
+    if (m_playback.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
+        QTimer::singleShot(ThumbnailPollMs, this, [this] { update(); });
+    } else if (const auto& played = m_playback.get(); played && m_image.isNull()) {
+        RunPicture picture(played->settings);
+        picture.canvas.setRequestTracker(picture.run.clients.requests);
+        picture.run.append(played->batch);
+        m_image = picture.draw(ThumbnailSceneSize, 2 * width() * devicePixelRatioF(), theme);
+    }
+    QPainter painter(this);
+    paintRoundedBox(painter, rect(), theme.surface, theme.border);
+    painter.setRenderHint(QPainter::SmoothPixmapTransform);
+    painter.drawImage(rect().adjusted(6, 3, -6, -3), m_image);
+}
+
+}  // namespace qs::app
