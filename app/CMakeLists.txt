@@ -108,7 +108,7 @@ qs_use_precompiled(quorumscope qt_core)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator engine/simulation/scenario
-          common ui/* backend/net backend/cluster model/store)
+          common ui/* backend/net backend/cluster backend/simulator model/* views/topology)
 qs_module(workspaces/learn USES engine/trace/* engine/simulation/scenario common ui/* backend/simulator model/*
           views/common views/topology views/playback)
 qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/*

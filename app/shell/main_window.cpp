@@ -38,6 +38,7 @@
 #include "app/workspaces/compare/compare.h"
 #include "app/workspaces/debug/debug.h"
 #include "app/workspaces/explore/explore.h"
+#include "app/workspaces/learn/lesson_view.h"
 #include "app/workspaces/recipes/recipe_page.h"
 #include "app/workspaces/recipes/recipes.h"
 #include "app/workspaces/start/start_page.h"
@@ -180,13 +181,7 @@ WindowFrame* MainWindow::makeFrame() {
 /// Adds the workspaces in tab order.
 void MainWindow::addWorkspaces() {
     m_frame->setCornerWidget(new BackendButton(m_info, m_run, *m_files));
-    const auto makeStart = [this] {
-        StartPage* page = makeStartPage(*m_files);
-        connect(page, &StartPage::comparisonRequested, this, [this] { m_frame->open(u"compare"_s); });
-        connect(page, &StartPage::clustersRequested, this, [this] { m_frame->open(u"clusters"_s); });
-        return page;
-    };
-    m_frame->addWorkspace({u"start"_s, tr("Start"), 1, makeStart, {}, false, false});
+    m_frame->addWorkspace({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
     Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge);
     explore.allowsOverlays = true;
     const Workspace recipes = recipesWorkspace(
@@ -219,7 +214,7 @@ void MainWindow::addWorkspaces() {
                                    [this](const QString& file) { m_files->openScenarioFile(file, false); },
                                    std::bind_front(&WindowFrame::setEnsembleShown, m_frame)};
     m_frame->addWorkspace(hasLeader ? debugWorkspace(m_context, debug, faultTest)
-                                    : debugPlaceholderWorkspace(startZab));
+                                    : debugPlaceholderWorkspace(startZab, faultTest));
     constexpr int ClustersTabNumber = 7;
     m_frame->addWorkspace(
         {u"clusters"_s, tr("Clusters"), ClustersTabNumber, [this] { return makeClustersTab(); }, {}, false, false});
@@ -237,12 +232,30 @@ void MainWindow::addWorkspaces() {
     m_frame->open(u"explore"_s);
 }
 
+QWidget* MainWindow::makeStartTab() {
+    StartPage* page = makeStartPage(*m_files, std::bind_front(&MainWindow::exploreCluster, this));
+    connect(page, &StartPage::lessonListRequested, this, [this] {
+        m_frame->open(u"learn"_s);
+        if (auto* lesson = qobject_cast<LessonView*>(m_frame->currentView())) lesson->showList();
+    });
+    connect(page, &StartPage::faultTestRequested, this, [this] {
+        m_frame->open(u"debug"_s);
+        showFaultTestPage(*m_frame->currentView());
+    });
+    const auto updateMotion = [this, page] { page->setReducedMotion(m_live.appearance().reducedMotion); };
+    connect(&m_live, &LiveStatus::appearanceChanged, page, updateMotion);
+    updateMotion();
+    return page;
+}
+
+void MainWindow::exploreCluster(const QString& name) {
+    if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
+        return m_files->openCluster(name, u"explore"_s, false);
+    m_frame->open(u"explore"_s);
+}
+
 QWidget* MainWindow::makeClustersTab() {
-    const auto explore = [this](const QString& name) {
-        if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
-            return m_files->openCluster(name, u"explore"_s, false);
-        m_frame->open(u"explore"_s);
-    };
+    const auto explore = std::bind_front(&MainWindow::exploreCluster, this);
     // A recording in the directory of a cluster belongs to that cluster.
     const QFileInfo owner(QFileInfo(QFileInfo(m_info.recordingFile).path()).path());
     const QString current = owner.path() == Cluster::rootDirectory() ? owner.fileName() : m_info.clusterName;

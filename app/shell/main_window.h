@@ -68,7 +68,9 @@ protected:
 private:
     WindowFrame* makeFrame();
     void addWorkspaces();
+    QWidget* makeStartTab();
     QWidget* makeClustersTab();
+    void exploreCluster(const QString& name);
     void startRecipe(const command::RunRecipe& recipe);
     void showExportDialog();
     void updateAppearance();

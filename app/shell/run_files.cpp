@@ -141,7 +141,7 @@ void RunFiles::exportConfigs() {
 // --- Files ---------------------------------------------------------------------------------------------------------
 
 void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
-    if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Start tab lists these already.
+    if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Learn tab lists these already.
     m_files.add(file, replay, seconds);
     if (QFileInfo(file).absolutePath() != keptRunsFolder()) rememberFolderOf(file);
     fillRecent();
@@ -253,7 +253,8 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
             QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
-        const bool isSavedRun = replay || (scenario->view && !isLesson(*scenario));
+        const bool isSavedRun = replay || (scenario->view && !isLesson(*scenario) &&
+                                           !toQString(scenario->file).startsWith(builtInScenarioDirectory()));
         const auto open = [this, file = *scenario, isSavedRun, page](std::size_t branch) {
             confirmEndRun([this, what = ScenarioFile{file, isSavedRun, page, branch}] { emit openRequested(what); });
         };

@@ -8,6 +8,7 @@
 #include "app/model/store/text.h"
 #include "app/shell/guide_window.h"
 #include "app/shell/run_files.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/workspaces/clusters/cluster_monitor.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/start/start_page.h"
@@ -16,30 +17,59 @@ namespace qs::app {
 
 namespace {
 
-class StartContentBuilder {
-    Q_DECLARE_TR_FUNCTIONS(StartContentBuilder)
+/// Keeps the next lesson and the Continue row of a page up to date. The page owns this object.
+class StartContent : public QObject {
+    Q_DECLARE_TR_FUNCTIONS(StartContent)
 public:
-    static StartPageContent content(const QList<RecentFile>& recent) {
-        StartPageContent out;
-        const QHash<QString, QString> topics = searchKeywords();
-        for (const BuiltInScenario& each : listBuiltInScenarios()) {
-            const int pages = static_cast<int>(each.pageCount);
-            const int done = pages > 0 ? completedPageCount(each.file) : 0;
-            out.builtInScenarios.append({translated(each.question), translated(each.name), each.file,
-                                         topics.value(each.file), pages, progressText(done, pages),
-                                         done > 0 && done >= pages});
-        }
-        const QStringList paths = toStringList(recent, &RecentFile::path);
-        const QStringList names = uniqueDisplayNames(paths);
-        for (qsizetype i = 0; i < recent.size(); ++i) {
-            QString name = names.at(i);
-            if (name.endsWith(u".scenario")) name.chop(9);
-            out.recentFiles.append({name, descriptionOf(recent.at(i)), paths.at(i)});
-        }
-        return out;
+    StartContent(StartPage& page, RunFiles& files, std::function<void(const QString&)> showCluster)
+        : QObject(&page), m_page(page), m_files(files), m_showCluster(std::move(showCluster)) {
+        std::erase_if(m_lessons, [](const BuiltInScenario& each) { return each.pageCount == 0; });
+        connect(&page, &StartPage::lessonRequested, this, [this] { openLesson(m_lessons.at(nextLesson())); });
+        connect(&files, &RunFiles::recentFilesChanged, this, [this] { refresh(); });
+        connect(new ClusterMonitor(page), &ClusterMonitor::clustersRead, this, [this](const QList<ClusterStatus>& all) {
+            QStringList running;
+            for (const ClusterStatus& each : all)
+                if (each.state == Cluster::State::Running) running << each.name;
+            if (std::exchange(m_clusters, running) != running) refresh();
+        });
+        onEvent(&page, QEvent::Show, [this] { refresh(); });
     }
 
 private:
+    static bool isCompleted(const BuiltInScenario& lesson) {
+        return std::cmp_greater_equal(completedPageCount(lesson.file), lesson.pageCount);
+    }
+
+    /// Returns the index of the first unfinished lesson, or 0 if all are complete.
+    std::size_t nextLesson() const {
+        const auto next = std::ranges::find_if_not(m_lessons, isCompleted);
+        return next == m_lessons.end() ? 0 : static_cast<std::size_t>(next - m_lessons.begin());
+    }
+
+    void openLesson(const BuiltInScenario& lesson) {
+        const int page = pageToResume(lesson.file, static_cast<int>(lesson.pageCount));
+        m_files.openScenarioFile(lesson.file, false, static_cast<std::size_t>(page));
+    }
+
+    void refresh() {
+        QList<ContinueEntry> entries;
+        const auto lesson = std::ranges::find(m_lessons, lastOpenedLesson(), &BuiltInScenario::file);
+        if (lesson != m_lessons.end() && !isCompleted(*lesson)) {
+            const QString step = tr("step %1 of %2").arg(completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
+            entries.append({Icon::Book, translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
+        }
+        for (const QString& name : m_clusters)
+            entries.append({Icon::Servers, name, tr("running"), std::bind_front(m_showCluster, name)});
+        QStringList names = uniqueDisplayNames(toStringList(m_files.recentFiles(), &RecentFile::path));
+        for (const RecentFile& file : m_files.recentFiles()) {
+            QString name = names.takeFirst();
+            if (name.endsWith(u".scenario")) name.chop(9);
+            entries.append({Icon::Topology, name, descriptionOf(file), [this, file] { m_files.openRecentFile(file); }});
+        }
+        m_page.setContinueEntries(entries);
+        m_page.setNextLesson(static_cast<int>(nextLesson()) + 1);
+    }
+
     static QString descriptionOf(const RecentFile& file) {
         constexpr qint64 Minute = 60;
         if (file.path.endsWith(u".qsrec") || file.path.endsWith(u".trace")) return tr("recording");
@@ -48,6 +78,12 @@ private:
         if (file.durationSeconds < Minute) return tr("run, %1 s").arg(file.durationSeconds);
         return tr("run, %1 min").arg((file.durationSeconds + Minute / 2) / Minute);
     }
+
+    StartPage& m_page;
+    RunFiles& m_files;
+    const std::function<void(const QString&)> m_showCluster;
+    std::vector<BuiltInScenario> m_lessons = listBuiltInScenarios();
+    QStringList m_clusters;  ///< The names of the running clusters.
 };
 
 }  // namespace
@@ -78,34 +114,16 @@ LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& make
     return {list, open, makeView, lockWorkspace, openGuide};
 }
 
-StartPage* makeStartPage(RunFiles& files) {
-    auto* page = new StartPage(StartContentBuilder::content(files.recentFiles()));
-    QObject::connect(page, &StartPage::scenarioSelected, &files, [&files](const QString& file) {
-        const auto scenario = readScenario(file);
-        const int pages = scenario ? static_cast<int>(lessonPages(*scenario).size()) : 0;
-        files.openScenarioFile(file, false, static_cast<std::size_t>(pageToResume(file, pages)));
+StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {
+    auto* page = new StartPage;
+    new StartContent(*page, files, showCluster);
+    QObject::connect(page, &StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
+        if (traitsOf(protocol).hasRoles) return files.startPaxos();
+        files.startSimulator(simulator::SimulatorConfig().voterCount, protocol);
     });
-    QObject::connect(page, &StartPage::fileSelected, &files, [&files](const QString& path) {
-        const auto recent = files.recentFiles();
-        const auto file = std::ranges::find(recent, path, &RecentFile::path);
-        if (file != recent.end()) files.openRecentFile(*file);
-    });
-    QObject::connect(page, &StartPage::ensembleRequested, &files, &RunFiles::startSimulator);
-    QObject::connect(page, &StartPage::paxosEnsembleRequested, &files, &RunFiles::startPaxos);
-    QObject::connect(page, &StartPage::customEnsembleRequested, &files, &RunFiles::promptForNewEnsemble);
     QObject::connect(page, &StartPage::localClusterRequested, &files, &RunFiles::startDefaultCluster);
-    QObject::connect(page, &StartPage::customClusterRequested, &files, [&files] { files.promptForLocalCluster(); });
-    QObject::connect(new ClusterMonitor(*page), &ClusterMonitor::clustersRead, page,
-                     [page](const QList<ClusterStatus>& all) {
-                         QStringList running;
-                         for (const ClusterStatus& each : all)
-                             if (each.state == Cluster::State::Running) running << each.name;
-                         page->setRunningClusters(running);
-                     });
     QObject::connect(page, &StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
-    QObject::connect(&files, &RunFiles::recentFilesChanged, page,
-                     [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });
-    QObject::connect(page, &StartPage::openFileRequested, &files, [&files] { files.promptForFile(); });
+    QObject::connect(page, &StartPage::openFileRequested, &files, &RunFiles::promptForFile);
     return page;
 }
 

@@ -29,7 +29,6 @@
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/worksheet.h"
-#include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
 
@@ -231,12 +230,10 @@ void WindowMenus::zoom(int steps) {
     if (canvas()) canvas()->zoomBy(steps, QPointF(canvas()->rect().center()));
 }
 
-/// Toggles presenter mode. Turning it on also opens the highlighted lesson or the start page's search result, if any.
+/// Toggles presenter mode. Turning it on also opens the highlighted lesson or demo, if any.
 void WindowMenus::togglePresenterMode() {
-    auto* start = qobject_cast<StartPage*>(m_targets.frame.currentView());
-    if (start) m_targets.frame.open(u"explore"_s);
+    if (m_targets.frame.currentWorkspace().name == u"start") m_targets.frame.open(u"explore"_s);
     m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
-    if (m_targets.presenter.isPresenting() && start) return start->openSearchResult();
     QWidget* view = m_targets.frame.currentView();
     auto* lessons = qobject_cast<LessonList*>(view);
     if (!lessons) lessons = view->findChild<LessonList*>();

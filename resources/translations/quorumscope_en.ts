@@ -948,40 +948,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>StartEntryModel</name>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n step</numerusform>
-            <numerusform>%n steps</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>StartPage</name>
-    <message numerus="yes">
-        <source>%1 of %n lesson(s) done</source>
-        <translation>
-            <numerusform>%1 of %n lesson done</numerusform>
-            <numerusform>%1 of %n lessons done</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n lesson(s)</source>
-        <translation>
-            <numerusform>%n lesson</numerusform>
-            <numerusform>%n lessons</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n demo(s)</source>
-        <translation>
-            <numerusform>%n demo</numerusform>
-            <numerusform>%n demos</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>StatusSentence</name>
     <message numerus="yes">
         <source>Writes are unavailable: a write needs %n node(s).</source>

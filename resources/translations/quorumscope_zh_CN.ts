@@ -8615,14 +8615,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>课程</translation>
     </message>
     <message>
-        <source>done</source>
-        <translation>已完成</translation>
-    </message>
-    <message>
-        <source>%1 of %2 steps</source>
-        <translation>%1/%2 步</translation>
-    </message>
-    <message>
         <source>ZAB: replication and recovery</source>
         <translation>ZAB：复制与恢复</translation>
     </message>
@@ -16222,7 +16214,19 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>StartContentBuilder</name>
+    <name>StartContent</name>
+    <message>
+        <source>step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>recording</source>
+        <translation>录制文件</translation>
+    </message>
     <message>
         <source>scenario</source>
         <translation>场景</translation>
@@ -16239,171 +16243,95 @@ token (czxid) %4</source>
         <source>run, %1 min</source>
         <translation>运行记录，%1 分钟</translation>
     </message>
-    <message>
-        <source>recording</source>
-        <translation>录制文件</translation>
-    </message>
-</context>
-<context>
-    <name>StartEntryModel</name>
-    <message>
-        <source>demo</source>
-        <translation>演示</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n 步</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>StartPage</name>
     <message>
-        <source>Search questions, examples and files</source>
-        <translation>搜索问题、示例和文件</translation>
-    </message>
-    <message>
-        <source>Learn</source>
-        <translation>学习</translation>
-    </message>
-    <message>
-        <source>Questions</source>
-        <translation>问题</translation>
-    </message>
-    <message>
         <source>Simulate</source>
         <translation>模拟</translation>
-    </message>
-    <message>
-        <source>Write to a simulated ensemble and inject faults.</source>
-        <translation>向模拟集群写入数据并注入故障。</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 个节点</translation>
-    </message>
-    <message>
-        <source>Paxos</source>
-        <translation>Paxos</translation>
-    </message>
-    <message>
-        <source>Proposers, acceptors and learners choose one value</source>
-        <translation>提议者、接受者和学习者共同选定一个值</translation>
-    </message>
-    <message>
-        <source>More...</source>
-        <translation>更多...</translation>
-    </message>
-    <message>
-        <source>Custom ensemble...</source>
-        <translation>自定义集群...</translation>
-    </message>
-    <message>
-        <source>3, 5 or 7 nodes tolerate 1, 2 or 3 crashes, respectively.</source>
-        <translation>3、5、7 个节点分别可容忍 1、2、3 个节点崩溃。</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>对比</translation>
-    </message>
-    <message>
-        <source>CAP side by side.</source>
-        <translation>直观对比 CAP 取舍。</translation>
-    </message>
-    <message>
-        <source>ZAB vs. AP store</source>
-        <translation>ZAB 与 AP 存储</translation>
-    </message>
-    <message>
-        <source>Run servers</source>
-        <translation>运行服务器</translation>
-    </message>
-    <message>
-        <source>Run a local cluster to test your own program.</source>
-        <translation>在本机运行真实的服务器，用于测试你的程序。</translation>
-    </message>
-    <message>
-        <source>Start 3 servers</source>
-        <translation>启动 3 个服务器</translation>
-    </message>
-    <message>
-        <source>Custom local cluster...</source>
-        <translation>自定义本地集群...</translation>
     </message>
     <message>
         <source>Connect...</source>
         <translation>连接...</translation>
     </message>
     <message>
-        <source>Connect to a running ZooKeeper ensemble</source>
-        <translation>连接到正在运行的 ZooKeeper 集群</translation>
-    </message>
-    <message>
-        <source>Any ZooKeeper client can connect to these servers.</source>
-        <translation>任何 ZooKeeper 客户端都能连接这些服务器。</translation>
-    </message>
-    <message>
         <source>Open...</source>
         <translation>打开…</translation>
     </message>
     <message>
-        <source>Recent</source>
-        <translation>最近</translation>
+        <source>Use your own program</source>
+        <translation>使用你自己的程序</translation>
     </message>
     <message>
-        <source>%1 found</source>
-        <translation>找到 %1 项</translation>
+        <source>Browse lessons</source>
+        <translation>浏览课程</translation>
     </message>
     <message>
-        <source>Question marks indicate lessons; triangles, demos.</source>
-        <translation>问号表示课程，三角形表示演示。</translation>
+        <source>See how servers agree,</source>
+        <translation>看服务器如何达成一致，</translation>
     </message>
     <message>
-        <source>Watch the answer play out.</source>
-        <translation>观看模拟演示，揭晓答案。</translation>
+        <source>then try to break them.</source>
+        <translation>再试着让它们出错。</translation>
     </message>
     <message>
-        <source>Predict, try it, and learn why.</source>
-        <translation>先预测，再动手，理解原理。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n lesson(s) done</source>
-        <translation>
-            <numerusform>已完成 %1 节课程（共 %n 节）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n lesson(s)</source>
-        <translation>
-            <numerusform>%n 节课程</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n demo(s)</source>
-        <translation>
-            <numerusform>%n 个演示</numerusform>
-        </translation>
+        <source>This is a live simulation. Click a node to crash it.</source>
+        <translation>这是实时模拟。单击节点可让它崩溃。</translation>
     </message>
     <message>
-        <source>No results.</source>
-        <translation>没有匹配的结果。</translation>
+        <source>Local cluster</source>
+        <translation>本地集群</translation>
     </message>
     <message>
-        <source>This build has no local clusters, which require Linux.</source>
-        <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
+        <source>Three servers on this computer</source>
+        <translation>在本机运行三个服务器</translation>
     </message>
     <message>
-        <source>Multi-Paxos</source>
-        <translation>Multi-Paxos</translation>
+        <source>Start</source>
+        <translation>启动</translation>
     </message>
     <message>
-        <source>Three nodes replicate the same znode tree with Multi-Paxos instead of ZAB</source>
-        <translation>三个节点用 Multi-Paxos 代替 ZAB，复制相同的 znode 树</translation>
+        <source>Fault test</source>
+        <translation>故障测试</translation>
     </message>
     <message>
-        <source>Running: %1</source>
-        <translation>运行中：%1</translation>
+        <source>Find bugs in your error handling</source>
+        <translation>找出错误处理中的缺陷</translation>
+    </message>
+    <message>
+        <source>Set up...</source>
+        <translation>设置...</translation>
+    </message>
+    <message>
+        <source>Existing ensemble</source>
+        <translation>现有集群</translation>
+    </message>
+    <message>
+        <source>Inspect servers and znodes</source>
+        <translation>查看服务器和 znode</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Start lesson %1</source>
+        <translation>开始第 %1 课</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
+    <name>StartSimulation</name>
+    <message>
+        <source>Simulation of three nodes</source>
+        <translation>三个节点的模拟</translation>
+    </message>
+    <message>
+        <source>Click a node to crash or restart it</source>
+        <translation>单击节点可让它崩溃或重启</translation>
     </message>
 </context>
 <context>
@@ -17475,7 +17403,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>quorum: %1 of %2</source>
-        <translation>法定人数：%1/%2</translation>
+        <translation>多数派：%1/%2</translation>
     </message>
 </context>
 <context>

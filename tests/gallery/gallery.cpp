@@ -170,14 +170,8 @@ Arrange comparison(ComparisonPhase what) {
     };
 }
 
-QWidget* startDemos(SnapshotWindow& scene) {
-    startPage(scene);
-    scene.window().frame().currentView()->findChild<QAbstractButton*>(u"startDemos"_s)->click();
-    return &scene.window();
-}
-
-QWidget* startSearch(SnapshotWindow& scene) {
-    startPage(scene);
+QWidget* learnSearch(SnapshotWindow& scene) {
+    scene.window().frame().open(u"learn"_s);
     scene.window().frame().currentView()->findChild<QLineEdit*>()->setText(u"lo"_s);
     return &scene.window();
 }
@@ -495,8 +489,7 @@ QList<Shot> shots() {
                {u"new-servers-chinese-dark"_s, overview, 172,
                 dialog<NewClusterDialog>(quint16{2181}, std::set<quint16>{}), u"dark"_s, u"zh_CN"_s},
                {u"start-minimum"_s, overview, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
-               {u"start-search"_s, overview, 172, startSearch},
-               {u"start-demos"_s, overview, 172, startDemos, u"light"_s, u"en"_s, {1280, 720}},
+               {u"learn-search"_s, overview, 172, learnSearch},
                {u"explore-minimum"_s, partition, 3000, panel(u"faults"_s), u"light"_s, u"en"_s, {1024, 640}},
                {u"explore-two-panels"_s, partition, 2600, twoPanels},
            };

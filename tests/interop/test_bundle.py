@@ -109,11 +109,11 @@ class Bundle(unittest.TestCase):
 
     def test_shows_chinese(self):
         with window("--language", "zh_CN"):
-            wait_for_text("三台服务器如何", "chi_sim")
+            wait_for_text("服务器如何", "chi_sim")
 
     def test_plays_a_lesson(self):
         with window("--language", "en"):
-            wait_for_text("Run servers")
+            wait_for_text("Use your own program")
             press("Return")
             wait_for_text("It decides the order of all writes")
             press("2")
@@ -144,7 +144,7 @@ class Bundle(unittest.TestCase):
             zk.create("/greetings", b"1")
             stop(zk)
             with tls_proxy(ensemble.port, certificate, key) as port, window("--language", "en"):
-                wait_for_text("Run servers")
+                wait_for_text("Use your own program")
                 press("alt+f", "k")
                 wait_for_text("Use TLS")
                 host("xdotool", "type", "127.0.0.1:%d" % port)

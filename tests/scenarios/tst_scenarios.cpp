@@ -212,7 +212,7 @@ private slots:
             static const QRegularExpression chinese("[\\x{4e00}-\\x{9fff}]");
             QVERIFY2(QString::fromStdString(each.chinese).contains(chinese), each.text.c_str());
         }
-        if (s.config.protocol == Protocol::Paxos) {  // so that a search for "Paxos" on the Start tab finds it
+        if (s.config.protocol == Protocol::Paxos) {  // so that a search for "Paxos" on the Learn tab finds it
             QVERIFY((s.name.text + s.question.text).find("Paxos") != std::string::npos);
             QVERIFY((s.name.chinese + s.question.chinese).find("Paxos") != std::string::npos);
         }

@@ -38,8 +38,9 @@ enum class Icon {
     Clock,
     Search,
     Watch,
-    Question,    ///< Marks a lesson that has not been started.
-    InProgress,  ///< Marks a lesson that has been started but not finished.
+    Question,
+    Book,
+    Plug,
     Compare,
     Caption,  ///< The icon for the option that pauses the run at each caption.
     Simulator,

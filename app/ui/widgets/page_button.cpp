@@ -122,9 +122,7 @@ void PageButton::paintEvent(QPaintEvent*) {
     paintRoundedBox(painter, rect(), fill, filled ? fill : hasFocus() ? theme.accent : line, hasFocus() ? 2 : 1);
     if (filled && hasFocus()) paintRoundedBox(painter, rect().adjusted(3, 3, -3, -3), Qt::transparent, ink, 2);
 
-    const int above = height() - baseHeight();
-    if (above > 0) paintIllustration(painter, QRectF(0, scaled(ButtonGap), width(), above));
-    QRect inside = rect().adjusted(scaled(ButtonPadding), above, -scaled(ButtonPadding), 0);
+    QRect inside = rect().adjusted(scaled(ButtonPadding), 0, -scaled(ButtonPadding), 0);
     if (!m_note.isEmpty()) {
         drawText(painter, uiFont(FontSize::Small), theme.mutedText, inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }

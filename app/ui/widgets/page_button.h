@@ -1,5 +1,5 @@
 // A button with an optional icon, a label and an optional right-aligned note in a smaller font. It is at least 44
-// pixels tall, or 32 in compact mode. Extra height is used for an illustration above the label. A label that does not
+// pixels tall, or 32 in compact mode. A label that does not
 // fit is elided in the middle and shown in the tooltip.
 #pragma once
 
@@ -34,8 +34,6 @@ public:
 protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
-    /// Draws the illustration above the label.
-    virtual void paintIllustration(QPainter& /*painter*/, const QRectF& /*area*/) const {}
 
 private:
     int nonTextWidth() const;

@@ -24,15 +24,17 @@ struct Debug {
 /// Switches between the window's ensemble and the fault test.
 class DebugTab : public QWidget, public Searchable {
 public:
-    DebugTab(const ViewContext& context, const DebugHooks& hooks, FaultTestHooks faultTest)
-        : m_hooks(std::move(faultTest)),
-          m_isRecording(context.live.capabilities().isReadOnly),
-          m_ensemblePage(new DebugPage(context, hooks, createSwitch(false))) {
+    /// `createPage` receives the switch, and returns the page of the ensemble.
+    DebugTab(const std::function<QWidget*(QWidget*)>& createPage, bool isRecording, FaultTestHooks faultTest)
+        : m_hooks(std::move(faultTest)), m_isRecording(isRecording), m_ensemblePage(createPage(createSwitch(false))) {
         vbox(this, NoMargins, {m_ensemblePage});
         setFocusProxy(m_ensemblePage);
     }
 
-    void focusSearchField() override { m_ensemblePage->focusSearchField(); }
+    void focusSearchField() override {
+        if (auto* page = dynamic_cast<DebugPage*>(m_ensemblePage)) page->focusSearchField();
+    }
+    void showFaultTest() { showPage(true); }
 
 private:
     /// Each page has its own switch, so that the switch needs no row of its own.
@@ -72,24 +74,36 @@ private:
 
     const FaultTestHooks m_hooks;
     const bool m_isRecording;
-    DebugPage* m_ensemblePage;
+    QWidget* m_ensemblePage;
     FaultTestPage* m_testPage = nullptr;  ///< Created on first use.
 };
 
 }  // namespace
 
-Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab) {
+Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest) {
     const UnavailablePageContent reason{Debug::tr("This ensemble has no sessions or znodes"),
                                         Debug::tr("The Debug tab shows how your program uses ZooKeeper and lets you "
                                                   "inject faults into its connections. It requires a ZAB ensemble."),
                                         Debug::tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
-    const auto createPage = [reason, startZab] { return makeUnavailablePage(reason, startZab); };
+    const auto createNotice = [reason, startZab](QWidget* modeSwitch) {
+        QWidget* page = makeUnavailablePage(reason, startZab);
+        page->layout()->setContentsMargins(NoMargins);
+        static_cast<QBoxLayout*>(page->layout())->insertWidget(0, modeSwitch, 0, Qt::AlignLeft);
+        return page;
+    };
+    faultTest.setEnsembleShown = [](bool) {};  // Neither page shows the ensemble.
+    const auto createPage = [=] { return new DebugTab(createNotice, false, faultTest); };
     return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, false};
 }
 
 Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks, const FaultTestHooks& faultTest) {
-    const auto createPage = [=] { return new DebugTab(context, hooks, faultTest); };
+    const auto createLive = [=](QWidget* modeSwitch) { return new DebugPage(context, hooks, modeSwitch); };
+    const auto createPage = [=] { return new DebugTab(createLive, context.live.capabilities().isReadOnly, faultTest); };
     return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, true, true};
+}
+
+void showFaultTestPage(QWidget& debugTab) {
+    dynamic_cast<DebugTab&>(debugTab).showFaultTest();
 }
 
 }  // namespace qs::app

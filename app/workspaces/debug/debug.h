@@ -16,8 +16,10 @@ struct FaultTestHooks {
 };
 
 Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks, const FaultTestHooks& faultTest);
-/// Creates a placeholder Debug tab for ensembles that do not use ZAB. It explains why the tab is unavailable and offers
-/// a button that calls `startZab` to start a ZAB ensemble.
-Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab);
+/// Creates a placeholder Debug tab for ensembles that do not use ZAB. It explains why the live page is unavailable and
+/// offers a button that calls `startZab` to start a ZAB ensemble.
+Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab, FaultTestHooks faultTest);
+/// Requires: `debugTab` is the view of one of these workspaces, and is open.
+void showFaultTestPage(QWidget& debugTab);
 
 }  // namespace qs::app

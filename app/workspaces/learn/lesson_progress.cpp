@@ -1,6 +1,5 @@
 #include "app/workspaces/learn/lesson_progress.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
 #include <QSettings>
 
@@ -28,12 +27,6 @@ int completedPageCount(const QString& file) {
 int pageToResume(const QString& file, int pages) {
     const int done = completedPageCount(file);
     return done >= pages ? 1 : done + 1;
-}
-
-QString progressText(int done, int pages) {
-    if (done == 0) return {};
-    return done >= pages ? QCoreApplication::translate("LessonList", "done")
-                         : QCoreApplication::translate("LessonList", "%1 of %2 steps").arg(done).arg(pages);
 }
 
 void saveCompletedPageCount(const QString& file, int pages) {

@@ -9,8 +9,6 @@ namespace qs::app {
 int completedPageCount(const QString& file);
 /// Returns the first unfinished page, or 1 if all `pages` are complete.
 int pageToResume(const QString& file, int pages);
-/// Formats the progress as "done" or "2 of 4 steps". Returns an empty string if the lesson has not been started.
-QString progressText(int done, int pages);
 /// Saves the number of completed pages if it is greater than the stored number.
 void saveCompletedPageCount(const QString& file, int pages);
 /// Returns the file of the lesson that was opened last, or an empty string if there is none.

@@ -15,6 +15,7 @@ class LessonView : public QStackedWidget {
     Q_OBJECT
 public:
     LessonView(const ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
+    void showList();
 
 private:
     void updatePanel();
@@ -22,7 +23,6 @@ private:
     void updatePlaybackState();
     void showHint();
     void showLock();
-    void showList();
 
     const ViewContext m_context;
     LessonState& m_lesson;

@@ -1,85 +1,63 @@
-// The Start tab. It offers lessons and demos, a simulated ensemble, a local cluster and recent files. The page only
-// emits signals and performs no actions itself.
+// The Start tab. It shows a running simulation, the protocols, the ways to use your program, and what to continue.
+// The page never scrolls, so its text size follows its own size.
 #pragma once
 
-#include <QScrollArea>
+#include <QWidget>
+#include <functional>
 
-#include "app/ui/widgets/searchable.h"
-#include "app/workspaces/start/start_page_content.h"
+#include "app/ui/style/icons.h"
 #include "engine/base/protocol.h"
-
-class QBoxLayout;
-class QLabel;
-class QPushButton;
 
 namespace qs::app {
 
-class StartPageCard;
-class EntryList;
-class StartEntryModel;
 class PageButton;
-class SearchField;
+class StartSimulation;
 
-class StartPage : public QScrollArea, public Searchable {
+/// A lesson in progress, a running cluster or a recent file.
+struct ContinueEntry {
+    Icon icon;
+    QString name;
+    QString note;  ///< Such as "run, 2 min".
+    std::function<void()> open;
+};
+
+class StartPage : public QWidget {
     Q_OBJECT
 public:
-    explicit StartPage(const StartPageContent& content, QWidget* parent = nullptr);
+    explicit StartPage(QWidget* parent = nullptr);
 
-    /// Replaces the content and clears the search.
-    void setContent(const StartPageContent& content);
-    /// Lists the names of the local clusters that are running.
-    void setRunningClusters(const QStringList& names);
-    /// Moves focus to the search field.
-    void focusSearchField() override;
-    /// Opens the selected search result. Does nothing if there is no search.
-    void openSearchResult();
+    /// Sets the lesson that the primary button offers. The first lesson has the number 1.
+    void setNextLesson(int number);
+    /// The page shows as many of the first entries as fit.
+    void setContinueEntries(const QList<ContinueEntry>& entries);
+    void setReducedMotion(bool reduced);
 
 signals:
-    void scenarioSelected(const QString& file);
-    void fileSelected(const QString& path);
-    /// Requests a simulated ensemble with this many voters and default settings.
-    void ensembleRequested(int voters, qs::Protocol protocol);
-    /// Requests a Paxos ensemble with separate proposers, acceptors and learners.
-    void paxosEnsembleRequested();
-    void customEnsembleRequested();
-    /// Requests a local cluster of three servers with default settings.
+    void lessonRequested();
+    void lessonListRequested();
+    void ensembleRequested(qs::Protocol protocol);
     void localClusterRequested();
-    void customClusterRequested();
-    /// Requests the Clusters tab.
-    void clustersRequested();
-    /// Requests the Compare tab.
-    void comparisonRequested();
-    /// Requests a connection to an external ensemble.
+    void faultTestRequested();
     void connectRequested();
     void openFileRequested();
 
 protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    StartPageCard* createLearnCard();
-    /// Creates the button that switches the list to demos or to lessons.
-    QPushButton* createCategoryButton(bool demos);
-    StartPageCard* createSimulateCard();
-    StartPageCard* createCompareCard();
-    StartPageCard* createServersCard();
-    QWidget* createRecentFilesRow(const QList<RecentFileEntry>& files);
-    void search(const QString& text);
-    void updateLearnCard();
-    void updateSpacing();
+    PageButton* createButton(const QString& name, const QString& text, void (StartPage::*request)());
+    QWidget* createIntroduction();
+    QLayout* createProtocolRow();
+    QLayout* createProgramRow();
+    QLayout* createContinueRow();
+    void updateZoom();
+    void updateContinueRow();
 
-    StartEntryModel* m_entries;
-    SearchField* m_search;
-    EntryList* m_list;
-    QLabel* m_emptyLabel;  ///< Replaces the list when it is empty.
-    QWidget* m_files;      ///< The row of recent files.
-    PageButton* m_runningClusters = nullptr;
-    QList<StartPageCard*> m_cards;
-    QLabel* m_faultToleranceLabel;          ///< Hidden if the page is very short.
-    QList<QPushButton*> m_categoryButtons;  ///< Lessons, then demos.
-    QBoxLayout* m_column;                   ///< The search field, cards and recent files.
-    QBoxLayout* m_right;                    ///< The right column of cards.
+    StartSimulation* m_simulation;
+    PageButton* m_lesson = nullptr;
+    QWidget* m_continueLabel = nullptr;
+    QWidget* m_continueButtons = nullptr;  ///< Has no layout, so that long names cannot widen the page.
+    QList<ContinueEntry> m_entries;
 };
 
 }  // namespace qs::app

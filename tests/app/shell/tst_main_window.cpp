@@ -38,6 +38,7 @@
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/history/txn_log/log_grid.h"
 #include "app/views/playback/playback_controller.h"
+#include "app/workspaces/fault_test/fault_test_page.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
@@ -526,6 +527,12 @@ private slots:
         click(u"inbox"_s);
         QVERIFY(panels.openPanels().isEmpty());
         QCOMPARE(m_window->findChild<QWidget*>(u"picture"_s)->width(), topologyWidth);
+    }
+
+    void startOpensFaultTest() {
+        m_window->frame().open(u"start"_s);
+        m_window->findChild<QAbstractButton*>(u"startFaultTest"_s)->click();
+        QVERIFY(m_window->findChild<FaultTestPage*>()->isVisible());
     }
 
     /// The Debug tab temporarily takes over the Znodes panel.

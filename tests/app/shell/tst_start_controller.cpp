@@ -1,8 +1,7 @@
-// Tests the Start tab with the built-in scenarios: its text in both languages at all sizes, and the handling of its
+// Tests the Start and Learn tabs with the built-in scenarios: their text, the search, and the handling of their
 // requests.
 #include <QLineEdit>
 #include <QMenu>
-#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -13,6 +12,7 @@
 #include "app/common/language_manager.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_controller.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/lesson_progress.h"
@@ -59,20 +59,22 @@ private slots:
         m_files->addRecentFile(u"/runs/lock.scenario"_s, true, 90);
         make();
         m_page->resize(size);
-        m_page->show();
+        QCoreApplication::processEvents();
         QVERIFY(QTest::qWaitForWindowExposed(m_page.get()));
         QCOMPARE(test::clippedTexts(*m_page).join(u'\n'), QString());
-        QCOMPARE(m_page->verticalScrollBar()->maximum(), 0);
-        QCOMPARE(m_page->widget()->width(), size.width());
+        QCOMPARE(m_page->size(), size);
+        if (size.width() >= 1280) {
+            const ScopedFontScale presenterFont(size.height() / 520.0);
+            QCoreApplication::processEvents();
+            QTRY_COMPARE(test::clippedTexts(*m_page).join(u'\n'), QString());
+        }
         if (language == u"zh_CN") QCOMPARE(test::englishIn(*m_page), QStringList());
     }
 
     void playsQuestionFromStart() {
         make();
-        const auto* list = m_page->findChild<QAbstractItemView*>(u"startQuestions"_s);
-        QVERIFY(list->model()->rowCount() > 20);
         QSignalSpy opened(m_files, &RunFiles::openRequested);
-        QTest::keyClick(m_page->findChild<QWidget*>(u"startQuestions"_s), Qt::Key_Return);
+        button(u"startLesson"_s)->click();
         QCOMPARE(opened.count(), 1);
         const auto file = std::get<ScenarioFile>(opened.first().first().value<OpenRequest>());
         QCOMPARE(file.scenario.name.text, std::string("Quorums"));
@@ -82,12 +84,10 @@ private slots:
     void resumesLessonAtSavedStep() {
         const LanguageManager language(u"en"_s);
         saveCompletedPageCount(builtInScenarioDirectory() + u"/two_of_three.scenario"_s, 1);
+        saveLastOpenedLesson(builtInScenarioDirectory() + u"/two_of_three.scenario"_s);
         make();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
-        m_page->openSearchResult();
-        QCOMPARE(opened.count(), 0);
-        m_page->findChild<QLineEdit*>()->setText(u"three servers agree"_s);
-        m_page->openSearchResult();
+        button(u"startContinue1"_s)->click();
         QCOMPARE(opened.count(), 1);
         QCOMPARE(std::get<ScenarioFile>(opened.first().first().value<OpenRequest>()).startPage, std::size_t{2});
     }
@@ -133,12 +133,13 @@ private slots:
         }
     }
 
-    void ensembleButtonSetsVoterCount() {
+    void tileSelectsProtocol() {
         make();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
-        button(u"startEnsemble5"_s)->click();
+        m_page->findChild<QAbstractButton*>(u"start-eventual"_s)->click();
         QCOMPARE(opened.count(), 1);
-        QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulatorConfig.voterCount, 5);
+        QVERIFY(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulatorConfig.protocol ==
+                Protocol::Eventual);
     }
 
     void startsExistingDefaultClusterWithoutDialog() {
@@ -159,22 +160,25 @@ private slots:
         make();
         QStringList labels;
         for (int i = 1; i <= 3; ++i) {
-            const auto* file = button(u"startFile%1"_s.arg(i));
-            labels << file->plainText() + u": "_s + file->note();
+            const auto* file = button(u"startContinue%1"_s.arg(i));
+            labels << file->plainText();
         }
-        QCOMPARE(labels, QStringList({u"mine: scenario"_s, u"short: run, 40 s"_s, u"long: run, 2 min"_s}));
+        QCOMPARE(labels, QStringList({u"mine (scenario)"_s, u"short (run, 40 s)"_s, u"long (run, 2 min)"_s}));
     }
 
     /// A file that is opened or saved while the tab exists appears on it immediately.
     void recentFilesUpdateImmediately() {
         make();
-        QVERIFY(!button(u"startFile1"_s));
+        QVERIFY(!button(u"startContinue1"_s)->isVisible());
         m_files->addRecentFile(u"/runs/mine.scenario"_s, false);
-        QCOMPARE(button(u"startFile1"_s)->plainText(), u"mine"_s);
+        QCOMPARE(button(u"startContinue1"_s)->plainText(), u"mine (scenario)"_s);
     }
 
 private:
-    void make() { m_page.reset(makeStartPage(*m_files)); }
+    void make() {
+        m_page.reset(makeStartPage(*m_files, {}));
+        m_page->show();
+    }
     PageButton* button(const QString& name) const { return m_page->findChild<PageButton*>(name); }
 
     std::optional<test::TemporarySettings> m_settings;

@@ -1,0 +1,60 @@
+#include "app/workspaces/start/protocol_tile.h"
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/painting.h"
+#include "app/ui/style/theme.h"
+
+namespace qs::app {
+
+namespace {
+
+void paintSketch(QPainter& p, const QList<SketchNode>& nodes, const QRectF& area, const Theme& theme) {
+    using enum SketchNode::Role;
+    const qreal radius = area.height() / 7.5;
+    const auto centerOf = [&](const SketchNode& node) {
+        return area.center() + node.position * (area.height() / 2 - radius);
+    };
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(QPen(theme.linkStroke, 1.2));
+    for (const SketchNode& a : nodes)
+        for (const SketchNode& b : nodes)
+            if (a.role == Leader || (a.role == Peer && &a < &b) || (a.role == Acceptor && b.role != Acceptor))
+                p.drawLine(centerOf(a), centerOf(b));
+    for (const SketchNode& node : nodes) {
+        const auto [line, fill] = node.role == Leader     ? std::pair(theme.leaderNode, theme.leaderTint)
+                                  : node.role == Proposer ? std::pair(theme.lookingNode, theme.lookingTint)
+                                  : node.role == Learner || node.role == Peer
+                                      ? std::pair(theme.statusOk, theme.okTint)
+                                      : std::pair(theme.followerNode, theme.followerTint);
+        const QRectF box(centerOf(node) - QPointF(radius, radius), QSizeF(radius, radius) * 2);
+        drawRoundedRect(p, QPen(line, node.role == Leader ? 2.5 : 1.5), fill, box,
+                        node.role == Acceptor ? radius / 3 : radius);
+    }
+}
+
+}  // namespace
+
+ProtocolTile::ProtocolTile(const ProtocolChoice& choice) : m_choice(choice) {
+    setText(choice.name);
+    setAccessibleDescription(choice.summary);
+    setAttribute(Qt::WA_Hover);
+    setCursor(Qt::PointingHandCursor);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+}
+
+void ProtocolTile::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    paintRoundedBox(p, rect(), isDown() ? theme.selectionBackground : theme.surface,
+                    hasFocus() || underMouse() ? theme.accent : theme.border, hasFocus() ? 2 : 1);
+    const qreal em = font().pixelSize();
+    const QRectF inside = QRectF(rect()).adjusted(em, 0.9 * em, -em, -0.8 * em);
+    paintSketch(p, m_choice.sketch, inside.adjusted(0, 0, 0, -2.6 * em), theme);
+    drawText(p, font(), theme.text, inside.adjusted(0, 0, 0, -1.1 * em), Qt::AlignBottom, text());
+    QFont small = scaledFont(font(), 0.82);
+    small.setBold(false);
+    drawText(p, small, theme.mutedText, inside, Qt::AlignBottom, elideWords(m_choice.summary, small, inside.width()));
+}
+
+}  // namespace qs::app
