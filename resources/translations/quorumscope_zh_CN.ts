@@ -5331,10 +5331,6 @@ is running</source>
         <translation>仍在使用 %1</translation>
     </message>
     <message>
-        <source>No client has read a configuration value yet. Values read by any program appear here automatically.</source>
-        <translation>尚无客户端读取配置。任何程序读取的配置都会自动显示在这里。</translation>
-    </message>
-    <message>
         <source>a watch event signals a change but does not carry the new value</source>
         <translation>Watch 只通知值已变化，不携带新值</translation>
     </message>
@@ -5361,6 +5357,10 @@ is running</source>
     <message>
         <source>value unknown</source>
         <translation>值未知</translation>
+    </message>
+    <message>
+        <source>No watch on a value has been seen. Enter a path above to show any znode.</source>
+        <translation>尚未观察到对配置值的 Watch。在上方输入路径可显示任意 znode。</translation>
     </message>
 </context>
 <context>
@@ -8862,14 +8862,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>客户端正在连接。</translation>
     </message>
     <message>
-        <source>There are no candidates yet. Elections started by any client appear here automatically.</source>
-        <translation>尚无候选者。任何程序发起的 Leader 选举都会自动显示在这里。</translation>
-    </message>
-    <message>
-        <source>No client has requested a lock yet. Locks used by any program appear here automatically.</source>
-        <translation>尚无客户端申请锁。任何程序使用的锁都会自动显示在这里。</translation>
-    </message>
-    <message>
         <source>the lowest sequence number is the leader</source>
         <translation>序号最小者为 Leader</translation>
     </message>
@@ -9098,6 +9090,14 @@ token (czxid) %4</source>
     <message>
         <source>a semaphore, held by the lease owners</source>
         <translation>信号量，由各租约的所有者持有</translation>
+    </message>
+    <message>
+        <source>No election has been detected. If your program holds one, enter its path above.</source>
+        <translation>未检测到选举。如果你的程序使用了选举，请在上方输入其路径。</translation>
+    </message>
+    <message>
+        <source>No lock has been detected. If your program uses one, enter its path above.</source>
+        <translation>未检测到锁。如果你的程序使用了锁，请在上方输入其路径。</translation>
     </message>
 </context>
 <context>
@@ -9592,12 +9592,12 @@ token (czxid) %4</source>
         <translation>计数器已溢出</translation>
     </message>
     <message>
-        <source>No names have been assigned yet. Sequential znodes created by any program appear here automatically.</source>
-        <translation>尚未分配名称。任何程序创建的顺序节点都会自动显示在这里。</translation>
-    </message>
-    <message>
         <source>the ensemble assigns sequence numbers, which are unique as long as %1 exists</source>
         <translation>序号由集群分配，只要 %1 存在就不会重复</translation>
+    </message>
+    <message>
+        <source>No persistent sequential znode has been seen in the recent history.</source>
+        <translation>最近的历史中未观察到持久顺序 znode。</translation>
     </message>
 </context>
 <context>
@@ -13877,10 +13877,6 @@ token (czxid) %4</source>
         <translation>消费者</translation>
     </message>
     <message>
-        <source>No services are registered yet. Services registered by any program appear here automatically.</source>
-        <translation>尚无已注册的服务。任何程序注册的服务都会自动显示在这里。</translation>
-    </message>
-    <message>
         <source>each instance is an ephemeral znode, registered until its session ends</source>
         <translation>每个实例对应一个临时节点，会话结束后自动注销</translation>
     </message>
@@ -13899,6 +13895,10 @@ token (czxid) %4</source>
     <message>
         <source>Was notified of a change. Its later reads were not recorded.</source>
         <translation>已收到变更通知。其后的读取未被记录。</translation>
+    </message>
+    <message>
+        <source>No registry has been detected. If your program uses one, enter its path above.</source>
+        <translation>未检测到注册中心。如果你的程序使用了注册中心，请在上方输入其路径。</translation>
     </message>
 </context>
 <context>

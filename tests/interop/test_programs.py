@@ -130,6 +130,37 @@ class Locks(Case):
         self.window.send("@tab debug")
         self.window.shows("lockWords", "python3 and python3-2 share lock /pool.")
 
+    def test_client_that_watches_another_library_is_waiting(self):
+        zk = self.client()
+        held = zk.create("/shared/_c_x-lock-", ephemeral=True, sequence=True, makepath=True)
+        lock = self.client().Lock("/shared", extra_lock_patterns=["-lock-"])
+        self.acquire_in_background(lock)
+        self.open_recipe("lock")
+        self.window.has("recipeCards", ["python3||holds the lock", "python3-2||waiting"])
+        self.assertNotIn("not mutually exclusive", self.window.shown["recipeHeading"])
+        self.window.send("@tab debug")
+        self.window.shows("lockWords", "python3 holds lock /shared")
+        self.assertFalse(lock.is_acquired)
+        zk.delete(held)
+        self.window.shows("lockWords", "python3-2 holds lock /shared")
+
+    def test_service_that_registers_again_is_no_lock(self):
+        zk, old, new = self.client(), self.client(), self.client()
+        lock = zk.Lock("/real")
+        lock.acquire()
+        old.create("/apps/billing", ephemeral=True, makepath=True)
+        zk.ChildrenWatch("/apps", lambda _: None)
+        self.assertRaises(NodeExistsError, new.create, "/apps/billing", ephemeral=True)
+        old.stop()
+        new.create("/apps/billing", ephemeral=True)
+        new.create("/apps/last", ephemeral=True)
+        self.open_recipe("registry")
+        self.window.shows("recipeCards", "last||registered")
+        self.open_recipe("lock")
+        self.window.has("recipeCards", ["python3||holds the lock"])
+        lock.release()
+        self.window.has("recipeCards", [])
+
     def test_unknown_protocol_is_not_guessed(self):
         for _ in range(2):
             self.client().create("/shared/read-", ephemeral=True, sequence=True, makepath=True)
@@ -192,6 +223,14 @@ class Reads:
 
 
 class ReadsInSimulator(Case, Reads):
+    def test_value_that_never_changed_is_detected(self):
+        first, second = self.client(), self.client()
+        first.create("/settings", b"v1")
+        for zk in first, second:
+            zk.get("/settings", watch=lambda _: None)
+        self.open_recipe("config")
+        self.window.has("recipeCards", ["v1||cached by 2 clients", "python3||up to date", "python3-2||up to date"])
+
     def test_reads_without_a_watch_count(self):
         self.write_and_read()
         self.window.has("recipeCards", ["v1||cached by 1 client", "v2||read, then replaced", "v3||cached by 1 client",

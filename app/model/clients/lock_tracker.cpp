@@ -94,18 +94,31 @@ void LockTracker::onCreateReturned(const trace::ClientReturn& response) {
         rivals.erase(std::ranges::min_element(rivals, {}, [](const auto& rival) { return rival.second; }));
 }
 
-/// kazoo's read lock waits for any writer in the queue, even for one that came later.
+std::vector<LockTracker::Queue*> LockTracker::foreignQueues(const QueueKey& key) {
+    std::vector<Queue*> out;
+    for (auto it = m_queues.lower_bound({key.first, {}}); it != m_queues.end() && it->first.first == key.first; ++it)
+        if (it->first != key && !it->second.isGate) out.push_back(&it->second);
+    return out;
+}
+
 void LockTracker::onWatchSet(const trace::WatchSet& watch) {
     const std::string& znode = m_tables->text(watch.path);
     const auto watched = recipes::parseContender(tree::baseName(znode));
-    if (!watched || watched->library != Contender::Library::Kazoo) return;
+    if (!watched) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), watched->library});
     if (queue == m_queues.end()) return;
     const auto& [firstKey, first] = *queue->second.entries.begin();
     const auto entry = queue->second.entries.find({watched->sequenceNumber, znode});
-    if (first.session != watch.session || entry == queue->second.entries.end() ||
-        entry->second.session == watch.session)
-        return;
+    if (entry == queue->second.entries.end()) return;
+    for (Queue* other : foreignQueues(queue->first)) {
+        for (const auto& [key, waiter] : other->entries) {
+            if (waiter.session != watch.session || key < entry->first) continue;
+            other->foreignWaits[waiter.token] = znode;
+            retractHold(waiter);
+        }
+    }
+    // kazoo's read lock waits for any writer in the queue, even for one that came later.
+    if (watched->library != Contender::Library::Kazoo || first.session != watch.session) return;
     const auto isOwn = [&](const auto& each) { return each.second.session == watch.session; };
     const bool isReader = recipes::parseContender(tree::baseName(firstKey.second))->kind == Contender::Kind::Reader;
     if (!isReader || std::any_of(entry, queue->second.entries.end(), isOwn)) return;
@@ -221,10 +234,16 @@ void LockTracker::dequeue(const std::string& znode, bool isLost) {
         beginHold(lease->second);
     if (isWaitOver) queue.awaitedZnode.clear();
     forgetOwner(znode, entry->second.session);
+    queue.foreignWaits.erase(entry->second.token);
     queue.entries.erase(entry);
+    for (Queue* other : foreignQueues(found->first)) {
+        const LockHold& first = other->entries.begin()->second;
+        if (other->foreignWaits.contains(first.token) && other->foreignWaits.at(first.token) == znode) beginHold(first);
+        std::erase_if(other->foreignWaits, [&](const auto& wait) { return wait.second == znode; });
+    }
     if (queue.entries.empty()) {
         m_queues.erase(found);
-    } else if (isWaitOver && !queue.isGate) {
+    } else if (isWaitOver && !queue.isGate && !queue.foreignWaits.contains(queue.entries.begin()->second.token)) {
         beginHold(queue.entries.begin()->second);
     }
 }

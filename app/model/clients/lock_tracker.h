@@ -65,6 +65,8 @@ private:
         bool isGate = false;  ///< The queue is the inner lock of a semaphore.
         /// The znode that the first client waits for: a later entry or, in a gate, its own lease. Usually empty.
         std::string awaitedZnode;
+        /// The earlier znodes of other libraries that clients wait for, by the token of the waiting entry.
+        std::map<Zxid, std::string> foreignWaits;
     };
     struct SingleZnode {
         std::vector<LockHold> owners;
@@ -74,6 +76,8 @@ private:
     const SingleZnode& singleZnodeAt(const std::string& path) const;
     void onCreateReturned(const trace::ClientReturn& response);
     void onWatchSet(const trace::WatchSet& watch);
+    /// Returns the queues that have the same path as `key`, but belong to other libraries.
+    std::vector<Queue*> foreignQueues(const QueueKey& key);
     /// Drops the finished LockHold entries that began before record `seq`. An entry is kept if its client may not know
     /// yet that it lost the lock.
     void dropBefore(std::uint64_t seq);

@@ -128,9 +128,9 @@ void applyWatches(LockState& state, std::size_t position, const ContenderZnode& 
             later.insert(watched->second);
         }
     });
-    // Another thread of the same session may hold the write lock.
-    if (entry.watchedEntryIndex && !state.queue[*entry.watchedEntryIndex].isReader)
-        entry.isHolder = entry.isHolder && !entry.isReader;
+    // The watch overrules the names. Its target may belong to another library, or to another thread of this session.
+    if (entry.watchedEntryIndex && !(entry.isReader && state.queue[*entry.watchedEntryIndex].isReader))
+        entry.isHolder = false;
     const bool ofParent = watchesChildrenOf(state.path, entry.session, index);
     const bool isUnknownKind = contender.kind == recipes::LockContender::Kind::Unknown;
     // kazoo's read lock waits for any writer, even for a later one. A client with more watches is observing the queue.
@@ -190,10 +190,13 @@ LockState queueAt(const std::string& path, const tree::Tree& tree, const TraceIn
         positions.emplace(each.name, out.queue.size());
         out.queue.push_back(std::move(entry));
     }
-    out.hasMixedLibraries = families.contains(recipes::LockContender::Library::Kazoo) &&
-                            families.contains(recipes::LockContender::Library::Curator);
-    for (std::size_t i = 0; i < out.queue.size(); ++i)
+    std::set<recipes::LockContender::Library> holding;
+    for (std::size_t i = 0; i < out.queue.size(); ++i) {
         applyWatches(out, i, contenders[i], positions, index);
+        if (out.queue[i].isHolder) holding.insert(contenders[i].family);
+    }
+    out.hasMixedLibraries = holding.contains(recipes::LockContender::Library::Kazoo) &&
+                            holding.contains(recipes::LockContender::Library::Curator);
     markDeadlocks(out.queue);
     out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.queue, [](const auto& entry) {
                           return entry.watchedEntryIndex.has_value();
@@ -231,18 +234,24 @@ LockState semaphoreAt(const SemaphorePaths& paths, const tree::Tree& tree, const
     return out;
 }
 
-/// Returns whether a program other than that of `owner` has owned the znode or tried to create it.
-bool isContended(const std::string& path, SessionId owner, const TraceIndex& index, const ClientInfo& clients) {
+/// Returns whether a program has failed to create the znode of another one. A service that registers again can do the
+/// same, so this does not count if a third client watches the parent, as the consumer of a registry does.
+bool isContended(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const auto programOf = [&clients](SessionId session) {
         return programNameOf(clientNameOrSessionId(session, clients.requests).toStdString());
     };
-    const auto isOther = [&, program = programOf(owner)](SessionId session, VirtualTime at) {
-        return at <= index.now() && programOf(session) != program;
+    const std::vector<LockHold>& owners = clients.locks.ownersOf(path);
+    const std::map<SessionId, VirtualTime>& rivals = clients.locks.rivalsFor(path);
+    const auto hasCompeted = [&](const auto& rival) {
+        const auto isOther = [&](const LockHold& owner) { return programOf(owner.session) != programOf(rival.first); };
+        return rival.second <= index.now() && std::ranges::any_of(owners, isOther);
     };
-    return std::ranges::any_of(clients.locks.ownersOf(path),
-                               [&](const LockHold& each) { return isOther(each.session, each.acquiredAt); }) ||
-           std::ranges::any_of(clients.locks.rivalsFor(path),
-                               [&](const auto& each) { return isOther(each.first, each.second); });
+    const auto isConsumer = [&](const WatchedRead& read) {
+        return !rivals.contains(read.session) && std::ranges::count(owners, read.session, &LockHold::session) == 0;
+    };
+    const std::string parent(tree::parentPath(path));
+    return std::ranges::any_of(rivals, hasCompeted) &&
+           std::ranges::none_of(watchedReads(parent, tree::WatchKind::ChildWatch, index, clients), isConsumer);
 }
 
 /// Returns the connected sessions that watch the znode or, with `includesParent`, the children of its parent.
@@ -303,7 +312,7 @@ LockState singleZnodeAt(const std::string& path, const tree::Tree& tree, const T
         entry.isUncertain = !rivals.contains(session) || !watchers.contains(session);
     }
     out.queueLength = out.queue.size();
-    out.isLockQueue = isContended(path, znode->owner, index, clients);
+    out.isLockQueue = isContended(path, index, clients);
     return out;
 }
 
@@ -416,7 +425,7 @@ bool isElectionZnode(const std::string& path, const TraceIndex& index, const Cli
     const NodeState* node = newestReplica(index);
     const LockHold* owner = latestOwnerOf(path, index, clients);
     if (!node || !owner) return false;
-    if (isContended(path, owner->session, index, clients)) return true;
+    if (isContended(path, index, clients)) return true;
     // Several ephemeral znodes under one parent suggest a registry.
     int remaining = 64;
     bool hasEphemeralSibling = false;

@@ -68,8 +68,7 @@ struct LockState {
     /// Whether the znodes appear to be a lock queue. This is inferred from their names, or from one client watching
     /// another client's znode. A single znode counts if several programs have tried to create it.
     bool isLockQueue = false;
-    /// Whether both kazoo and Curator use this path. The two libraries ignore each other's znodes, so each has its own
-    /// holder.
+    /// Whether kazoo and Curator each have a holder. By default, the two libraries ignore each other's znodes.
     bool hasMixedLibraries = false;
     /// The number of clients notified when a znode was last deleted from the queue, or 0 if no znode was deleted
     /// recently.

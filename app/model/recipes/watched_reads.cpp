@@ -96,4 +96,22 @@ const NodeState* newestReplica(const TraceIndex& index) {
     return best;
 }
 
+std::set<std::string> watchedZnodes(const TraceIndex& index, std::size_t limit) {
+    constexpr std::size_t MaxWatchesPerClient = 32;
+    const NodeState* node = newestReplica(index);
+    std::set<std::string> out;
+    for (const auto& [connection, client] : index.clients()) {
+        const ConnectionSpan* span = index.clientIndex().connection(connection);
+        if (!span || !node) continue;
+        for (const auto& watch : std::span(span->watches).last(std::min(span->watches.size(), MaxWatchesPerClient))) {
+            const std::string& path = index.tables().text(watch.path);
+            const tree::Znode* znode = watch.kind == tree::WatchKind::DataWatch ? node->tree.find(path) : nullptr;
+            if (znode && znode->kind != tree::ZnodeKind::Ephemeral && !path.starts_with("/zookeeper/"))
+                out.insert(path);
+            if (out.size() == limit) return out;
+        }
+    }
+    return out;
+}
+
 }  // namespace qs::app

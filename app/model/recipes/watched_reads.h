@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QString>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -49,5 +50,8 @@ QString clientNameOrSessionId(SessionId session, const RequestTracker& requests)
 /// Returns the leader at the cursor or, if there is none, the replica that has applied the most transactions. Returns
 /// nullptr if no replica is running.
 const NodeState* newestReplica(const TraceIndex& index);
+
+/// Returns up to `limit` persistent znodes outside /zookeeper that connected clients have recently read with a watch.
+std::set<std::string> watchedZnodes(const TraceIndex& index, std::size_t limit);
 
 }  // namespace qs::app

@@ -65,9 +65,7 @@ RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     const std::vector<ConfigValue>& values = config.values;
     if (values.empty())
         return FramedSceneBuilder::placeholderScene(
-            config.path,
-            ConfigScene::tr(
-                "No client has read a configuration value yet. Values read by any program appear here automatically."));
+            config.path, ConfigScene::tr("No watch on a value has been seen. Enter a path above to show any znode."));
     FramedSceneBuilder out(
         config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"), size, scale);
     const auto boxes = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},

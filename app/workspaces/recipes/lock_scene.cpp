@@ -74,9 +74,8 @@ public:
         if (m_lock.queue.empty()) {
             m_out.placeholderText =
                 m_isBuiltIn ? (isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting."))
-                : isElection()
-                    ? tr("There are no candidates yet. Elections started by any client appear here automatically.")
-                    : tr("No client has requested a lock yet. Locks used by any program appear here automatically.");
+                : isElection() ? tr("No election has been detected. If your program holds one, enter its path above.")
+                               : tr("No lock has been detected. If your program uses one, enter its path above.");
             return m_out;
         }
         m_out.subtitle = ruleText();

@@ -43,8 +43,7 @@ RecipeCard cardOf(const AssignedName& name, const QRectF& box) {
 RecipeScene namingSceneOf(const NamingState& names, QSizeF size, qreal scale) {
     if (names.names.empty())
         return FramedSceneBuilder::placeholderScene(
-            names.path, NamesScene::tr("No names have been assigned yet. Sequential znodes "
-                                       "created by any program appear here automatically."));
+            names.path, NamesScene::tr("No persistent sequential znode has been seen in the recent history."));
     const QString subtitle =
         NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
     FramedSceneBuilder out(names.path, subtitle.arg(toQString(names.path)), size, scale);

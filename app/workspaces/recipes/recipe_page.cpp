@@ -228,11 +228,18 @@ std::vector<std::string> RecipePage::detectedPaths() {
     m_paths.scanNewTxns(m_context.run.index.tables(), m_context.run.clients.locks);
     const NodeState* node = newestReplica(m_context.run.index);
     std::vector<std::string> out;
-    for (const std::string& candidate : m_paths.pathsFor(m_shown->recipe)) {
+    std::deque<std::string> candidates = m_paths.pathsFor(m_shown->recipe);
+    if (m_shown->recipe == Recipe::Config)
+        std::ranges::copy(watchedZnodes(m_context.run.index, RecipePaths::MaxPathsPerRecipe),
+                          std::back_inserter(candidates));
+    for (const std::string& candidate : candidates) {
         const auto semaphore = node && isQueueRecipe() ? findSemaphore(node->tree, candidate) : std::nullopt;
         const std::string& path = semaphore ? semaphore->path : candidate;
         if (std::ranges::count(out, path) == 0 && isRecipeAt(path)) out.push_back(path);
     }
+    // A single znode is only assumed to be a lock or an election, so queues come first.
+    std::ranges::stable_partition(
+        out, [this](const auto& path) { return m_context.run.clients.locks.ownersOf(path).empty(); });
     return out;
 }
 

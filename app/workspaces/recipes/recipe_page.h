@@ -72,7 +72,7 @@ private:
     std::vector<std::string> detectedPaths();
     void showEnteredPath();
     /// Returns the znode path to show. Prefers the path that the user selected, then the built-in clients' path, then
-    /// the newest of `paths`.
+    /// the first of `paths`.
     std::string pickPath(const std::vector<std::string>& paths) const;
     RecipeCanvas::SceneFactory sceneFactoryFor(const std::string& path);
     /// Counts the built-in clients that cannot make progress because the simulation is paused. Both counts are 0 while

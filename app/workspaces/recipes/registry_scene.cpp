@@ -68,8 +68,7 @@ RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal sc
     if (services.empty() && consumers.empty())
         return FramedSceneBuilder::placeholderScene(
             registry.path,
-            RegistryScene::tr(
-                "No services are registered yet. Services registered by any program appear here automatically."));
+            RegistryScene::tr("No registry has been detected. If your program uses one, enter its path above."));
     FramedSceneBuilder out(registry.path,
                            RegistryScene::tr("each instance is an ephemeral znode, registered until its session ends"),
                            size, scale);

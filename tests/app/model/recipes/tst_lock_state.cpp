@@ -169,6 +169,23 @@ private slots:
         QCOMPARE(lockHolders, Fixture::holders(lock));
     }
 
+    void librariesThatWatchEachOtherHaveOneHolder() {
+        Fixture b;
+        const std::vector<std::string> znodes{"a__lock__0000000000", "b-lock-0000000001", "c__lock__0000000002"};
+        for (std::size_t i = 0; i < znodes.size(); ++i) {
+            const std::string client = znodes[i].substr(0, 1);
+            b.join(client, znodes[i], client);
+            if (i > 0) b.watch(client, "/lock/" + znodes[i - 1]);
+        }
+        for (std::size_t i = 0; i < znodes.size(); ++i) {
+            const LockState lock = b.lockState();
+            QCOMPARE(Fixture::holders(lock), QStringList{QString::fromStdString(znodes[i].substr(0, 1))});
+            QVERIFY(!lock.hasMixedLibraries);
+            QCOMPARE(b.clients.locks.lockHolds().size(), i + 1);
+            b.ensemble.remove("/lock/" + znodes[i]);
+        }
+    }
+
     void sessionCanHaveSeveralQueueEntries() {
         Fixture b;
         b.join("x", "0__lock__0000000000");
