@@ -21,6 +21,11 @@ constexpr int RowRefreshMs = 100;
 /// The client that deletes the naming service's znodes.
 constexpr const char* CleanupClientName = "mop";
 
+/// Returns the number of a value such as "v3", or 0 if it has none.
+int valueNumber(std::string_view value) {
+    return value.starts_with('v') ? toQString(value.substr(1)).toUShort() : 0;
+}
+
 }  // namespace
 
 RecipeButtonRow::RecipeButtonRow(const ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
@@ -42,7 +47,12 @@ void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, c
     LargeButton* button = addLargeButton(icon, name, text);
     button->setPrimary(m_actions.empty() || m_actions.back().recipe != recipe);
     button->reserveWidthFor(text);
-    connect(button, &LargeButton::clicked, this, [this, getState] { m_context.sink.submitAll(getState().commands); });
+    connect(button, &LargeButton::clicked, this, [this, getState] {
+        const std::vector<command::Command> commands = getState().commands;
+        const auto* last = commands.empty() ? nullptr : std::get_if<command::RunRecipe>(&commands.back());
+        if (last && last->value) m_lastValueNumber = valueNumber(*last->value);
+        m_context.sink.submitAll(commands);
+    });
     m_actions.push_back({recipe, button, text, std::move(getState)});
 }
 
@@ -186,17 +196,18 @@ void RecipeButtonRow::addRegistryButtons() {
 
 // --- Configuration -------------------------------------------------------------------------------------------------
 
-/// Returns the state of a button that publishes `values` configuration values. Each value is named after the znode
-/// version that it will have, such as "v3".
+/// Returns the state of a button that publishes `values` configuration values. The values are numbered, as in "v3".
+/// Earlier values may not have reached the znode yet, and repeating one would be rejected.
 RecipeButtonRow::ButtonState RecipeButtonRow::publishButtonState(int values) const {
     const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Config);
     const NodeState* node = newestReplica(m_context.run.index);
-    if (!group || !node) return {{defaultRecipeCommand(Recipe::Config)}};
-    command::RunRecipe request{Recipe::Config, m_context.run.index.tables().text(group->path)};
-    const tree::Znode* znode = node->tree.find(request.path);
+    command::RunRecipe request = defaultRecipeCommand(Recipe::Config);
+    if (group) request.path = m_context.run.index.tables().text(group->path);
+    const tree::Znode* znode = node ? node->tree.find(request.path) : nullptr;
+    const int last = std::max({m_lastValueNumber, group ? 1 : 0, znode ? valueNumber(*znode->data) : 0});
     ButtonState out;
     for (int i = 1; i <= values; ++i) {
-        request.value = "v" + std::to_string((znode ? znode->version : 0) + i);
+        request.value = "v" + std::to_string(last + i);
         out.commands.emplace_back(request);
     }
     return out;

@@ -65,6 +65,7 @@ private:
     const ViewContext m_context;
     const std::shared_ptr<const RecipeSelection> m_shown;
     std::vector<RecipeAction> m_actions;
+    int m_lastValueNumber = 0;  ///< The number of the last configuration value that a button has submitted.
     SingleShotTimer m_refreshTimer{this, &RecipeButtonRow::refresh};
 };
 

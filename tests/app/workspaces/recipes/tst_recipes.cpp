@@ -378,6 +378,17 @@ private slots:
         QVERIFY(b.row.findChild<QAbstractButton*>(u"registryAdd"_s)->isEnabled());
     }
 
+    void publishesBeforeEarlierValuesArrive() {
+        Fixture b;
+        b.press("recipe-config");
+        b.executeCommand("recipe config /config value=v1");
+        b.after(0);
+        b.press("configPublish");
+        b.press("configPublish");
+        QCOMPARE(b.lines, (QStringList{u"recipe config /config value=v2"_s, u"recipe config /config value=v3"_s}));
+        QVERIFY(Fixture::cards(b.after(2000)).contains(u"v3: cached by 3 client(s)"_s));
+    }
+
     void showsSkippedConfigValues() {
         Fixture b;
         b.press("recipe-config");
