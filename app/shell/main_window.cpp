@@ -185,10 +185,10 @@ void MainWindow::addWorkspaces() {
     Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge);
     explore.allowsOverlays = true;
     const Workspace recipes = recipesWorkspace(
-        m_context, {[this](const command::RunRecipe& recipe) { startRecipe(recipe); },
-                    [this] { m_frame->open(u"explore"_s); }, [this] { m_playback->setPaused(false); },
-                    [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); },
-                    !m_info.title.text.empty()});
+        m_context,
+        {[this](const command::RunRecipe& recipe) { startRecipe(recipe); }, [this] { m_playback->setPaused(false); },
+         [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); },
+         !m_info.title.text.empty()});
     m_frame->addWorkspace(
         learnWorkspace(m_context, m_info.lesson.get(), makeLearnHooks(*m_files, explore.createView, recipes)));
     m_frame->addWorkspace(explore);

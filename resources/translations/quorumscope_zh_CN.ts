@@ -7612,10 +7612,6 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>HerdPanel</name>
     <message>
-        <source>Only the next in line</source>
-        <translation>仅下一个等待者</translation>
-    </message>
-    <message>
         <source>All waiters</source>
         <translation>所有等待者</translation>
     </message>
@@ -7630,18 +7626,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>not tried yet</source>
         <translation>尚未测试</translation>
-    </message>
-    <message>
-        <source>each watches its predecessor</source>
-        <translation>只监听前一个 znode</translation>
-    </message>
-    <message>
-        <source>all watch the leader, then retry</source>
-        <translation>都监听 Leader，唤醒后重试</translation>
-    </message>
-    <message>
-        <source>all watch the holder, then retry</source>
-        <translation>都监听持有者，唤醒后重试</translation>
     </message>
     <message>
         <source>Who wakes on resignation?</source>
@@ -7694,6 +7678,22 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Run with %1 clients</source>
         <translation>用 %1 个客户端运行</translation>
+    </message>
+    <message>
+        <source>Next in line</source>
+        <translation>仅下一个</translation>
+    </message>
+    <message>
+        <source>Each waiter watches its predecessor.</source>
+        <translation>每个等待者监听前一个。</translation>
+    </message>
+    <message>
+        <source>All watch the leader, then retry.</source>
+        <translation>全部监听 Leader，然后重试。</translation>
+    </message>
+    <message>
+        <source>All watch the holder, then retry.</source>
+        <translation>全部监听持有者，然后重试。</translation>
     </message>
 </context>
 <context>
@@ -13771,10 +13771,6 @@ token (czxid) %4</source>
     <message>
         <source>Path</source>
         <translation>路径</translation>
-    </message>
-    <message>
-        <source>Open in Explore</source>
-        <translation>在“探索”中打开</translation>
     </message>
     <message>
         <source>Show code</source>

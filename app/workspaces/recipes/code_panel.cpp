@@ -77,7 +77,6 @@ void CodePanel::loadCode() {
 
 void CodePanel::applyStyle() {
     m_code->setFont(monospaceFont(uiFont(FontSize::Small)));
-    setFixedWidth(scaled(PanelWidth));
 }
 
 void CodePanel::paintEvent(QPaintEvent*) {

@@ -17,8 +17,6 @@ class WrappedLabel;
 class CodePanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int PanelWidth = 560;  ///< Width of the panel, in pixels at font scale 1.
-
     explicit CodePanel(const LiveStatus& live, QWidget* parent = nullptr);
 
     void showRecipe(command::Recipe recipe);

@@ -47,6 +47,7 @@ std::vector<QRectF> FramedSceneBuilder::addFrame(const QString& title, const Car
     const QRectF inside = frame.adjusted(FrameInset, TitleHeight, -FrameInset, -FrameInset);
     if (fill == CardFillMode::FirstInRow) return layoutRow(inside, size, count);
     std::vector<QRectF> out = gridIn(inside, size);
+    if (fill == CardFillMode::NewestInRow) return layoutRow(inside, size, std::min(out.size(), count));
     out.resize(std::min(out.size(), count));
     return out;
 }
@@ -58,7 +59,7 @@ std::vector<QRectF> FramedSceneBuilder::layoutClients(const CardSize& card, std:
     return layoutRow({m_margin, top, m_size.width() - 2 * m_margin, size.height()}, size, count);
 }
 
-/// Lays out a row of cards from the left edge of `area`, followed by a count of those that do not fit.
+/// Lays out a row of cards in the middle of `area`, followed by a count of those that do not fit.
 std::vector<QRectF> FramedSceneBuilder::layoutRow(const QRectF& area, QSizeF card, std::size_t count) {
     const QRectF line(area.topLeft(), QSizeF(area.width(), card.height()));
     std::vector<QRectF> out = gridIn(line, card);
@@ -66,8 +67,12 @@ std::vector<QRectF> FramedSceneBuilder::layoutRow(const QRectF& area, QSizeF car
         out = gridIn(line.adjusted(0, 0, -OverflowWidth, 0), card);
         const QRectF box(line.right() - OverflowWidth, line.top(), OverflowWidth, line.height());
         m_out.overflowMarkers.push_back({box, count - out.size()});
+        return out;
     }
-    out.resize(std::min(out.size(), count));
+    out.resize(count);
+    const qreal shift = out.empty() ? 0 : (line.right() - out.back().right()) / 2;
+    for (QRectF& box : out)
+        box.translate(shift, 0);
     return out;
 }
 

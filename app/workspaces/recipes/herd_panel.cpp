@@ -10,75 +10,20 @@
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/segmented_control.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-/// A radio button for one watch mode, with the number of clients that it wakes.
-class WatchModeButton : public QAbstractButton {
-public:
-    WatchModeButton(const QString& name, const QString& title, QWidget* parent) : QAbstractButton(parent) {
-        setObjectName(name);
-        setText(title);
-        setCheckable(true);
-        setAutoExclusive(true);
-        setFocusPolicy(Qt::TabFocus);
-        setAttribute(Qt::WA_Hover);
-    }
-    /// Sets the secondary text, which briefly describes what the clients do in this watch mode.
-    void setNote(const QString& note) {
-        m_note = note;
-        setAccessibleDescription(note);
-        update();
-    }
-    void setWakeCount(std::size_t number) {
-        if (std::exchange(m_number, number) != number) update();
-    }
-    QSize sizeHint() const override { return {scaled(200), scaled(64)}; }
-
-protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
-        const Theme theme = themeOf(palette());
-        const QColor foreground = isEnabled() ? theme.text : palette().color(QPalette::Disabled, QPalette::ButtonText);
-        const QColor mark = isEnabled() ? theme.accent : theme.controlBorder;
-        const bool marked = isChecked() || hasFocus();
-        paintRoundedBox(p, rect(), isChecked() ? theme.selectionBackground : theme.surface,
-                        marked ? mark : theme.controlBorder, marked ? 2 : 1);
-        const QRectF inside = QRectF(rect()).adjusted(scaled(14), scaled(9), -scaled(14), -scaled(9));
-        const qreal side = scaled(14);
-        const QRectF ring(inside.left(), inside.top() + scaled(3), side, side);
-        drawEllipse(p, QPen(isChecked() ? mark : theme.mutedText, 1.5), Qt::NoBrush, ring);
-        p.setPen(Qt::NoPen);
-        p.setBrush(mark);
-        if (isChecked()) p.drawEllipse(ring.adjusted(3.5, 3.5, -3.5, -3.5));
-        drawText(p, uiFont(FontSize::Heading, true), foreground, inside, Qt::AlignRight | Qt::AlignTop,
-                 QString::number(m_number));
-        const QRectF textRect = inside.adjusted(side + scaled(10), 0, 0, 0);
-        p.setFont(uiFont(FontSize::Body, true));
-        p.drawText(textRect, Qt::AlignLeft | Qt::AlignTop, text());
-        p.setFont(uiFont(FontSize::Table));
-        p.setPen(theme.mutedText);
-        const QString note = p.fontMetrics().elidedText(m_note, Qt::ElideRight, static_cast<int>(textRect.width()));
-        p.drawText(textRect, Qt::AlignLeft | Qt::AlignBottom, note);
-    }
-
-private:
-    QString m_note;
-    std::size_t m_number = 0;
-};
-
 /// Two bars that compare the number of notifications per release.
 class NotificationChart : public QWidget {
 public:
     /// `untried` is shown for a mode that has not been measured yet.
     NotificationChart(const QString& next, const QString& all, const QString& untried, QWidget* parent)
-        : QWidget(parent), m_labels{next, all}, m_untried(untried) {
-        setMinimumHeight(2 * scaled(RowHeight));
-    }
+        : QWidget(parent), m_labels{next, all}, m_untried(untried) {}
+    QSize minimumSizeHint() const override { return {0, 2 * scaled(RowHeight)}; }
 
     /// Sets the notification count of a bar. Row 0 is for waking the next waiter, and row 1 is for waking all waiters.
     void setCount(std::size_t row, int number) {
@@ -120,8 +65,8 @@ HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_question(named(new WrappedLabel(this), u"wakeQuestion"_s)),
-      m_next(new WatchModeButton(u"wakeNext"_s, tr("Only the next in line"), this)),
-      m_all(new WatchModeButton(u"wakeAll"_s, tr("All waiters"), this)),
+      m_modes(new SegmentedControl(this)),
+      m_note(muted(new WrappedLabel(this))),
       m_chartTitle(new WrappedLabel(this)),
       m_bars(new NotificationChart(tr("next in line"), tr("all waiters"), tr("not tried yet"), this)),
       m_explanation(muted(new WrappedLabel(this))),
@@ -129,7 +74,7 @@ HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
     setObjectName(u"wakePanel"_s);
     m_many->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_many->setIcon(lineIcon(Icon::Resume));
-    auto* column = vbox(this, {24, 16, 24, 16}, {m_question, m_next, m_all});
+    auto* column = vbox(this, {24, 16, 24, 16}, {m_question, m_modes, m_note});
     column->setSpacing(10);
     column->addSpacing(14);
     column->addWidget(m_chartTitle);
@@ -137,8 +82,9 @@ HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
     column->addWidget(m_explanation);
     column->addStretch(1);
     column->addWidget(m_many, 0, Qt::AlignLeft);
-    connect(m_next, &QAbstractButton::clicked, this, [this] { setWatchMode(false); });
-    connect(m_all, &QAbstractButton::clicked, this, [this] { setWatchMode(true); });
+    m_modes->addSegment(u"wakeNext"_s, tr("Next in line"));
+    m_modes->addSegment(u"wakeAll"_s, tr("All waiters"));
+    connect(m_modes, &SegmentedControl::activated, this, [this](int mode) { setWatchMode(mode == 1); });
     connect(m_many, &QToolButton::clicked, this, &HerdPanel::toggleClientCount);
     updateTexts();
     applyStyle();
@@ -148,8 +94,6 @@ HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
 /// Sets the text that differs between locks and elections.
 void HerdPanel::updateTexts() {
     const bool isElection = m_recipe == command::Recipe::Election;
-    m_next->setNote(tr("each watches its predecessor"));
-    m_all->setNote(isElection ? tr("all watch the leader, then retry") : tr("all watch the holder, then retry"));
     m_question->setWrappedText(isElection ? tr("Who wakes on resignation?") : tr("Who wakes on release?"));
     m_chartTitle->setWrappedText(isElection ? tr("Notifications per resignation") : tr("Notifications per release"));
     m_explanation->setWrappedText(
@@ -191,13 +135,13 @@ void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
         isElection ? tr("This election belongs to another program.") : tr("This lock belongs to another program.");
     const QString other = lock.queue.empty() ? tr("The queue is empty.") : foreign;
     const QString why = !historyReason.isEmpty() ? historyReason : isBuiltIn ? QString() : other;
-    const std::size_t waiting = std::max<std::size_t>(lock.queueLength, 1) - 1;
     const bool herd = isBuiltIn ? group()->wakesAll : lock.hasHerdEffect;
-    m_next->setWakeCount(std::min<std::size_t>(waiting, 1));
-    m_all->setWakeCount(waiting);
-    (herd ? m_all : m_next)->setChecked(true);
+    m_modes->setCurrentIndex(herd);
+    m_note->setWrappedText(!herd        ? tr("Each waiter watches its predecessor.")
+                           : isElection ? tr("All watch the leader, then retry.")
+                                        : tr("All watch the holder, then retry."));
     recordNotifications(lock, herd);
-    for (QAbstractButton* each : std::initializer_list<QAbstractButton*>{m_next, m_all, m_many}) {
+    for (QWidget* each : std::initializer_list<QWidget*>{m_modes, m_many}) {
         each->setEnabled(why.isEmpty());
         each->setToolTip(why);
     }

@@ -12,7 +12,7 @@ class QToolButton;
 namespace qs::app {
 
 class NotificationChart;
-class WatchModeButton;
+class SegmentedControl;
 class WrappedLabel;
 
 class HerdPanel : public QWidget {
@@ -49,8 +49,8 @@ private:
     /// available.
     int m_staleCount = 0;
     WrappedLabel* m_question;
-    WatchModeButton* m_next;
-    WatchModeButton* m_all;
+    SegmentedControl* m_modes;
+    WrappedLabel* m_note;
     WrappedLabel* m_chartTitle;
     NotificationChart* m_bars;
     WrappedLabel* m_explanation;

@@ -261,8 +261,8 @@ private:
     bool hasResource() const { return m_isBuiltIn && !isElection(); }
     qreal resourceWidth() const {
         const qreal available = m_dimensions.right() - m_dimensions.margin - StaleHolderCardWidth;
-        const qreal narrow = std::min(TokenNoteWidth, available - 24);
-        return hasResource() ? std::clamp(available - WriteArrowWidth, narrow, 472.0) : narrow;
+        if (hasResource()) return std::clamp(available - WriteArrowWidth, 272.0, 472.0);
+        return std::min(m_lock.recentLosses.empty() ? WideTokenNoteWidth : TokenNoteWidth, available - 24);
     }
 
     void addResource() {
@@ -387,11 +387,16 @@ private:
                                 {card.left(), y, m_out.resource->box.right(), y},
                                 tr("write, token %1").arg(toQString(late.token)),
                                 text});
+        if (RecipeArrow& arrow = m_out.arrows.back(); arrow.line.length() + 8 < WriteArrowWidth * m_dimensions.scale) {
+            m_out.cards.back().stateText = std::exchange(arrow.label, {});  // The arrow is too short for labels.
+            arrow.boxedLabel.clear();
+        }
     }
 
     static constexpr qreal ArrowLabelHeight = 34;  ///< Space needed for the label on the arrow to the resource.
     static constexpr qreal StaleHolderCardWidth = 272;
     static constexpr qreal TokenNoteWidth = 328;
+    static constexpr qreal WideTokenNoteWidth = 420;
     static constexpr qreal FormerHolderCardWidth = 380;  ///< Normal width of a former holder's card.
     /// Space for the arrow from a former lock holder to the shared resource.
     static constexpr qreal WriteArrowWidth = 204;

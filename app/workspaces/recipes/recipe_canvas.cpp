@@ -44,7 +44,20 @@ qreal RecipeCanvas::zoom() const {
     // clients.
     constexpr qreal MinFontScale = 0.9;
     const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
+    constexpr QSizeF FullSize(1020, 480);  // fits four clients with cards of the normal size
+    const qreal growth = std::min(width() / FullSize.width(), height() / FullSize.height()) / fontScale();
+    if (growth > 1) return growth;
     return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / fontScale(), 0.5, 1.0);
+}
+
+QSizeF RecipeCanvas::sceneSize() const {
+    constexpr QSizeF MaxSize(1280, 520);
+    return (QSizeF(size()) / zoom()).boundedTo(MaxSize * fontScale());
+}
+
+QTransform RecipeCanvas::sceneTransform() const {
+    const QSizeF margin = (QSizeF(size()) - sceneSize() * zoom()) / 2;
+    return QTransform::fromTranslate(margin.width(), margin.height()).scale(zoom(), zoom());
 }
 
 void RecipeCanvas::refresh() {
@@ -53,8 +66,7 @@ void RecipeCanvas::refresh() {
     const bool hasFencingOption = scene.resource && scene.resource->representsResource;
     m_fencing->setVisible(hasFencingOption);
     if (hasFencingOption) {
-        m_fencing->setGeometry(
-            QTransform::fromScale(zoom(), zoom()).mapRect(scene.resource->fencingCheckBoxRect).toRect());
+        m_fencing->setGeometry(sceneTransform().mapRect(scene.resource->fencingCheckBoxRect).toRect());
         m_fencing->setFont(scaledFont(font(), zoom()));
         m_fencing->setChecked(scene.resource->hasFencing);
     }
@@ -91,8 +103,9 @@ bool RecipeCanvas::event(QEvent* event) {
     if (event->type() == QEvent::FontChange) refresh();
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    const auto card = std::ranges::find_if(
-        m_scene.cards, [&](const RecipeCard& each) { return each.box.contains(QPointF(help->pos()) / zoom()); });
+    const auto card = std::ranges::find_if(m_scene.cards, [&](const RecipeCard& each) {
+        return sceneTransform().mapRect(each.box).contains(help->pos());
+    });
     const bool any = card != m_scene.cards.end() && !card->toolTip.isEmpty();
     QToolTip::showText(help->globalPos(), any ? card->toolTip : QString(), this);
     return true;
@@ -102,7 +115,7 @@ void RecipeCanvas::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     const Theme theme = themeOf(palette());
     painter.fillRect(rect(), theme.surface);
-    painter.scale(zoom(), zoom());
+    painter.setTransform(sceneTransform());
     paintScene(painter, m_scene, theme, QRectF({}, sceneSize()));
     painter.resetTransform();
     if (!hasFocus() || !m_showsFocusRing) return;

@@ -25,9 +25,8 @@ public:
     /// fencing check box is disabled, or is empty if it is enabled.
     void showScene(SceneFactory factory, const QString& fencingDisabledReason);
     const RecipeScene& scene() const { return m_scene; }
-    /// Returns the size of the scene. If the canvas is too short, the scene is larger than the canvas and is scaled
-    /// down.
-    QSizeF sceneSize() const { return QSizeF(size()) / zoom(); }
+    /// Returns the size of the scene, before it is scaled to the canvas and centered.
+    QSizeF sceneSize() const;
     /// Describes the scene for screen readers.
     QString accessibleText() const;
 
@@ -46,6 +45,7 @@ protected:
 private:
     void refresh();
     qreal zoom() const;
+    QTransform sceneTransform() const;
 
     SceneFactory m_factory;
     RecipeScene m_scene;

@@ -17,6 +17,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/disconnect_children.h"
+#include "app/ui/widgets/segmented_control.h"
 #include "app/workspaces/recipes/code_panel.h"
 #include "app/workspaces/recipes/herd_panel.h"
 
@@ -31,7 +32,6 @@ constexpr int RecipeRefreshMs = 100;
 /// The idle time between refreshes, as a multiple of the duration of the last refresh. Refreshes can be slow because a
 /// lock can have any number of external clients.
 constexpr int RecipeIdleFactor = 8;
-constexpr int RecipeHeaderHeight = 48;
 constexpr int PathBoxChars = 14;
 constexpr int MinHeightForPanel = 420;
 constexpr int MinWidthForPanel = 1100;
@@ -72,7 +72,7 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
     setFocusProxy(m_canvas);
     m_header = createHeader();
     fitHeader();
-    auto* body = hbox({{m_canvas, 1}, m_herdPanel, m_code});
+    auto* body = hbox({{m_canvas, 1}, m_herdPanel, {m_code, 1}});
     vbox(this, NoMargins, {m_header, {body, 1}})->setSpacing(0);
     connect(m_canvas, &RecipeCanvas::fencingToggled, this, [this](bool on) {
         command::RunRecipe lock{Recipe::Lock, m_shown->path};
@@ -109,13 +109,20 @@ RecipePage::~RecipePage() {
 
 QWidget* RecipePage::createHeader() {
     auto* head = named(new QWidget(this), u"recipeHead"_s);
-    QHBoxLayout* row = hbox(head, {16, 0, 16, 0}, {});
-    row->setSpacing(12);
-    addRecipeButton(*row, Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
-    addRecipeButton(*row, Recipe::Registry, tr("Service discovery"), tr("Discovery", "a recipe"));
-    addRecipeButton(*row, Recipe::Config, tr("Config management"), tr("Config", "a recipe"));
-    addRecipeButton(*row, Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
-    addRecipeButton(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
+    head->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* recipes = new SegmentedControl(head);
+    const auto add = [&](Recipe recipe, const QString& text, const QString& shortText) {
+        QPushButton* button = recipes->addSegment(u"recipe-"_s + toQString(recipe), text);
+        button->setAccessibleName(text);
+        button->setChecked(recipe == m_shown->recipe);
+        connect(button, &QPushButton::clicked, this, [this, recipe] { selectRecipe(recipe); });
+        m_recipeButtons.emplace(recipe, RecipeButton{button, text, shortText});
+    };
+    add(Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
+    add(Recipe::Registry, tr("Service discovery"), tr("Discovery", "a recipe"));
+    add(Recipe::Config, tr("Config management"), tr("Config", "a recipe"));
+    add(Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
+    add(Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
     m_pathBox->setAccessibleName(tr("Path"));
     m_pathBox->setToolTip(
         tr("The paths at which this recipe has been detected. Enter any other path to show it as this recipe."));
@@ -126,38 +133,24 @@ QWidget* RecipePage::createHeader() {
     m_pathBox->setMinimumContentsLength(PathBoxChars);
     connect(m_pathBox, &QComboBox::activated, this, &RecipePage::showEnteredPath);
     connect(m_pathBox->lineEdit(), &QLineEdit::returnPressed, this, &RecipePage::showEnteredPath);
-    auto* open = named(new QToolButton(head), u"openInExplore"_s);
-    open->setText(tr("Open in Explore"));
-    connect(open, &QToolButton::clicked, this, m_hooks.openExplore);
     m_codeButton->setText(tr("Show code"));
     m_codeButton->setCheckable(true);
     connect(m_codeButton, &QToolButton::toggled, this, &RecipePage::updateSidePanel);
-    row->addWidget(m_pathBox, 1);
-    row->addStretch(1);
-    row->addWidget(m_codeButton);
-    row->addWidget(open);
+    hbox(head, {16, 8, 16, 8}, {recipes, {hbox({{m_pathBox, 1}, Spacer{1}, m_codeButton}), 1}})->setSpacing(8);
     return head;
 }
 
-void RecipePage::addRecipeButton(QHBoxLayout& row, Recipe recipe, const QString& text, const QString& shortText) {
-    auto* button = named(new QToolButton(row.parentWidget()), u"recipe-"_s + toQString(recipe));
-    button->setAccessibleName(text);
-    m_recipeButtons.emplace(recipe, RecipeButton{button, text, shortText});
-    button->setCheckable(true);
-    button->setAutoExclusive(true);
-    button->setChecked(recipe == m_shown->recipe);
-    connect(button, &QToolButton::clicked, this, [this, recipe] { selectRecipe(recipe); });
-    row.addWidget(button);
-}
-
-/// Switches to the short labels if the full ones do not fit.
+/// Switches to the short labels if the full ones do not fit, and then to two rows.
 void RecipePage::fitHeader() {
-    m_header->setFixedHeight(scaled(RecipeHeaderHeight));
-    for (const auto& [recipe, choice] : m_recipeButtons)
-        choice.button->setText(choice.text);
-    if (m_header->layout()->sizeHint().width() <= width()) return;
-    for (const auto& [recipe, choice] : m_recipeButtons)
-        choice.button->setText(choice.shortText);
+    auto* row = static_cast<QBoxLayout*>(m_header->layout());
+    row->setDirection(QBoxLayout::LeftToRight);
+    for (const auto label : {&RecipeButton::text, &RecipeButton::shortText}) {
+        for (const auto& [recipe, choice] : m_recipeButtons)
+            choice.button->setText(choice.*label);
+        row->itemAt(0)->widget()->updateGeometry();
+        if (row->sizeHint().width() <= width()) return;
+    }
+    row->setDirection(QBoxLayout::TopToBottom);
 }
 
 void RecipePage::showPath(Recipe recipe, const std::string& path) {
@@ -192,6 +185,7 @@ bool RecipePage::isQueueRecipe() const {
 void RecipePage::updateSidePanel() {
     const bool showsCode = m_codeButton->isChecked();
     m_code->setVisible(showsCode);
+    m_canvas->setVisible(!showsCode || width() >= scaled(MinWidthForPanel));
     const bool fits = width() >= scaled(MinWidthForPanel) && height() >= scaled(MinHeightForPanel);
     m_herdPanel->setVisible(!showsCode && isQueueRecipe() && fits);
 }

@@ -17,7 +17,7 @@
 #include "app/workspaces/recipes/recipe_selection.h"
 
 class QComboBox;
-class QHBoxLayout;
+class QPushButton;
 class QToolButton;
 
 namespace qs::app {
@@ -30,8 +30,7 @@ struct RecipeHooks {
     /// Starts a recipe. Called when the recipe is first shown, unless the recipe is already running or the user has
     /// already interacted with the simulation.
     std::function<void(const command::RunRecipe&)> startRecipe;
-    std::function<void()> openExplore;  ///< Switches to the Explore tab.
-    std::function<void()> resume;       ///< Resumes the simulation.
+    std::function<void()> resume;  ///< Resumes the simulation.
     /// Fast-forwards the simulation until the newly started clients appear in the scene.
     std::function<void(command::Recipe)> fastForward;
     bool isScenario = false;  ///< The run plays a scenario, so recipes start only on request.
@@ -55,7 +54,6 @@ protected:
 
 private:
     QWidget* createHeader();
-    void addRecipeButton(QHBoxLayout& row, command::Recipe recipe, const QString& text, const QString& shortText);
     void fitHeader();
     void selectRecipe(command::Recipe recipe);
     void refreshLater();
@@ -96,7 +94,7 @@ private:
     std::map<command::Recipe, std::string> m_selectedPaths;
     /// A recipe button with its full and short labels.
     struct RecipeButton {
-        QToolButton* button;
+        QPushButton* button;
         QString text;
         QString shortText;
     };

@@ -87,10 +87,10 @@ public:
             drawTextLine(line.translated(0, step), resource.tokenText, uiFont(FontSize::Body, true), m_theme.text);
             return;
         }
-        drawTextLine(line.adjusted(end - line.left() + scaled(10), 0, 0, 0), resource.tokenText,
-                     uiFont(FontSize::Small), m_theme.mutedText);
-        m_p.setFont(uiFont(FontSize::Body));
-        m_p.drawText(line.adjusted(0, step + scaled(4), 0, 2 * step), Qt::TextWordWrap, resource.note);
+        const QRectF rest = line.adjusted(end - line.left() + scaled(10), 0, 0, 0);
+        if (QFontMetricsF(uiFont(FontSize::Small)).horizontalAdvance(resource.tokenText) <= rest.width())
+            drawTextLine(rest, resource.tokenText, uiFont(FontSize::Small), m_theme.mutedText);
+        drawParagraph(line.adjusted(0, step + scaled(4), 0, 2 * step + scaled(8)), resource.note, m_theme.mutedText);
     }
 
     void drawOverflow(const RecipeOverflowMarker& overflow) {
@@ -104,11 +104,12 @@ public:
     }
 
 private:
-    /// Draws one line of text, elided in the middle if necessary. Returns the x coordinate where the text ends.
+    /// Draws one line, and returns the x coordinate of its end. Elides the middle of a name or the end of a phrase.
     qreal drawTextLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
                        Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
-        const QString shown = metrics.elidedText(text, Qt::ElideMiddle, box.width());
+        const QString shown = text.contains(u' ') ? elideWords(text, font, box.width())
+                                                  : metrics.elidedText(text, Qt::ElideMiddle, box.width());
         drawText(m_p, font, color, box, static_cast<int>(align) | Qt::TextSingleLine, shown);
         return box.left() + metrics.horizontalAdvance(shown);
     }
@@ -167,10 +168,20 @@ private:
         line.setLeft(drawTextLine(line, card.title, uiFont(FontSize::Caption, true), m_theme.text) + scaled(10));
         drawTextLine(line, card.badge, uiFont(FontSize::Table), m_theme.mutedText);
         inside.setTop(line.bottom() + scaled(4));
-        const QRectF needed =
-            QFontMetricsF(uiFont(FontSize::Body)).boundingRect(inside, Qt::TextWordWrap, card.stateText);
-        drawText(m_p, uiFont(needed.height() <= inside.height() ? FontSize::Body : FontSize::Small), m_theme.text,
-                 inside, Qt::TextWordWrap, card.stateText);
+        drawParagraph(inside, card.stateText, m_theme.text);
+    }
+
+    /// Wraps the text. If it does not fit, uses a smaller font, and then omits the last words.
+    void drawParagraph(const QRectF& box, const QString& text, const QColor& color) {
+        QFont font = uiFont(FontSize::Body);
+        QString shown = text;
+        const auto fits = [&] {
+            return QFontMetricsF(font).boundingRect(box, Qt::TextWordWrap, shown).height() <= box.height();
+        };
+        if (!fits()) font = uiFont(FontSize::Small);
+        for (int quarterLines = 20; quarterLines > 0 && !fits(); --quarterLines)
+            shown = elideWords(text, font, box.width() * quarterLines / 4);
+        drawText(m_p, font, color, box, Qt::TextWordWrap, shown);
     }
 
     QColor colorOf(RecipeCard::Style look) const {

@@ -22,14 +22,13 @@ namespace {
 
 struct Fixture : RunFixture {
     QStringList started;  ///< commands with which the page started recipes
-    int explored = 0;
     std::shared_ptr<RecipeSelection> shown = std::make_shared<RecipeSelection>();
     int resumed = 0;
     int hurried = 0;
     RecipePage page{context,
                     shown,
                     {[this](const command::RunRecipe& recipe) { started << commandText(recipe); },
-                     [this] { ++explored; }, [this] { ++resumed; }, [this](command::Recipe) { ++hurried; }}};
+                     [this] { ++resumed; }, [this](command::Recipe) { ++hurried; }}};
     RecipeButtonRow row{context, shown};
 
     Fixture() {
@@ -88,8 +87,6 @@ private slots:
         QCOMPARE(Fixture::count(scene, RecipeArrow::Style::AcceptedWrite), 1);
         b.press("lockRelease");
         QCOMPARE(Fixture::cards(b.after(2000)).first(), u"bob: holds the lock"_s);
-        b.press("openInExplore");
-        QCOMPARE(b.explored, 1);
     }
 
     void expiredClientIsNotReportedAsHolder() {
@@ -261,6 +258,24 @@ private slots:
         QCOMPARE(button->text(), u"Config management"_s);
     }
 
+    void buttonsKeepTheirWidthBesidePanel() {
+        Fixture b;
+        for (const int width : {820, 700, 560}) {
+            b.page.setFixedWidth(width);
+            for (const auto* button : b.page.findChild<QWidget*>(u"recipeHead"_s)->findChildren<QAbstractButton*>()) {
+                QTRY_VERIFY(button->mapTo(&b.page, button->rect().topRight()).x() < width);
+                QTRY_VERIFY(button->visibleRegion().boundingRect().width() >= button->sizeHint().width());
+            }
+        }
+    }
+
+    void sceneGrowsWithWindow() {
+        Fixture b;
+        b.page.resize(1840, 840);
+        const auto* canvas = b.page.findChild<RecipeCanvas*>();
+        QTRY_VERIFY(canvas->width() > 1.4 * canvas->sceneSize().width());
+    }
+
     void herdPanelSwitchesWakeMode() {
         Fixture b;
         b.executeCommand("recipe lock /lock");
@@ -295,7 +310,7 @@ private slots:
         QTest::addColumn<QSize>("size");
         QTest::addColumn<QByteArray>("recipe");
         for (const QSize size :
-             {QSize(1360, 600), QSize(1200, 410), QSize(1000, 380), QSize(976, 320), QSize(1840, 780)})
+             {QSize(1360, 600), QSize(1200, 410), QSize(1000, 380), QSize(976, 320), QSize(560, 480), QSize(1840, 780)})
             for (const char* recipe :
                  {"lock /lock", "election /e", "registry /r", "config /c value=x", "names /n each=9"})
                 QTest::newRow(qPrintable(u"%1x%2 %3"_s.arg(size.width()).arg(size.height()).arg(QLatin1String(recipe))))
@@ -305,7 +320,8 @@ private slots:
         QFETCH(QSize, size);
         QFETCH(QByteArray, recipe);
         Fixture b;
-        b.page.resize(size);
+        b.page.setFixedSize(size);
+        QCoreApplication::processEvents();
         b.press("recipe-" + recipe.left(recipe.indexOf(' ')));
         b.executeCommand("recipe " + recipe.toStdString() + " clients=20");
         b.after(2000);
@@ -448,6 +464,8 @@ private slots:
         b.press("recipe-election");
         b.press("electionAdd");
         QVERIFY(b.after(2000).resource->note.contains(u"leader"_s));
+        b.press("wakeAll");
+        b.after(0);
         const auto* panel = b.page.findChild<QWidget*>(u"wakePanel"_s);
         QStringList texts;
         for (const QLabel* each : panel->findChildren<QLabel*>())
