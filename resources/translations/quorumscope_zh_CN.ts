@@ -4343,12 +4343,12 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>隐藏拓扑图，改用图表显示节点间距离的影响</translation>
     </message>
     <message>
-        <source>Continue from this point with only this system</source>
-        <translation>从当前时刻起，单独运行此系统</translation>
-    </message>
-    <message>
         <source>Click to replay the same run on a different system.</source>
         <translation>单击可换用其他系统重放本次运行。</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
     </message>
 </context>
 <context>
@@ -4462,10 +4462,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>黄色：部分节点只能读，不能写。</translation>
     </message>
     <message>
-        <source>Red: at least one running node does not respond, or all nodes are down.</source>
-        <translation>红色：至少一个运行中的节点无响应，或所有节点均未运行。</translation>
-    </message>
-    <message>
         <source>Time runs from left to right and ends at the blue line.</source>
         <translation>时间从左向右推进，到蓝线为止。</translation>
     </message>
@@ -4488,6 +4484,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>Time from request to response, measured over the whole run. The first value is the median write latency.</source>
         <translation>从发出请求到收到响应的耗时，统计范围为整个运行过程。第一个数值是写延迟的中位数。</translation>
+    </message>
+    <message>
+        <source>Red: at least one running node does not respond, or no node is running.</source>
+        <translation>红色：至少一个运行中的节点无响应，或没有节点在运行。</translation>
     </message>
 </context>
 <context>
@@ -4523,10 +4523,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>CAP, partition %1: %2.</source>
         <translation>CAP，分区 %1：%2。</translation>
-    </message>
-    <message>
-        <source>CAP, partition %1 with %2 down: %3.</source>
-        <translation>CAP，分区 %1（%2 发生故障）：%3。</translation>
     </message>
     <message>
         <source>too few requests so far to measure the impact</source>
@@ -4639,20 +4635,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>一致性</translation>
     </message>
     <message>
-        <source>linearizable</source>
-        <translation>线性一致</translation>
-    </message>
-    <message>
-        <source>every read so far was up to date</source>
-        <translation>目前每次读取都返回最新值</translation>
-    </message>
-    <message>
         <source>sequential</source>
         <translation>顺序一致</translation>
-    </message>
-    <message>
-        <source>reads lag but follow a single order</source>
-        <translation>读到的数据有滞后，但全局顺序一致</translation>
     </message>
     <message>
         <source>per session</source>
@@ -5199,6 +5183,22 @@ is running</source>
         <source>Multi-Paxos</source>
         <comment>within a sentence</comment>
         <translation>Multi-Paxos</translation>
+    </message>
+    <message>
+        <source>CAP, partition %1 with %2 crashed or frozen: %3.</source>
+        <translation>CAP，分区 %1（%2 已崩溃或冻结）：%3。</translation>
+    </message>
+    <message>
+        <source>no anomaly yet</source>
+        <translation>暂无异常</translation>
+    </message>
+    <message>
+        <source>an observation, not a guarantee</source>
+        <translation>这是观测结果，不是保证</translation>
+    </message>
+    <message>
+        <source>so far, reads lag but follow a single order</source>
+        <translation>目前读取虽有滞后，但顺序一致</translation>
     </message>
 </context>
 <context>

@@ -18,6 +18,7 @@ namespace {
 constexpr QSizeF BaseSize(1004, 440);
 constexpr QSizeF PaxosBaseSize(1004, 600);
 constexpr QSizeF EnlargedBaseSize(850, 340);
+constexpr QSizeF CompactBaseSize(610, 320);
 constexpr qreal MinEnlargedScale = 1.5;
 constexpr int AnimationMs = 300;
 
@@ -77,7 +78,8 @@ void TopologyView::relayout() {
     const qreal wanted = m_isEnlarged ? std::max(MinEnlargedScale, scaleToFit(EnlargedBaseSize))
                                       : std::max(fontScale(), scaleToFit(hasRoles() ? PaxosBaseSize : BaseSize));
     // A scene that does not fit shrinks, but not below the default font size.
-    const qreal fit = m_isCompact ? 1 : std::clamp(scaleToFit(minSize), 1.0, wanted) / fontScale();
+    const qreal fit = m_isCompact ? std::max(1.0, scaleToFit(CompactBaseSize) / fontScale())
+                                  : std::clamp(scaleToFit(minSize), 1.0, wanted) / fontScale();
     m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
     m_fitScale = fit;
     placeNodes(false);

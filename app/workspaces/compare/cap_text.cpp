@@ -39,8 +39,9 @@ QString capConclusion(const ComparisonState& state, std::size_t partition) {
         stopped = stopped.unite(system.metrics.partitionImpacts.at(partition).stoppedServers);
     const QString sizes = partitionSizesText(state.partitions[partition]);
     const QString sentence =
-        stopped.empty() ? CompareText::tr("CAP, partition %1: %2.").arg(sizes)
-                        : CompareText::tr("CAP, partition %1 with %2 down: %3.").arg(sizes, nodesText(stopped));
+        stopped.empty()
+            ? CompareText::tr("CAP, partition %1: %2.").arg(sizes)
+            : CompareText::tr("CAP, partition %1 with %2 crashed or frozen: %3.").arg(sizes, nodesText(stopped));
     QStringList parts;
     for (const SystemState& system : state.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());

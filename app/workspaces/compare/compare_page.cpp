@@ -4,7 +4,9 @@
 #include <QActionGroup>
 #include <QMenu>
 #include <QPainter>
+#include <QShortcut>
 #include <algorithm>
+#include <set>
 #include <span>
 
 #include "app/model/store/command_sink.h"
@@ -165,6 +167,8 @@ void ComparePage::setUpActions() {
     connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
     connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
+    new QShortcut(Qt::Key_PageDown, this, [this] { m_run.hasStarted ? goToMoment(true) : start(); });
+    new QShortcut(Qt::Key_PageUp, this, [this] { goToMoment(false); });
 }
 
 void ComparePage::execute(const QStringList& commands) {
@@ -247,20 +251,42 @@ void ComparePage::start() {
 void ComparePage::setPaused(bool paused) {
     m_run.isPaused = paused;
     m_run.isPausedForHistory = false;
+    m_eventAt = VirtualTime::never();
     updateRunning();
 }
 
 void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
     if (!m_run.hasStarted || !m_displayedState || moment.time >= m_displayedState->liveTime) return;
-    m_eventAt = moment.time;
-    m_event = event;
     const bool wasRunning = !m_run.isPaused || m_run.isPausedForHistory;
     setPaused(true);
     m_run.isPausedForHistory = wasRunning;
+    m_eventAt = moment.time;
+    m_event = event;
     m_run.thread.requestState(moment);
 }
 
+void ComparePage::goToMoment(bool isForward) {
+    if (!m_latest) return;
+    std::set<VirtualTime> moments{m_latest->plan.workload.startTime};
+    for (const FaultPeriod& fault : m_latest->faultHistory)
+        moments.insert({fault.startTime, fault.endTime});
+    // A phase that begins with a fault is measured a little later, but is the same moment.
+    constexpr VirtualTime MinGap = VirtualTime::ofMs(500);
+    for (const SystemState& system : m_latest->systems)
+        for (const AvailabilitySpan& phase : system.availabilityHistory)
+            if (moments.lower_bound(phase.startTime - MinGap) == moments.upper_bound(phase.startTime + MinGap))
+                moments.insert(phase.startTime);
+    moments.erase(moments.lower_bound(m_latest->liveTime), moments.end());
+    if (isForward) {
+        const auto next = moments.upper_bound(m_eventAt);
+        next == moments.end() ? goLive() : showHistory({*next});
+    } else if (const auto current = moments.lower_bound(m_eventAt); current != moments.begin()) {
+        showHistory({*std::prev(current)});
+    }
+}
+
 void ComparePage::goLive() {
+    m_eventAt = VirtualTime::never();
     m_run.thread.requestState({});
     if (m_run.isPausedForHistory) setPaused(false);
 }

@@ -74,6 +74,8 @@ private:
     void showHistory(const HistoryCursor& moment, const QString& event = {});
     /// Leaves the history view and shows the live state. Resumes the simulation if it was paused only to view history.
     void goLive();
+    /// Goes to the next or previous change of the faults or of the availability. The live state follows the last one.
+    void goToMoment(bool isForward);
     /// Shows the "Why?" menu, which lists the operations that demonstrate each system's consistency anomalies and lost
     /// writes.
     void showWhyMenu();
@@ -88,8 +90,8 @@ private:
     LiveStatus& m_live;
     ComparisonSession& m_run;
     ComparisonStatePtr m_displayedState;
-    ComparisonStatePtr m_latest;  ///< The most recently displayed live state.
-    VirtualTime m_eventAt = VirtualTime::never();
+    ComparisonStatePtr m_latest;                   ///< The most recently displayed live state.
+    VirtualTime m_eventAt = VirtualTime::never();  ///< The time that the user jumped to, or never() while live.
     QString m_event;  ///< Description of the event that the user jumped to, which occurred at m_eventAt.
     bool m_isPresenting = false;
     PauseAction* m_pause;

@@ -7,6 +7,7 @@
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/segmented_control.h"
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compare_topology_view.h"
 #include "app/workspaces/compare/distance_plots.h"
@@ -28,11 +29,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
       m_name(named(new QToolButton(this), u"comparedSystem"_s)),
       m_description(muted(new ElidedLabel(this))),
-      m_plotsButton(
-          makeButton(u"comparePlots"_s, tr("Distance"),
-                     tr("Replace the topology view with plots that show the effect of distance between nodes"))),
-      m_explore(
-          makeButton(u"compareExplore"_s, tr("Open in Explore"), tr("Continue from this point with only this system"))),
+      m_views(new SegmentedControl(this)),
       m_topologyView(new CompareTopologyView(system.config.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_metrics(new MetricTable(this)) {
@@ -42,29 +39,22 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_name->setAutoRaise(true);
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);
-    m_plotsButton->setCheckable(true);
-    auto* head = hbox({m_name, {m_description, 1}, m_plotsButton, m_explore});
+    m_views->addSegment(u"compareNodes"_s, tr("Nodes"));
+    m_views->addSegment(u"comparePlots"_s, tr("Distance"),
+                        tr("Replace the topology view with plots that show the effect of distance between nodes"));
+    auto* head = hbox({m_name, {m_description, 1}, m_views});
     head->setSpacing(12);
     vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_metrics})->setSpacing(0);
     connect(m_topologyView, &CompareTopologyView::faultRequested, this, &ComparePane::faultRequested);
-    connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsToggled);
-    connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreRequested);
+    connect(m_views, &SegmentedControl::activated, this, [this](int view) { emit plotsToggled(view == 1); });
     setPlotsVisible(false);
     setLayoutMode(false, false);
-}
-
-QPushButton* ComparePane::makeButton(const QString& name, const QString& text, const QString& tip) {
-    auto* button = named(new QPushButton(text, this), name);
-    button->setToolTip(tip);
-    button->setFocusPolicy(Qt::TabFocus);
-    return button;
 }
 
 void ComparePane::setLayoutMode(bool isCompact, bool isBrief) {
     m_name->setFont(uiFont(FontSize::Heading, true));
     m_description->setFont(uiFont(FontSize::Body));
     m_name->setFixedHeight(scaled(PaneHeaderHeight));
-    m_explore->setVisible(!isBrief);
     m_metrics->setBriefMode(isBrief);
     m_metrics->setFixedHeight((isBrief ? BriefMetricRows : MetricRows) *
                               scaled(isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight));
@@ -87,7 +77,7 @@ QWidget* ComparePane::topologyView() const {
 }
 
 void ComparePane::setPlotsVisible(bool on) {
-    m_plotsButton->setChecked(on);
+    m_views->setCurrentIndex(on);
     QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_topologyView;
     QWidget* hidden = on ? static_cast<QWidget*>(m_topologyView) : m_plots;
     shown->show();

@@ -7,7 +7,6 @@
 
 class QLabel;
 class QMenu;
-class QPushButton;
 class QToolButton;
 
 namespace qs::app {
@@ -15,6 +14,7 @@ namespace qs::app {
 class CompareTopologyView;
 class DistancePlots;
 class MetricTable;
+class SegmentedControl;
 
 class ComparePane : public QWidget {
     Q_OBJECT
@@ -30,7 +30,7 @@ public:
     /// Switches between the plots and the topology view.
     void setPlotsVisible(bool on);
     /// Sets the pane's density. `isCompact` reduces the height of the metric rows for small windows. `isBrief` hides
-    /// details and secondary controls to enlarge the topology view.
+    /// details to enlarge the topology view.
     void setLayoutMode(bool isCompact, bool isBrief);
 
 signals:
@@ -40,12 +40,9 @@ signals:
     void exploreRequested();
 
 private:
-    QPushButton* makeButton(const QString& name, const QString& text, const QString& tip);
-
     QToolButton* m_name;
     QLabel* m_description;
-    QPushButton* m_plotsButton;
-    QPushButton* m_explore;
+    SegmentedControl* m_views;
     CompareTopologyView* m_topologyView;
     DistancePlots* m_plots;
     MetricTable* m_metrics;

@@ -192,7 +192,7 @@ private:
             entry(light.statusOk, light.okTint, tr("Green: all running nodes respond.")) +
             entry(light.statusWarning, light.warningTint, tr("Yellow: some nodes serve only reads.")) +
             entry(light.statusError, light.errorTint,
-                  tr("Red: at least one running node does not respond, or all nodes are down.")) +
+                  tr("Red: at least one running node does not respond, or no node is running.")) +
             tr("Time runs from left to right and ends at the blue line.").toHtmlEscaped());
     }
 

@@ -129,9 +129,12 @@ MetricRow consistencyRow(const SystemMetrics& metrics) {
     };
     switch (metrics.consistency) {
         case compare::ConsistencyLevel::Linearizable:
-            return line(3, CompareText::tr("linearizable"), CompareText::tr("every read so far was up to date"));
+            // Even the AP store produces such a history until a fault occurs.
+            return {CompareText::tr("Consistency"), CompareText::tr("no anomaly yet"),
+                    CompareText::tr("an observation, not a guarantee"), tip};
         case compare::ConsistencyLevel::Sequential:
-            return line(2, CompareText::tr("sequential"), CompareText::tr("reads lag but follow a single order"));
+            return line(2, CompareText::tr("sequential"),
+                        CompareText::tr("so far, reads lag but follow a single order"));
         case compare::ConsistencyLevel::Undecided:
             return line(1, CompareText::tr("per session"), CompareText::tr("monotonic reads; possibly sequential"));
         case compare::ConsistencyLevel::PerSession:

@@ -105,8 +105,7 @@ void MetricTable::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const ColumnOffsets at = columns();
     const auto draw = [&p](const QRect& box, const QFont& font, const QColor& color, const QString& text) {
-        drawText(p, font, color, box, Qt::AlignVCenter | Qt::TextDontClip,
-                 QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
+        drawText(p, font, color, box, Qt::AlignVCenter | Qt::TextDontClip, elideWords(text, font, box.width()));
     };
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const MetricRow& line = m_rows[i];

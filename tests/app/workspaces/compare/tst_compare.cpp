@@ -55,6 +55,11 @@ struct Fixture {
         QVERIFY2(button->isEnabled(), name);
         button->click();
     }
+    void openInExplore() {
+        QMenu* menu = page.findChild<QToolButton*>(u"comparedSystem"_s)->menu();
+        emit menu->aboutToShow();
+        menu->actions().last()->trigger();
+    }
     bool waitUntil(VirtualTime time) {
         return QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now >= time; }, TimeoutMs);
     }
@@ -111,6 +116,38 @@ signals:
     void opened(const QUrl& url);
 
 private slots:
+    void historyWithoutAnomalyIsNoGuarantee() {
+        Fixture b;
+        b.runTo(6000);
+        ComparisonState state = *b.page.displayedState();
+        for (SystemState& system : state.systems) {
+            system.metrics.consistency = compare::ConsistencyLevel::Linearizable;
+            QCOMPARE(metricRowsOf(system, state).at(1).value, u"no anomaly yet"_s);
+            QVERIFY(!runSummary(system).contains(u"linearizable"));
+        }
+    }
+
+    void pageKeysVisitFaults() {
+        Fixture b;
+        b.page.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&b.page));
+        b.runTo(6000);
+        b.press("compareCut");
+        QTRY_VERIFY_WITH_TIMEOUT(!b.page.displayedState()->faultHistory.empty(), TimeoutMs);
+        const VirtualTime cut = b.page.displayedState()->faultHistory.front().startTime;
+        QVERIFY(b.waitUntil(cut + VirtualTime::ofMs(5000)));
+        const auto press = [&b](Qt::Key key, int times) {
+            for (int i = 0; i < times; ++i)
+                QTest::keyClick(&b.page, key);
+        };
+        press(Qt::Key_PageUp, 10);
+        press(Qt::Key_PageDown, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(b.page.displayedState()->now == cut, TimeoutMs);
+        QVERIFY(b.page.displayedState()->activePartition());
+        press(Qt::Key_PageDown, 10);
+        QTRY_VERIFY_WITH_TIMEOUT(!b.page.displayedState()->isViewingHistory(), TimeoutMs);
+    }
+
     void metricsMatchHeadlessRun() {
         Fixture b;
         QVERIFY(b.waitUntil(b.page.comparisonThread().plan().workload.startTime));
@@ -223,7 +260,7 @@ private slots:
         reasons->actions().at(1)->trigger();
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         QCOMPARE(b.page.findChild<CaptionBar*>()->caption().description, asSentence(event));
-        b.press("compareExplore");
+        b.openInExplore();
         const auto& last = std::get<scenario::DelayStep>(b.explored->steps.back().action);
         QVERIFY(last.isAbsolute && last.time == b.page.displayedState()->now);
         const VirtualTime newest = b.page.displayedState()->liveTime;
@@ -514,7 +551,8 @@ private slots:
                     QVERIFY(!side || !side->isEmpty());
             }
             const ComparisonStatePtr state = run.buildState();
-            QVERIFY2(latestCapConclusion(*state).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
+            QVERIFY2(latestCapConclusion(*state).startsWith(
+                         u"CAP, partition 3 | 2 with nodes 1 and 5 crashed or frozen: ZAB"_s),
                      qPrintable(latestCapConclusion(*state)));
             QCOMPARE(availabilityText(state->systems[0].availabilityHistory.back(), 5), u"no node responds"_s);
             QCOMPARE(availabilityText(state->systems[1].availabilityHistory.back(), 5), u"all running nodes respond"_s);
@@ -752,7 +790,7 @@ private slots:
         Fixture b;
         b.runTo(5000);
         b.press("comparePause");
-        b.press("compareExplore");
+        b.openInExplore();
         QVERIFY(b.explored);
         QVERIFY(b.explored->config.protocol == Protocol::Zab);
         QVERIFY(b.explored->file.empty() && !b.explored->name.text.empty());
