@@ -19,10 +19,9 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
 SnapshotWindow::SnapshotWindow(const ScenarioPlaybackResult& played, const Settings& settings)
     : m_language(settings.language), m_run(played.settings) {
     m_theme.setTheme(settings.theme);
-    const QString folder = settings.logFiles.empty() ? QString() : QFileInfo(settings.logFiles.begin()->second).path();
-    const Capabilities capabilities =
-        settings.logFiles.empty() ? SimulatorCapabilities : Capabilities{.hasServerLogs = true};
-    WindowInfo info{played.name, played.seed, folder, settings.logFiles, capabilities, played.question};
+    const QString& folder = settings.clusterDirectory;
+    const Capabilities capabilities = folder.isEmpty() ? SimulatorCapabilities : Capabilities{.hasServerLogs = true};
+    WindowInfo info{played.name, played.seed, QFileInfo(folder).fileName(), folder, capabilities, played.question};
     if (!played.pages.empty())
         info.lesson =
             std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages, played.recap});

@@ -29,8 +29,7 @@ WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     out.listenAddress = listenAddressOf(backendOptions);
     if (const auto* local = std::get_if<DaemonBackendOptions>(&backendOptions)) {
         out.clusterName = local->cluster.name();
-        for (const auto& [id, server] : local->servers.servers)
-            out.logFiles[id] = server.logPath;
+        out.clusterDirectory = local->cluster.directory();
         return out;
     }
     if (const auto* file = std::get_if<FileBackendOptions>(&backendOptions)) {

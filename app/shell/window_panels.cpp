@@ -12,12 +12,12 @@
 #include "app/views/history/events/command_console.h"
 #include "app/views/history/events/event_list.h"
 #include "app/views/history/events/events_panel.h"
-#include "app/views/history/events/server_log_panel.h"
 #include "app/views/history/txn_log/ballot_grid.h"
 #include "app/views/invariants/invariants_panel.h"
 #include "app/views/messages/node_inbox_panel.h"
 #include "app/views/messages/paxos_inbox_panel.h"
 #include "app/views/znodes/browser/znode_panel.h"
+#include "app/workspaces/clusters/cluster_log_view.h"
 #include "app/workspaces/explore/challenge_panel.h"
 
 namespace qs::app {
@@ -26,15 +26,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-ServerLogPanel* makeServerLogPanel(const WindowInfo& info, Run& run) {
-    auto* panel = new ServerLogPanel(info.logFiles, run.viewState);
-    if (info.clusterName.isEmpty()) return panel;
-    const auto addNewServers = [panel, &run, cluster = Cluster(Cluster::rootDirectory() + u'/' + info.clusterName)] {
-        for (const NodeId server : run.index.liveState().membershipTracker().allServers().nodes())
-            panel->addServer(server, cluster.serverLogPath(server));
-    };
-    addNewServers();
-    QObject::connect(&run.index, &TraceIndex::membershipChanged, panel, addNewServers);
+QWidget* makeServerLogPanel(const WindowInfo& info, Run& run) {
+    auto* panel = new ClusterLogView;
+    panel->layout()->setContentsMargins(16, 0, 16, 16);
+    panel->follow(info.clusterDirectory);
+    QObject::connect(&run.viewState, &ViewState::selectionChanged, panel, [panel, &run, last = NodeId()]() mutable {
+        const NodeId selected = run.viewState.selectedNode();
+        if (std::exchange(last, selected) != selected) panel->selectServer(selected);
+    });
     return panel;
 }
 

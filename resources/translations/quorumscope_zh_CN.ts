@@ -3692,10 +3692,6 @@ The current branch is kept, with everything that the clients have done.</source>
 <context>
     <name>ClusterLogView</name>
     <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>Source</source>
         <translation>来源</translation>
     </message>
@@ -3704,20 +3700,12 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>级别</translation>
     </message>
     <message>
-        <source>Message</source>
-        <translation>消息</translation>
-    </message>
-    <message>
         <source>server %1</source>
         <translation>服务器 %1</translation>
     </message>
     <message>
         <source>cluster</source>
         <translation>集群</translation>
-    </message>
-    <message>
-        <source>Auto-scroll</source>
-        <translation>自动滚动</translation>
     </message>
     <message>
         <source>All servers</source>
@@ -3750,6 +3738,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Server %1</source>
         <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>No matching entries at the end of the logs.</source>
+        <translation>日志末尾没有匹配的条目。</translation>
     </message>
 </context>
 <context>
@@ -15175,37 +15167,6 @@ token (czxid) %4</source>
     <message>
         <source>Number of znodes on each server.</source>
         <translation>各服务器上的 znode 数量。</translation>
-    </message>
-</context>
-<context>
-    <name>ServerLogPanel</name>
-    <message>
-        <source>Server</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>Filter lines</source>
-        <translation>筛选日志</translation>
-    </message>
-    <message>
-        <source>Server log</source>
-        <translation>服务器日志</translation>
-    </message>
-    <message>
-        <source>Open the folder that contains this log</source>
-        <translation>打开日志所在的文件夹</translation>
-    </message>
-    <message>
-        <source>%1 is empty.</source>
-        <translation>%1 暂无内容。</translation>
-    </message>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>打开文件夹(&amp;O)</translation>
     </message>
 </context>
 <context>

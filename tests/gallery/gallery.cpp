@@ -496,11 +496,11 @@ QList<Shot> shots() {
 }
 
 constexpr auto ServerLog =
-    "2026-12-23 20:00:00.012 node 1 is LOOKING\n"
-    "2026-12-23 20:00:00.219 node 1 is following node 3 in epoch 1\n"
-    "2026-12-23 20:00:01.530 connection to node 3 closed: connection reset by peer\n"
-    "2026-12-23 20:00:01.744 node 1 is following node 2 in epoch 2\n"
-    "2026-12-23 20:00:04.049 node 1 is following node 3 in epoch 3\n";
+    "2026-12-23 20:00:00,012 INFO  node 1 is LOOKING\n"
+    "2026-12-23 20:00:00,219 INFO  node 1 is following node 3 in epoch 1\n"
+    "2026-12-23 20:00:01,530 INFO  connection to node 3 closed: connection reset by peer\n"
+    "2026-12-23 20:00:01,744 INFO  node 1 is following node 2 in epoch 2\n"
+    "2026-12-23 20:00:04,049 INFO  node 1 is following node 3 in epoch 3\n";
 
 bool draw(const Shot& each, const QDir& folder) {
     const QTemporaryDir scratch;
@@ -510,11 +510,11 @@ bool draw(const Shot& each, const QDir& folder) {
         QFile out(file);
         if (!out.open(QIODevice::WriteOnly) || out.write(each.scenario.toUtf8()) < 0) return false;
     }
-    std::map<NodeId, QString> logs;
+    const QString logs = each.servers ? scratch.filePath(u"demo"_s) : QString();
     if (each.servers) {
-        QFile log(scratch.filePath(u"log"_s));
+        QDir().mkpath(logs + u"/1"_s);
+        QFile log(logs + u"/1/log"_s);
         if (!log.open(QIODevice::WriteOnly) || log.write(ServerLog) < 0) return false;
-        logs = {{NodeId{1}, log.fileName()}, {NodeId{2}, log.fileName()}, {NodeId{3}, log.fileName()}};
     }
     auto scene = SnapshotWindow::open(
         {file, VirtualTime::ofMs(each.millis), each.theme, each.language, each.size, logs, each.lesson});

@@ -4,42 +4,43 @@
 #include <QWidget>
 
 #include "app/backend/cluster/cluster_log.h"
-#include "app/common/server_status.h"
+#include "app/ui/widgets/searchable.h"
 
-class QCheckBox;
 class QComboBox;
 class QLineEdit;
-class QTableView;
+class QPlainTextEdit;
 
 namespace qs::app {
 
-class ClusterLogView : public QWidget {
+class ClusterLogView : public QWidget, public Searchable {
     Q_OBJECT
 public:
-    static constexpr qsizetype MaxEntries = 5'000;
+    static constexpr int MaxEntries = 5'000;
 
     explicit ClusterLogView(QWidget* parent = nullptr);
 
-    void clear();
-    void setServers(const QList<ServerStatus>& servers);
+    /// Empties the view for the cluster in `directory`. The caller supplies the entries with append().
+    void reset(const QString& directory);
     void append(const QList<LogEntry>& entries);
-
-signals:
-    void folderRequested();
+    /// Shows the cluster in `directory`, and reads its logs while the view is visible. Call this at most once.
+    void follow(const QString& directory);
+    /// Shows only the entries of `server`, or all entries if it is null.
+    void selectServer(NodeId server);
+    void focusSearchField() override;
 
 private:
-    class Model;
-
-    QList<LogEntry> filtered(const QList<LogEntry>& entries) const;
+    /// Returns the server's index in the list of sources, and adds the server if necessary.
+    int listServer(NodeId server);
+    void showMatching(const QList<LogEntry>& entries);
     void refilter();
 
+    QString m_directory;
+    bool m_isAtEnd = true;
     QList<LogEntry> m_entries;
-    Model* m_model;
     QComboBox* m_source;
     QComboBox* m_level;
     QLineEdit* m_search;
-    QCheckBox* m_follows;
-    QTableView* m_table;
+    QPlainTextEdit* m_text;
 };
 
 }  // namespace qs::app

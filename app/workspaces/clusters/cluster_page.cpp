@@ -2,7 +2,6 @@
 
 #include <QCheckBox>
 #include <QDateTime>
-#include <QDesktopServices>
 #include <QListWidget>
 #include <QMenu>
 #include <QMessageBox>
@@ -112,8 +111,6 @@ QTabWidget* ClusterPage::createTabs() {
     tabs->addTab(createRecordings(), tr("Recordings"));
     vbox(m_metrics, {0, 8, 0, 0}, {m_prometheus});
     connect(tabs, &QTabWidget::currentChanged, this, &ClusterPage::updateMetrics);
-    connect(m_logs, &ClusterLogView::folderRequested, this,
-            [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_details.directory)); });
     connect(m_config, &ClusterConfigView::changeRequested, this,
             [this](const QStringList& arguments) { request(u"config"_s, arguments); });
     return tabs;
@@ -177,7 +174,7 @@ void ClusterPage::confirm(const QString& title, const QString& text, const QStri
 }
 
 void ClusterPage::reset(const QString& name) {
-    m_logs->clear();
+    m_logs->reset(Cluster::rootDirectory() + u'/' + name);
     ClusterDetails empty;
     empty.status.name = name;
     empty.isBusy = true;  // disables the actions
@@ -213,7 +210,6 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     m_add->setEnabled(!isBusy && fixedReason.isEmpty());
     m_add->setToolTip(fixedReason);
     m_servers->setStatus(details.status, isBusy, fixedReason);
-    m_logs->setServers(report.servers);
     m_logs->append(details.newLogEntries);
     m_config->setSettings(details.settings);
     updateBanner();

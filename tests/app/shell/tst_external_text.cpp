@@ -193,7 +193,8 @@ private slots:
 
     /// The sources are the scenario's texts, client names, znode paths, data, ACLs, recipe settings and server logs.
     void scenarioInMainWindow() {
-        const QString log = m_directory.filePath(u"log"_s);
+        QVERIFY(QDir(m_directory.path()).mkpath(u"1"_s));
+        const QString log = m_directory.filePath(u"1/log"_s);
         QVERIFY(saveFile(log, m_text + '\n').ok());
         const auto scene = openScenario(R"(
 client CLIENT at 1,2,3
@@ -213,7 +214,7 @@ hold PROPOSAL all->all
 client CLIENT: set PATH TEXT
 wait 1s
 )",
-                                        {{}, VirtualTime::ofMs(6000), {}, {}, WindowSize, {{NodeId{1}, log}}});
+                                        {{}, VirtualTime::ofMs(6000), {}, {}, WindowSize, m_directory.path()});
         QVERIFY(scene);
         MainWindow& window = scene->window();
         window.frame().panelColumn().open(u"znodes"_s);

@@ -806,8 +806,7 @@ private slots:
         m_window.reset();
         m_live = std::make_unique<LiveStatus>();
         m_window = std::make_unique<MainWindow>(
-            WindowInfo{
-                {}, 0, u"one"_s, {{NodeId{1}, u"/ensembles/one/1/log"_s}}, capabilitiesOf(LocalBackendOptions{})},
+            WindowInfo{{}, 0, u"one"_s, u"/ensembles/one"_s, capabilitiesOf(LocalBackendOptions{})},
             ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));

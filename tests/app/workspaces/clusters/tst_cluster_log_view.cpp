@@ -1,0 +1,88 @@
+// Tests the log viewer: appended lines, filters, a truncated log, a long log, and the width of a panel.
+#include <QPlainTextEdit>
+#include <QScrollBar>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "app/workspaces/clusters/cluster_log_view.h"
+
+namespace tst_cluster_log_view {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Fixture {
+    QTemporaryDir folder;
+    ClusterLogView view;
+
+    Fixture() {
+        view.follow(folder.path());
+        view.resize(348, 300);
+        view.show();
+    }
+    void write(int server, const QByteArray& line, QIODevice::OpenMode mode = QIODevice::Append) {
+        QVERIFY(QDir(folder.path()).mkpath(QString::number(server)));
+        QFile file(folder.filePath(u"%1/log"_s.arg(server)));
+        QVERIFY(file.open(mode));
+        file.write("2026-01-01 00:00:00,000 " + line + '\n');
+    }
+    QStringList messages() const {
+        QStringList out;
+        for (const QString& line : view.findChild<QPlainTextEdit*>()->toPlainText().split(u'\n'))
+            out << line.section(u"  "_s, -1);
+        return out;
+    }
+};
+
+}  // namespace
+
+class TestClusterLogView : public QObject {
+    Q_OBJECT
+private slots:
+    void fitsInPanel() { QCOMPARE(Fixture().view.width(), 348); }
+
+    void filtersAppendedLines() {
+        Fixture b;
+        b.write(1, "INFO leads");
+        b.write(2, "WARN late");
+        QTRY_COMPARE(b.messages(), (QStringList{u"leads"_s, u"late"_s}));
+        b.view.selectServer(NodeId{2});
+        QCOMPARE(b.messages(), QStringList{u"late"_s});
+        b.view.selectServer({});
+        b.view.findChild<QLineEdit*>(u"logSearch"_s)->setText(u"info"_s);
+        b.write(1, "WARN again");
+        b.write(1, "INFO ends");
+        QTRY_COMPARE(b.messages(), (QStringList{u"leads"_s, u"ends"_s}));
+    }
+
+    void continuesAfterTruncation() {
+        Fixture b;
+        b.write(1, "INFO before");
+        QTRY_COMPARE(b.messages(), QStringList{u"before"_s});
+        b.write(1, "INFO after", QIODevice::WriteOnly);
+        QTRY_COMPARE(b.messages(), (QStringList{u"before"_s, u"after"_s}));
+    }
+
+    void showsOnlyTailOfLongLog() {
+        Fixture b;
+        QList<LogEntry> entries;
+        for (int i = 0; i < 20'000; ++i)
+            entries.append({{}, {}, LogEntry::Level::Info, QString::number(i)});
+        b.view.append(entries);
+        b.view.append(entries.first(1));
+        QCOMPARE(b.messages().size(), ClusterLogView::MaxEntries);
+        QCOMPARE(b.messages().first(), u"15001"_s);
+        b.view.resize(348, 200);
+        const QScrollBar* bar = b.view.findChild<QPlainTextEdit*>()->verticalScrollBar();
+        QTRY_COMPARE(bar->value(), bar->maximum());
+    }
+};
+
+QTEST_MAIN(TestClusterLogView)
+
+}  // namespace tst_cluster_log_view
+
+#include "tst_cluster_log_view.moc"
