@@ -9,6 +9,7 @@
 #include <QTableView>
 #include <QToolButton>
 
+#include "app/ui/style/fonts.h"
 #include "engine/base/check.h"
 
 namespace qs::app {
@@ -74,6 +75,15 @@ void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selecti
     table.verticalHeader()->hide();
     table.setTabKeyNavigation(false);
     table.setSelectionMode(selectionMode);
+    table.setWordWrap(false);
+    QHeaderView* header = table.horizontalHeader();
+    header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    header->setHighlightSections(false);
+    // Qt would keep the height of the header.
+    onFontChange(header, [header] {
+        header->headerDataChanged(Qt::Horizontal, 0, 0);
+        emit header->geometriesChanged();
+    });
 }
 
 QHBoxLayout* hbox(std::initializer_list<BoxItem> items) {

@@ -41,7 +41,7 @@ QDialogButtonBox* makeDialogButtons(QDialog* dialog);
 void openConfirmation(QMessageBox* box);
 /// Adds a clear button and a placeholder. The accessible name defaults to the placeholder.
 void setUpFilterField(QLineEdit& field, const QString& placeholder, const QString& accessibleName = {});
-/// Hides the grid and the row numbers. The Tab key leaves the table instead of moving to the next cell.
+/// Applies the style of all tables. The Tab key leaves the table instead of moving to the next cell.
 void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selectionMode);
 
 /// Empty space in a box layout, as added by QBoxLayout::addStretch().

@@ -74,10 +74,21 @@ void CodeSnippetBox::resizeEvent(QResizeEvent* event) {
     updateHeight();
 }
 
+/// A line that neither wraps nor scrolls is elided after the last word or address that fits.
+void CodeSnippetBox::paintEvent(QPaintEvent* event) {
+    if (hasFocus() || horizontalScrollBar()->isVisible() || horizontalScrollBar()->maximum() == 0)
+        return QPlainTextEdit::paintEvent(event);
+    const QRect line = viewport()->rect().adjusted(4, 0, -4, 0);
+    QString shown = fontMetrics().elidedText(toPlainText(), Qt::ElideRight, line.width());
+    shown.replace(QRegularExpression(u"(?<=[, ])[^, ]*…$"_s), u"…"_s);
+    QPainter(viewport()).drawText(line, Qt::AlignVCenter, shown);
+}
+
 void CodeSnippetBox::updateHeight() {
     const auto margin = static_cast<int>(document()->documentMargin());
     const auto text = static_cast<int>(std::ceil(blockBoundingGeometry(document()->lastBlock()).bottom()));
-    const int scrollBar = lineWrapMode() == NoWrap ? horizontalScrollBar()->sizeHint().height() : 0;
+    const int scrollBar =
+        horizontalScrollBarPolicy() == Qt::ScrollBarAsNeeded ? horizontalScrollBar()->sizeHint().height() : 0;
     setFixedHeight(text + margin + 1 + 2 * frameWidth() + scrollBar);
 }
 

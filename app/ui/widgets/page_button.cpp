@@ -30,7 +30,6 @@ int widthOf(const QFont& font, const QString& text) {
 
 PageButton::PageButton(const QString& plainText, QWidget* parent) : QPushButton(parent) {
     setPlainText(plainText);
-    setFont(uiFont(FontSize::Button));
     setAutoDefault(true);  // Enter clicks the button.
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
@@ -62,6 +61,10 @@ void PageButton::setCompact(bool compact) {
     updateGeometry();
 }
 
+QFont PageButton::labelFont() const {
+    return uiFont(m_note.isEmpty() ? FontSize::Button : FontSize::Body);
+}
+
 int PageButton::baseHeight() const {
     return scaled(m_compact ? CompactButtonHeight : ButtonHeight);
 }
@@ -70,7 +73,6 @@ void PageButton::setNote(const QString& note) {
     if (note == m_note) return;
     m_note = note;
     update();
-    setFont(uiFont(note.isEmpty() ? FontSize::Button : FontSize::Body));
     updateGeometry();
 }
 
@@ -86,18 +88,18 @@ int PageButton::availableTextWidth() const {
 }
 
 bool PageButton::isElided() const {
-    return widthOf(font(), plainText()) > availableTextWidth();
+    return widthOf(labelFont(), plainText()) > availableTextWidth();
 }
 
 /// Ignores the label's width if the button has a note. In that case, the label is a file name, which can be arbitrarily
 /// long.
 QSize PageButton::sizeHint() const {
     if (!m_note.isEmpty()) return minimumSizeHint();
-    return {nonTextWidth() + widthOf(font(), plainText()), baseHeight()};
+    return {nonTextWidth() + widthOf(labelFont(), plainText()), baseHeight()};
 }
 
 QSize PageButton::minimumSizeHint() const {
-    return {nonTextWidth() + widthOf(font(), u"…"_s), baseHeight()};
+    return {nonTextWidth() + widthOf(labelFont(), u"…"_s), baseHeight()};
 }
 
 bool PageButton::event(QEvent* event) {
@@ -126,15 +128,16 @@ void PageButton::paintEvent(QPaintEvent*) {
     if (!m_note.isEmpty()) {
         drawText(painter, uiFont(FontSize::Small), theme.mutedText, inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }
-    const QString shown =
-        isElided() ? fontMetrics().elidedText(plainText(), Qt::ElideMiddle, availableTextWidth()) : plainText();
-    if (m_note.isEmpty()) inside.adjust((width() - nonTextWidth() - widthOf(font(), shown)) / 2, 0, 0, 0);
+    const QString shown = isElided()
+                              ? QFontMetrics(labelFont()).elidedText(plainText(), Qt::ElideMiddle, availableTextWidth())
+                              : plainText();
+    if (m_note.isEmpty()) inside.adjust((width() - nonTextWidth() - widthOf(labelFont(), shown)) / 2, 0, 0, 0);
     if (m_icon) {
         const int side = scaled(ButtonIconSize);
         paintIcon(painter, *m_icon, QRect(inside.left(), inside.center().y() - side / 2, side, side), ink);
         inside.adjust(side + scaled(ButtonGap), 0, 0, 0);
     }
-    drawText(painter, font(), ink, inside, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, shown);
+    drawText(painter, labelFont(), ink, inside, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, shown);
 }
 
 }  // namespace qs::app

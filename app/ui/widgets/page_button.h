@@ -27,6 +27,7 @@ public:
     /// A compact button is 32 pixels tall.
     void setCompact(bool compact);
     bool isElided() const;
+    QFont labelFont() const;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;

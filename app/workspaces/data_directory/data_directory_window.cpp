@@ -123,10 +123,7 @@ QWidget* DataDirectoryWindow::createTxnList() {
     m_txnView->setModel(m_txns);
     m_txnView->setSelectionBehavior(QAbstractItemView::SelectRows);
     setUpPlainTable(*m_txnView, QAbstractItemView::SingleSelection);
-    m_txnView->setWordWrap(false);
     m_txnView->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
-    m_txnView->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_txnView->horizontalHeader()->setHighlightSections(false);
     m_txnView->horizontalHeader()->setStretchLastSection(true);
     int column = 0;
     for (const QString& sample : {u"00:0000000 (0x0000000000)"_s, timestampText(1, false), u"0x0000000000000000"_s})

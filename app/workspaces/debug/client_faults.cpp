@@ -57,10 +57,8 @@ ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
 void ClientFaultPanel::updateButtonStyle(bool compact) {
     m_title->setFont(uiFont(FontSize::Body, true));
     m_column->setSpacing(scaled(compact ? 4 : 8));
-    for (PageButton* button : m_buttons) {
-        button->setFont(uiFont(FontSize::Body));
+    for (PageButton* button : m_buttons)
         button->setCompact(compact);
-    }
     refresh();
 }
 
@@ -78,7 +76,7 @@ void ClientFaultPanel::configureButton(ButtonId id, const ClientMenuItem& action
     constexpr int NonTextWidth = 66;  // padding, icon and gaps of a button
     const int needed = scaled(NonTextWidth) + QFontMetrics(uiFont(FontSize::Body)).horizontalAdvance(action.text) +
                        QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(action.hint);
-    button.setNote(needed <= button.width() ? action.hint : u" "_s);
+    button.setNote(needed <= button.width() && !action.hint.isEmpty() ? action.hint : u" "_s);
     button.setEnabled(disabledReason.isEmpty());
     button.setToolTip(disabledReason.isEmpty() ? commandText(action.command) : disabledReason);
     m_commands[id] = disabledReason.isEmpty() ? std::optional(action.command) : std::nullopt;

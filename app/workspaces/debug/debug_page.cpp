@@ -88,7 +88,8 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* mode
          {&LiveStatus::connectionsChanged, &LiveStatus::refreshRequested, &LiveStatus::armedTriggerChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.viewState, &ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
-    onFontChange(this, [this] {
+    onFontChange(this, [this, middle] {
+        middle->setSizes({std::min(scaled(SessionsHeight), window()->height() / 4), scaled(2 * SessionsHeight)});
         applyStyle();
         m_address->refresh();
         m_verdict->refresh();

@@ -68,7 +68,8 @@ public:
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
             drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment),
-                     metrics.elidedText(label, elide, textRect.width()));
+                     elide == Qt::ElideRight ? elideWords(label, font, textRect.width())
+                                             : metrics.elidedText(label, elide, textRect.width()));
             return metrics.horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {
@@ -140,9 +141,10 @@ void RequestView::applyStyle() {
     m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
     const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 17;  // A wall-clock time is longer.
-    for (const auto& [column, letters] :
-         {std::pair(RequestModel::Time, timeLetters), {RequestModel::Client, 13}, {RequestModel::Latency, 11}})
+    for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 11}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
+    const QFontMetrics bold(uiFont(FontSize::Table, true));
+    m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"program #00"_s) + scaled(12));
 }
 
 QWidget* RequestView::createHeader() {
@@ -167,7 +169,6 @@ void RequestView::setUpTable() {
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     QHeaderView& header = *m_table->horizontalHeader();
-    header.setHighlightSections(false);
     header.setMinimumSectionSize(scaled(40));
     for (const int column : {RequestModel::Request, RequestModel::Result})
         header.setSectionResizeMode(column, QHeaderView::Stretch);

@@ -159,8 +159,7 @@ void FaultTestPage::refresh() {
     const QJsonObject& report = m_session->report();
     const QString error = report[u"error"].toString();
     m_run->setPlainText(isRunning ? tr("Cancel") : report.isEmpty() ? tr("Run", "a test") : tr("Run again"));
-    m_run->setLineIcon(isRunning ? Icon::Close : Icon::Resume);
-    m_run->setFont(uiFont(FontSize::Button));
+    m_run->setLineIcon(isRunning ? Icon::Pause : Icon::Resume);
     m_run->setPrimary(!isRunning);
     m_run->setEnabled(isRunning || !m_command->text().trimmed().isEmpty());
     m_headline->setFont(uiFont(FontSize::Heading, true));

@@ -126,7 +126,7 @@ ResultGrid::ResultGrid(FaultTestSession& session) {
     setSelectionBehavior(SelectItems);
     setFrameShape(NoFrame);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    horizontalHeader()->setHighlightSections(false);
+    horizontalHeader()->setDefaultAlignment(Qt::AlignCenter);
     QPalette colors;
     colors.setColor(QPalette::Highlight, Qt::transparent);  // The delegate marks the selection.
     setPalette(colors);

@@ -122,16 +122,18 @@ QWidget* RemoteEnsemblePage::createServerTable() {
     auto* view = named(new QTableView(this), u"attachServers"_s);
     view->setAccessibleName(tr("Servers"));
     view->setModel(m_servers);
-    view->setSelectionMode(QAbstractItemView::NoSelection);
+    setUpPlainTable(*view, QAbstractItemView::NoSelection);
     view->setFocusPolicy(Qt::TabFocus);
-    view->setShowGrid(false);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    view->verticalHeader()->hide();
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     view->horizontalHeader()->setStretchLastSection(true);
     const int rows = std::min(MaxVisibleServers, static_cast<int>(m_ensemble.servers.size()));
-    view->setFixedHeight(view->horizontalHeader()->sizeHint().height() +
-                         rows * view->verticalHeader()->defaultSectionSize() + 2 * view->frameWidth());
+    const auto fitHeight = [view, rows] {
+        view->setFixedHeight(view->horizontalHeader()->sizeHint().height() +
+                             rows * view->verticalHeader()->defaultSectionSize() + 2 * view->frameWidth());
+    };
+    fitHeight();
+    connect(view->horizontalHeader(), &QHeaderView::geometriesChanged, view, fitHeight);
     return view;
 }
 

@@ -73,8 +73,6 @@ int ServerTableModel::leaderRow() const {
 
 QVariant ServerTableModel::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows[static_cast<std::size_t>(index.row())];
-    const bool isNumber = index.column() >= Zxid && index.column() <= Znodes;
-    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role == Qt::ToolTipRole && !row.errorDetails.isEmpty()) return row.errorDetails;
     if (role != Qt::DisplayRole) return {};
     if (index.column() == Address) return nameOf(row.address);

@@ -3,6 +3,7 @@
 #include <QAbstractItemModelTester>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QRegularExpression>
@@ -110,6 +111,18 @@ private slots:
         QCOMPARE(b.session("billing", SessionModel::EphemeralsColumn), u"/a/l-0000000000"_s);
         QCOMPARE(b.session("billing", SessionModel::ServerColumn), u"node 1"_s);
         QCOMPARE(b.session("you", SessionModel::NameColumn), u"you"_s);
+    }
+
+    void sizesFollowFont() {
+        Fixture b;
+        const PageButton button(u"A long label of a button"_s);
+        const int width = button.sizeHint().width();
+        const int header = b.requests->horizontalHeader()->height();
+        const ScopedFontScale large(2);
+        QVERIFY(button.sizeHint().width() > 1.7 * width);
+        QTRY_VERIFY(b.requests->horizontalHeader()->height() > header);
+        QVERIFY(b.requests->columnWidth(RequestModel::Client) >=
+                QFontMetrics(uiFont(FontSize::Table, true)).horizontalAdvance(u"program #2"_s) + 12);
     }
 
     void pendingRequestShowsElapsedTime() {
@@ -270,7 +283,7 @@ private slots:
         b.advance(0);
         for (const PageButton* button : b.page.findChildren<PageButton*>()) {
             QVERIFY2(!button->isElided(), qPrintable(button->plainText()));
-            QCOMPARE(button->font().pixelSize(), uiFont(FontSize::Body).pixelSize());
+            QCOMPARE(button->labelFont().pixelSize(), uiFont(FontSize::Body).pixelSize());
             QVERIFY(button->height() >= button->minimumSizeHint().height());
         }
     }
