@@ -123,7 +123,7 @@ qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engi
           ui/* backend/net backend/remote model/* remote views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts views/topology)
 qs_module(workspaces/clusters USES engine/base/platform engine/server/control engine/simulation/simulator common ui/*
-          backend/net backend/cluster backend/daemon backend/remote model/store workspaces/remote)
+          backend/net backend/cluster backend/daemon backend/remote model/store views/common workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
           backend/data_directory model/store model/znodes views/znodes/editor views/znodes/browser)
 

@@ -12,9 +12,10 @@ namespace qs::app {
 struct ServerStatus {
     NodeId id;
     quint16 clientPort = 0;
-    bool isMember = true;  ///< false while the server joins or leaves the ensemble
-    QString problem = {};  ///< Why the server could not start with its current files, or empty.
-    qint64 pid = 0;        ///< 0 if the server is not running, in which case all later fields have their defaults
+    bool isMember = true;     ///< false while the server joins or leaves the ensemble
+    QString problem = {};     ///< Why the server could not start with its current files, or empty.
+    bool hasCrashed = false;  ///< The last process of the server ended without a graceful stop.
+    qint64 pid = 0;           ///< 0 if the server is not running, in which case all later fields have their defaults
     trace::Role role = trace::Role::Down;
     bool isServing = false;
     bool isFrozen = false;

@@ -3688,6 +3688,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>First port %1</source>
         <translation>起始端口 %1</translation>
     </message>
+    <message>
+        <source>Degraded</source>
+        <translation>已降级</translation>
+    </message>
 </context>
 <context>
     <name>ClusterLogView</name>
@@ -3982,10 +3986,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>正常关闭服务器（SIGTERM）</translation>
     </message>
     <message>
-        <source>Kill</source>
-        <translation>终止</translation>
-    </message>
-    <message>
         <source>Crash the server (SIGKILL)</source>
         <translation>使服务器崩溃（SIGKILL）</translation>
     </message>
@@ -4010,8 +4010,16 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>将服务器移出集群，并删除其数据</translation>
     </message>
     <message>
-        <source>Not running</source>
-        <translation>未运行</translation>
+        <source>Crashed</source>
+        <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
     </message>
 </context>
 <context>

@@ -58,7 +58,8 @@ class Subcommands(Case):
 
         demo.ok("stop", 2)
         self.assertEqual(self.states()[1], "stopped")
-        window.shows("clusterServers", "2|Not running")
+        window.shows("clusterServers", "2|Stopped")
+        window.shows("clusterList", "Degraded")
         self.refused(1, "already down", "stop", 2)
         self.refused(1, "keep a quorum", "restart", "--rolling")
         demo.ok("stop", 3)
@@ -69,6 +70,7 @@ class Subcommands(Case):
         window.shows("clusterServers", "2|Serving")
         self.assertEqual(demo.ok("exec", "kill", 1), "killed 1")
         window.shows("clusterLog", "kill 1")
+        window.shows("clusterServers", "1|Crashed")
         self.refused(1, "already down", "exec", "kill 1")
         self.refused(2, "expected", "exec", "kil 1")
         demo.ok("restart", 1)

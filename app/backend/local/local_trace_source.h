@@ -32,8 +32,10 @@ public:
 
     void onServerStarting(NodeId server);
     void onServerEnded(NodeId server, VirtualTime at, trace::ExitKind how) {
+        m_servers[server].hasCrashed = how != trace::ExitKind::Shutdown;
         m_collector.onProcessExited(at, server, m_cause, how);
     }
+    bool hasCrashed(NodeId server) { return m_servers[server].hasCrashed; }
     /// Adds trace data from the server's control channel.
     void feed(NodeId server, std::string_view sections);
     /// Returns true if the server has so much unpublished trace data that reading its control channel should pause.
@@ -55,6 +57,7 @@ signals:
 private:
     struct Server {
         Zxid lastZxid;
+        bool hasCrashed = false;
         std::set<ConnectionId> connections;
         std::size_t unpublishedBytes = 0;  ///< The size of the trace data since the last publish().
         bool unreadable = false;  ///< The server's trace is malformed, and is ignored until the server restarts.

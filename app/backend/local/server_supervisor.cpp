@@ -184,6 +184,7 @@ ServersReport ServerSupervisor::report() const {
         status.isMember = m_membership.tracker().committed().allMembers().contains(server);
         if (const auto problem = edited ? edited->checkServers(NodeSet::of(server)).failure() : std::nullopt)
             status.problem = QString::fromStdString(problem->message());
+        status.hasCrashed = !s.process->isAlive() && m_trace.hasCrashed(server);
         if (!s.process->isAlive()) continue;
         status.pid = s.process->pid();
         status.role = s.process->status().role;

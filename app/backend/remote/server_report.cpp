@@ -23,7 +23,8 @@ std::optional<ServerReport> parseServerReport(const QByteArray& response) {
     if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.meanLatencyMs = ms;
     out.maxLatencyMs = latency.value(2).toLongLong();
     out.requestsReceived = std::max<qint64>(0, lines.value("Received").toLongLong());
-    out.connectionCount = lines.value("Connections").toInt();
+    // The server also counts the connection that requested this report.
+    out.connectionCount = std::max(1, lines.value("Connections").toInt()) - 1;
     out.outstandingRequests = lines.value("Outstanding").toInt();
     out.znodeCount = lines.value("Node count").toLongLong();
     return out;

@@ -57,10 +57,16 @@ private:
     static constexpr int Padding = 9;
 };
 
+bool isDegraded(const ClusterStatus& status) {
+    return status.state == Cluster::State::Running &&
+           !std::ranges::all_of(status.report.servers, &ServerStatus::isHealthy);
+}
+
 }  // namespace
 
 QString clusterStateText(const ClusterStatus& status) {
     if (status.lacksQuorum()) return ClusterList::tr("No quorum");
+    if (isDegraded(status) && !status.error) return ClusterList::tr("Degraded");
     if (status.state == Cluster::State::Running) return ClusterList::tr("Running");
     return status.state == Cluster::State::Stopped ? ClusterList::tr("Stopped") : ClusterList::tr("Crashed");
 }
@@ -96,6 +102,7 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<ClusterStatus>& cl
         }
         const bool isDown = cluster.state == Cluster::State::Crashed || cluster.lacksQuorum();
         const QColor color = isDown                                     ? theme.statusError
+                             : isDegraded(cluster)                      ? theme.statusWarning
                              : cluster.state == Cluster::State::Running ? theme.statusOk
                                                                         : QColor();
         const QString state = clusterStateText(cluster);

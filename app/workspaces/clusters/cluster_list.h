@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-/// Returns "Running", "Stopped" or "Crashed" in the UI language.
+/// Returns a word such as "Running", "Degraded" or "Stopped" in the UI language.
 QString clusterStateText(const ClusterStatus& status);
 QString protocolTitle(const ClusterStatus& status);
 

@@ -48,13 +48,15 @@ ClusterPage::ClusterPage(QWidget* parent)
       m_recordings(named(new QListWidget, u"clusterRecordings"_s)),
       m_record(named(new PageButton(tr("Save recording")), u"recordCluster"_s)) {
     m_address->setAccessibleName(tr("Connect string"));
+    m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
     for (PageButton* button : {m_startStop, m_rolling, m_add, m_remove, m_open, m_bannerButton, m_record})
         button->setCompact(true);
     QLayout* header = createHeader();
     QLayout* address = hbox({new Label(m_address->accessibleName()),
                              {m_address, 1},
                              m_address->makeCopyButton(tr("Copy the connect string")),
-                             m_background});
+                             m_rolling,
+                             m_add});
     vbox(this, {20, 12, 20, 8}, {header, address, createBanner(), m_servers, {createTabs(), 1}})->setSpacing(10);
     connect(m_servers, &ClusterServerTable::commandRequested, this, &ClusterPage::commandRequested);
     connect(m_servers, &ClusterServerTable::removalRequested, this, [this](NodeId server) {
@@ -70,6 +72,7 @@ ClusterPage::ClusterPage(QWidget* parent)
 
 QLayout* ClusterPage::createHeader() {
     m_title->setFont(uiFont(FontSize::Heading, true));
+    onFontChange(this, [this] { m_title->setFont(uiFont(FontSize::Heading, true)); });
     m_title->setMaximumWidth(scaled(220));
     m_rolling->setToolTip(tr("Restart one server at a time, the leader last, without losing the quorum"));
     m_open->setPrimary(true);
@@ -84,7 +87,7 @@ QLayout* ClusterPage::createHeader() {
             [this, roles] { roles->popup(m_add->mapToGlobal(m_add->rect().bottomLeft())); });
     connect(m_remove, &QPushButton::clicked, this, &ClusterPage::confirmRemove);
     connect(m_open, &QPushButton::clicked, this, [this] { emit openRequested(m_details.status.name); });
-    QLayout* out = hbox({m_title, {m_summary, 1}, m_startStop, m_rolling, m_add, m_remove, m_open});
+    QLayout* out = hbox({m_title, {m_summary, 1}, m_startStop, m_remove, m_open});
     out->setSpacing(10);
     return out;
 }
@@ -105,6 +108,7 @@ QWidget* ClusterPage::createBanner() {
 QTabWidget* ClusterPage::createTabs() {
     auto* tabs = named(new QTabWidget, u"clusterTabs"_s);
     tabs->setDocumentMode(true);
+    tabs->setCornerWidget(m_background);
     tabs->addTab(m_logs, tr("Logs"));
     tabs->addTab(m_config, tr("Configuration"));
     tabs->addTab(m_metrics, tr("Metrics"));

@@ -2,15 +2,33 @@
 
 #include <QHeaderView>
 #include <QScrollBar>
+#include <QStyledItemDelegate>
+#include <numeric>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/common/message_style.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Draws the cell's text as a node badge in the cell's foreground color.
+class BadgeDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const QRect box = QStyle::alignedRect(option.direction, Qt::AlignCenter, {scaled(22), scaled(22)}, option.rect);
+        paintNodeBadge(*painter, box, index.data().toString(), index.data(Qt::ForegroundRole).value<QBrush>().color(),
+                       themeOf(option.palette));
+    }
+};
+
+}  // namespace
 
 ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Actions + 1, parent) {
     setObjectName(u"clusterServers"_s);
@@ -19,17 +37,24 @@ ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Action
                                tr("Connections"), tr("Memory"), tr("Uptime"), tr("Actions")});
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setStretchLastSection(true);
-    horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    // The widths are fixed, so that the buttons do not move when a value changes.
-    int column = 0;
-    for (const int width : {32, 104, 96, 56, 68, 76, 96, 68, 76})
-        setColumnWidth(column++, scaled(width));
-    verticalHeader()->setDefaultSectionSize(scaled(38));
+    setItemDelegateForColumn(Id, new BadgeDelegate(this));
     setUpPlainTable(*this, NoSelection);
-    setWordWrap(false);
     setEditTriggers(NoEditTriggers);
     setFocusPolicy(Qt::NoFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
+}
+
+/// The widths are fixed, so that the buttons do not move when a value changes. A narrow table omits some columns.
+void ClusterServerTable::fitColumns() {
+    constexpr std::array Widths{32, 104, 96, 56, 68, 76, 96, 68, 84, 284};
+    int excess = scaled(std::reduce(Widths.begin(), Widths.end())) - viewport()->width();
+    for (const Column column : {Uptime, Memory, Pid, Port, LastZxid}) {
+        setColumnHidden(column, excess > 0);
+        excess -= scaled(Widths[column]);
+    }
+    for (int column = 0; column < Actions; ++column)
+        setColumnWidth(column, scaled(Widths[static_cast<std::size_t>(column)]));
+    verticalHeader()->setDefaultSectionSize(scaled(38));
 }
 
 QSize ClusterServerTable::sizeHint() const {
@@ -48,7 +73,8 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
     const QString port = QString::number(server.clientPort);
     if (server.pid == 0) {
         const bool isUnknown = m_status.error && m_status.state == Cluster::State::Running;
-        return {id, isUnknown ? tr("Unknown") : tr("Not running"), {}, port};
+        const bool hasCrashed = server.hasCrashed || m_status.state == Cluster::State::Crashed;
+        return {id, isUnknown ? tr("Unknown") : hasCrashed ? tr("Crashed") : tr("Stopped"), {}, port};
     }
     const qint64 minutes = server.uptimeMs / 60'000;
     return {id,
@@ -83,7 +109,7 @@ QWidget* ClusterServerTable::createButtons(int row) {
     };
     add(u"restartServer"_s, {}, tr("Start the server, after a graceful shutdown if it is running"), {u"restart"_s});
     add(u"stopServer"_s, tr("Stop"), tr("Shut the server down gracefully (SIGTERM)"), {u"stop"_s});
-    add(u"killServer"_s, tr("Kill"), tr("Crash the server (SIGKILL)"), {u"exec"_s, u"kill"_s});
+    add(u"killServer"_s, tr("Crash"), tr("Crash the server (SIGKILL)"), {u"exec"_s, u"kill"_s});
     QToolButton* remove = makeToolButton(u"removeServer"_s + QString::number(row + 1), tr("Remove..."), {}, out);
     remove->setAutoRaise(false);
     layout->addWidget(remove);
@@ -107,13 +133,16 @@ void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, con
             item(row, column)->setText(texts.value(column));
         }
         item(row, State)
-            ->setForeground(server.isHealthy() ? theme.statusOk
-                            : server.pid == 0  ? theme.mutedText
-                                               : theme.statusError);
+            ->setForeground(server.isHealthy()  ? theme.statusOk
+                            : server.hasCrashed ? theme.statusError
+                            : server.pid == 0   ? theme.mutedText
+                                                : theme.statusWarning);
+        for (const Column column : {Id, Role})
+            item(row, column)->setForeground(server.isFrozen ? theme.frozenNode : colorOf(server.role, theme));
         item(row, Role)->setFont(uiFont(FontSize::Table, server.role == trace::Role::Leading));
         const auto buttons = cellWidget(row, Actions)->findChildren<QToolButton*>();
         buttons[0]->setText(server.pid == 0 ? tr("Start") : tr("Restart"));
-        buttons[0]->setMinimumWidth(std::max(buttons[0]->minimumWidth(), buttons[0]->sizeHint().width()));
+        buttons[0]->setMinimumWidth(scaled(70));
         buttons[0]->setEnabled(status.state == Cluster::State::Running && !isBusy);
         buttons[1]->setEnabled(server.pid != 0 && !isBusy);
         buttons[2]->setEnabled(server.pid != 0);
@@ -121,6 +150,7 @@ void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, con
         buttons[3]->setToolTip(fixedReason.isEmpty() ? tr("Remove the server from the cluster, and delete its data")
                                                      : fixedReason);
     }
+    fitColumns();
     updateGeometry();
 }
 

@@ -1,4 +1,4 @@
-// The table of a local cluster's servers, with the buttons that restart, stop, kill and remove each one.
+// The table of a local cluster's servers, with the buttons that restart, stop, crash and remove each one.
 #pragma once
 
 #include <QTableWidget>
@@ -28,6 +28,7 @@ signals:
 private:
     QStringList cellTexts(const ServerStatus& server) const;
     QWidget* createButtons(int row);
+    void fitColumns();
 
     ClusterStatus m_status;
 };

@@ -40,6 +40,7 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
     m_pages->addWidget(m_page);
     m_pages->addWidget(createConnectionPage());
     m_command->setAccessibleName(tr("Equivalent command"));
+    m_command->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_command->setPlainText(clusterCommandLine({u"list"_s}));
     m_result->setContentsMargins(20, 0, 20, 0);
     m_result->hide();
@@ -94,7 +95,9 @@ QWidget* ClustersTab::createSidebar() {
     auto* remote = named(new QPushButton(tr("Connect...")), u"newConnection"_s);
     connect(remote, &QPushButton::clicked, this, [this] { m_remotes->showConnectDialog(window()); });
     auto* out = new QWidget;
-    out->setFixedWidth(scaled(256));
+    const auto fitWidth = [out] { out->setFixedWidth(scaled(256)); };
+    fitWidth();
+    onFontChange(out, fitWidth);
     vbox(out, {8, 4, 8, 10}, {{m_list, 1}, hbox({create, remote})});
     return out;
 }

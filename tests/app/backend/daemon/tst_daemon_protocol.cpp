@@ -41,7 +41,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::ReportRequest{},
         ServersReport{Protocol::MultiPaxos,
                       QStringLiteral("h"),
-                      {{NodeId{1}, 2181, true, QStringLiteral("p"), 77, trace::Role::Leading}},
+                      {{NodeId{1}, 2181, true, QStringLiteral("p"), true, 77, trace::Role::Leading}},
                       true,
                       1,
                       false,

@@ -31,7 +31,7 @@ private slots:
         QVERIFY(report->zxid == Zxid::of(Epoch{1}, 7));
         QCOMPARE(report->meanLatencyMs, 1.25);
         QCOMPARE(report->maxLatencyMs, qint64{37});
-        QCOMPARE(report->connectionCount, 2);
+        QCOMPARE(report->connectionCount, 1);  // without the connection of the poll
         QCOMPARE(report->outstandingRequests, 1);
         QCOMPARE(report->znodeCount, qint64{1004});
     }
