@@ -247,7 +247,8 @@ void FaultPalette::updateVisibleRows() {
         m_form->setRowVisible(field, isLink);
     for (const auto& [label, editor] : m_editors)
         m_form->setRowVisible(editor, type && label == type->parameter.label);
-    m_form->setRowVisible(m_distribution, type && type->parameter.type == FaultParameter::Type::Latency);
+    m_form->setRowVisible(m_distribution,
+                          m_distribution->count() > 1 && type && type->parameter.type == FaultParameter::Type::Latency);
 }
 
 /// Uses the selected replica as the target node and as the source of the link. Skips fields that the user is editing.
@@ -261,8 +262,7 @@ void FaultPalette::syncSelection() {
     if (nodeSelectorOf(m_to) == number || nodeSelectorOf(m_to) == u"followers") setNodes(m_to, u"all"_s);
 }
 
-std::string FaultPalette::commandLine() const {
-    const Choice& choice = currentChoice();
+std::string FaultPalette::commandLine(const Choice& choice) const {
     const QString link = nodeSelectorOf(m_from) + (m_bothWays->isChecked() ? u"<->"_s : u"->"_s) + nodeSelectorOf(m_to);
     const bool isLink = choice.type && choice.type->scope == FaultScope::Link;
     QStringList words{toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes), toQString(choice.word)};
@@ -279,8 +279,8 @@ std::string FaultPalette::commandLine() const {
 
 void FaultPalette::refresh() {
     if (!m_tools->button(0)) return;
-    const auto parsed = command::parse(commandLine());
-    m_preview->setText(QString::fromStdString(parsed ? command::format(*parsed) : commandLine()));
+    const auto parsed = command::parse(commandLine(currentChoice()));
+    m_preview->setText(QString::fromStdString(parsed ? command::format(*parsed) : commandLine(currentChoice())));
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
     const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : translated(parsed.error());
     m_apply->setEnabled(disabledReason.isEmpty());
@@ -288,7 +288,7 @@ void FaultPalette::refresh() {
 }
 
 void FaultPalette::apply() {
-    const auto parsed = command::parse(commandLine());
+    const auto parsed = command::parse(commandLine(currentChoice()));
     if (parsed && m_sink.disabledReason(*parsed).isEmpty()) m_sink.submit(*parsed);
 }
 
@@ -318,7 +318,25 @@ QGridLayout* FaultPalette::makeShapeButtons() {
     return grid;
 }
 
+/// While the sink accepts commands at all, it rejects only those that the backend never supports.
+void FaultPalette::removeUnsupportedChoices() {
+    if (!m_sink.disabledReason(command::HealAll{}).isEmpty() || std::exchange(m_hasCheckedSupport, true)) return;
+    const auto isRejected = [this](const std::string& line) {
+        const auto parsed = command::parse(line);
+        return parsed && !m_sink.disabledReason(*parsed).isEmpty();
+    };
+    if (isRejected("delay all<->all 1ms exp")) m_distribution->setMaxCount(1);
+    for (const auto& [tool, box] : m_choiceLists) {
+        const QSignalBlocker blocker(box);
+        for (int row = box->count() - 1; row >= 0; --row)
+            if (isRejected(commandLine(m_choices.at(box->itemData(row).toUInt())))) box->removeItem(row);
+        m_tools->button(static_cast<int>(tool))->setVisible(box->count() > 0);
+    }
+    selectTool(m_choiceLists.at(m_tool)->count() > 0 ? m_tool : FaultCategory::Cut);
+}
+
 void FaultPalette::refreshNow() {
+    removeUnsupportedChoices();
     refreshShapes();
     refresh();
 }

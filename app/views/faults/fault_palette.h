@@ -56,12 +56,14 @@ private:
     void refreshShapes();
     void syncSelection();
     void apply();
-    std::string commandLine() const;
+    void removeUnsupportedChoices();
+    std::string commandLine(const Choice& choice) const;
 
     const TraceIndex& m_index;
     const ViewState& m_view;
     CommandSink& m_sink;
     FaultCategory m_tool = FaultCategory::Cut;
+    bool m_hasCheckedSupport = false;
     QButtonGroup* m_tools;
     QFormLayout* m_form;
     QComboBox* m_nodes;

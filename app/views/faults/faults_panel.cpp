@@ -35,6 +35,7 @@ FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
 void FaultsPanel::refreshNow() {
     // The faults of a cluster end with it.
     m_active->setFaults(m_live.hasClusterStopped() && m_index.isLive() ? QList<ActiveFault>() : activeFaults(m_index));
+    m_palette->setHidden(m_live.capabilities().isReadOnly);
     m_palette->refreshNow();
 }
 

@@ -75,16 +75,15 @@ class TstFaultPalette : public QObject {
 
 private slots:
     /// The Apply button is disabled for a fault that a local cluster does not support, and its tooltip explains why.
-    void disablesFaultsUnsupportedByBackend() {
+    void hidesFaultsUnsupportedByBackend() {
         Fixture b;
         b.local = true;
         b.selectTool(FaultCategory::Clock);
         QVERIFY(!b.apply->isEnabled());
-        QVERIFY2(b.apply->toolTip().startsWith(u"a local cluster does not support this command"_s),
-                 qPrintable(b.apply->toolTip()));
-        b.write(u"faultArgument-skew"_s, u"2s"_s);
-        QTest::keyClick(b.palette.findChild<QLineEdit*>(u"faultArgument-skew"_s), Qt::Key_Return);
-        QVERIFY(b.lines.isEmpty());
+        b.palette.refreshNow();
+        QVERIFY(b.palette.findChildren<QToolButton*>(u"faultTool"_s).last()->isHidden());
+        QCOMPARE(b.box(u"faultEnd"_s)->count(), 1);
+        QCOMPARE(b.box(u"faultSpread"_s)->count(), 1);
         b.selectTool(FaultCategory::Cut);
         QVERIFY(b.apply->isEnabled());
         QCOMPARE(b.clickApply(), u"cut leader<->followers"_s);
