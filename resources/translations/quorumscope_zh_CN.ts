@@ -2603,8 +2603,8 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>还没有 Leader 上任。</translation>
     </message>
     <message>
-        <source>down</source>
-        <translation>停机</translation>
+        <source>not running</source>
+        <translation>未运行</translation>
     </message>
 </context>
 <context>
@@ -9825,10 +9825,6 @@ token (czxid) %4</source>
 <context>
     <name>NodeInboxPanel</name>
     <message>
-        <source>Allow dr&amp;ops and duplicates</source>
-        <translation>允许丢弃和重复消息(&amp;O)</translation>
-    </message>
-    <message>
         <source>ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so later violations are marked as outside the fault model.</source>
         <translation>ZAB 假设连接可靠且按序传输（FIFO）。丢弃或重复发送单条消息会破坏这一假设，此后出现的不变式违反都将标记为“超出故障模型”。</translation>
     </message>
@@ -9875,6 +9871,10 @@ token (czxid) %4</source>
     <message>
         <source>F&amp;ire</source>
         <translation>触发(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Allow dr&amp;ops and duplicates (outside model)</source>
+        <translation>允许丢弃和重复消息（超出故障模型）(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -17201,10 +17201,6 @@ token (czxid) %4</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>Node %1 is down. Data synced to its disk is preserved.</source>
-        <translation>节点 %1 已宕机。已持久化的数据仍保留在磁盘上。</translation>
-    </message>
-    <message>
         <source>Node %1 is frozen. It processes nothing, and the other nodes are not notified.</source>
         <translation>节点 %1 已冻结，不再处理任何事件，其他节点也不会收到通知。</translation>
     </message>
@@ -17369,6 +17365,10 @@ token (czxid) %4</source>
     <message>
         <source>quorum: %1 of %2</source>
         <translation>多数派：%1/%2</translation>
+    </message>
+    <message>
+        <source>Node %1 is not running. Data synced to its disk is preserved.</source>
+        <translation>节点 %1 未运行。已同步到磁盘的数据仍然保留。</translation>
     </message>
 </context>
 <context>

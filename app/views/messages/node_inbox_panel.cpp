@@ -25,7 +25,7 @@ NodeInboxPanel::NodeInboxPanel(const TraceIndex& index, ViewState& view, Command
       m_view(view),
       m_sink(sink),
       m_live(live),
-      m_outOfModel(named(new QCheckBox(tr("Allow dr&ops and duplicates"), this), u"inboxOutside"_s)),
+      m_outOfModel(named(new QCheckBox(tr("Allow dr&ops and duplicates (outside model)"), this), u"inboxOutside"_s)),
       m_hint(named(wrappingLabel(this), u"inboxHint"_s)),
       m_tree(named(new QTreeView(this), u"inbox"_s)) {
     m_outOfModel->setToolTip(

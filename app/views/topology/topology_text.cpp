@@ -72,7 +72,7 @@ QString TopologyText::formatNodes(NodeSet set) {
 QStringList TopologyText::describeState(const NodeState& n, const TraceIndex& index) {
     QStringList lines;
     const QString name = nodeDisplayName(n.id, index.tables());
-    if (!n.isAlive) lines << tr("Node %1 is down. Data synced to its disk is preserved.").arg(name);
+    if (!n.isAlive) lines << tr("Node %1 is not running. Data synced to its disk is preserved.").arg(name);
     if (n.isFrozen)
         lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
     lines << presenterOf(index).describeNode(n, index);

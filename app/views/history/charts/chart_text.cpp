@@ -75,7 +75,7 @@ QString ChartText::serviceLabel(ServiceState serviceLabel) {
         case ServiceState::Absent:
             break;
     }
-    return tr("down");
+    return tr("not running");
 }
 
 QString ChartText::faultBandLabel(const FaultBand& band) {

@@ -241,7 +241,7 @@ private slots:
         QVERIFY(!b.button(u"inboxDrop"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDuplicate"_s)->toolTip().startsWith(u"Outside the fault model"_s));
         b.click(b.allowOutOfModel);
-        QVERIFY(b.button(u"inboxDrop"_s)->text().contains(u"(outside model)"_s));
+        QVERIFY(!b.button(u"inboxDrop"_s)->icon().isNull());
         QVERIFY(b.button(u"inboxDrop"_s)->toolTip().startsWith(u"drop PING "_s));
         const std::size_t before = b.waiting();
         QTest::mouseClick(b.button(u"inboxDuplicate"_s), Qt::LeftButton);

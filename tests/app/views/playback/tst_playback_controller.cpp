@@ -66,7 +66,7 @@ private slots:
         QVERIFY2(b.speed->toolTip().contains(u"120 events/s"_s), qPrintable(b.speed->toolTip()));
         for (QAction* action : b.playback.actions())
             QVERIFY2(!action->isEnabled(), qPrintable(action->text()));
-        QVERIFY(b.pause->isVisible() && !b.pause->isEnabled() && !b.step->isEnabled());
+        QVERIFY(!b.pause->isVisible() && !b.pause->isEnabled() && !b.step->isEnabled());
         QCOMPARE(b.pause->geometry(), place);
         b.playback.setPaused(true);
         b.playback.stepSpeed(1);

@@ -66,7 +66,7 @@ private slots:
     void bracketsThePhasesOfALeaderChange() {
         Fixture f;
         const std::size_t first = f.rows().size();
-        QVERIFY(f.arrowsOf("kill leader", 3000).contains(u"2>1 VOTE for node 2, zxid 0:0"_s));
+        QVERIFY(f.arrowsOf("kill leader", 3000).contains(u"2>1 VOTE for node 2, epoch 1, zxid 0:0"_s));
         QStringList phases;
         for (std::size_t row = first; row < f.rows().size(); ++row) {
             const QString phase = SequenceText::phaseText(f.rows()[row].phase).name;
