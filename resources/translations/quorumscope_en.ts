@@ -533,10 +533,10 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>HistoricalTreeView</name>
     <message numerus="yes">
-        <source>%n change(s) so far…</source>
+        <source>%n change(s) so far...</source>
         <translation>
-            <numerusform>%n change so far…</numerusform>
-            <numerusform>%n changes so far…</numerusform>
+            <numerusform>%n change so far...</numerusform>
+            <numerusform>%n changes so far...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -564,10 +564,10 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>HistoryView</name>
     <message numerus="yes">
-        <source>%n change(s) so far…</source>
+        <source>%n change(s) so far...</source>
         <translation>
-            <numerusform>%n change so far…</numerusform>
-            <numerusform>%n changes so far…</numerusform>
+            <numerusform>%n change so far...</numerusform>
+            <numerusform>%n changes so far...</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -6131,8 +6131,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>父节点不存在。</translation>
     </message>
     <message>
-        <source>Scanning znodes…</source>
-        <translation>正在扫描 znode…</translation>
+        <source>Scanning znodes...</source>
+        <translation>正在扫描 znode...</translation>
     </message>
     <message>
         <source>An atomic move supports at most 250 persistent znodes with the open ACL. Duplicate this subtree and delete the original instead.</source>
@@ -6154,16 +6154,16 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>EditorNotice</name>
     <message>
-        <source>Merge…</source>
-        <translation>合并…</translation>
+        <source>Merge...</source>
+        <translation>合并...</translation>
     </message>
     <message>
         <source>Show your version, the other client&apos;s version and the base version side by side</source>
         <translation>并排显示你的版本、其他客户端的版本和共同的基础版本</translation>
     </message>
     <message>
-        <source>Discard mine…</source>
-        <translation>放弃我的更改…</translation>
+        <source>Discard mine...</source>
+        <translation>放弃我的更改...</translation>
     </message>
     <message>
         <source>The other client&apos;s version will be loaded instead.</source>
@@ -6178,8 +6178,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>使用当前文本和原有 ACL 重新创建该 znode</translation>
     </message>
     <message>
-        <source>Discard…</source>
-        <translation>放弃…</translation>
+        <source>Discard...</source>
+        <translation>放弃...</translation>
     </message>
     <message>
         <source>The znode will not be changed.</source>
@@ -6187,7 +6187,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Saving… Waiting for quorum acknowledgment.</source>
-        <translation>正在保存，等待多数派确认…</translation>
+        <translation>正在保存，等待多数派确认...</translation>
     </message>
     <message>
         <source>The text has a syntax error (see below). Click Save again to save it anyway.</source>
@@ -7727,9 +7727,9 @@ Select one of the last two items in the Partition menu.</source>
         <translation>znode 历史</translation>
     </message>
     <message numerus="yes">
-        <source>%n change(s) so far…</source>
+        <source>%n change(s) so far...</source>
         <translation>
-            <numerusform>已找到 %n 次变更…</numerusform>
+            <numerusform>已找到 %n 次变更...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -7899,8 +7899,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>包括子节点(&amp;C)</translation>
     </message>
     <message>
-        <source>Compare…</source>
-        <translation>比较…</translation>
+        <source>Compare...</source>
+        <translation>比较...</translation>
     </message>
     <message>
         <source>G&amp;o to write</source>
@@ -7935,9 +7935,9 @@ Select one of the last two items in the Partition menu.</source>
         <translation>选择一个 znode 以查看其历史。</translation>
     </message>
     <message numerus="yes">
-        <source>%n change(s) so far…</source>
+        <source>%n change(s) so far...</source>
         <translation>
-            <numerusform>已找到 %n 次变更…</numerusform>
+            <numerusform>已找到 %n 次变更...</numerusform>
         </translation>
     </message>
     <message>
@@ -8019,8 +8019,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>父节点 %1 不存在。</translation>
     </message>
     <message>
-        <source>Scanning znodes…</source>
-        <translation>正在扫描 znode…</translation>
+        <source>Scanning znodes...</source>
+        <translation>正在扫描 znode...</translation>
     </message>
     <message numerus="yes">
         <source>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and stops at the first error.</source>
@@ -9378,8 +9378,8 @@ token (czxid) %4</source>
         <translation>保存此文本(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Discard mine…</source>
-        <translation>放弃我的更改(&amp;D)…</translation>
+        <source>&amp;Discard mine...</source>
+        <translation>放弃我的更改(&amp;D)...</translation>
     </message>
     <message>
         <source>&amp;Overwrite theirs with mine</source>
@@ -13238,7 +13238,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Write custom data here...</source>
-        <translation>通过此节点写入自定义数据…</translation>
+        <translation>通过此节点写入自定义数据...</translation>
     </message>
     <message>
         <source>Write the next value to %1</source>
@@ -14331,8 +14331,8 @@ token (czxid) %4</source>
         <translation>节点 %1（已崩溃）</translation>
     </message>
     <message>
-        <source>Compare with…</source>
-        <translation>比较对象…</translation>
+        <source>Compare with...</source>
+        <translation>比较对象...</translation>
     </message>
     <message>
         <source>Leader (node %1)</source>
@@ -14343,8 +14343,8 @@ token (czxid) %4</source>
         <translation>Leader（暂无）</translation>
     </message>
     <message>
-        <source>comparing…</source>
-        <translation>正在比较…</translation>
+        <source>comparing...</source>
+        <translation>正在比较...</translation>
     </message>
     <message>
         <source>= same</source>
@@ -14452,7 +14452,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Searching...</source>
-        <translation>正在搜索…</translation>
+        <translation>正在搜索...</translation>
     </message>
     <message>
         <source>No matching requests from %1 to this point. Earlier history was not searched. To search it, go back on the timeline.</source>
@@ -14966,7 +14966,7 @@ token (czxid) %4</source>
     <name>RunWithProgress</name>
     <message>
         <source>Scanning znodes…</source>
-        <translation>正在扫描 znode…</translation>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -16221,7 +16221,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Open...</source>
-        <translation>打开…</translation>
+        <translation>打开...</translation>
     </message>
     <message>
         <source>Use your own program</source>
@@ -16390,12 +16390,12 @@ token (czxid) %4</source>
 <context>
     <name>SubtreeActions</name>
     <message>
-        <source>D&amp;uplicate…</source>
-        <translation>复制为(&amp;U)…</translation>
+        <source>D&amp;uplicate...</source>
+        <translation>复制为(&amp;U)...</translation>
     </message>
     <message>
-        <source>&amp;Move or rename…</source>
-        <translation>移动或重命名(&amp;M)…</translation>
+        <source>&amp;Move or rename...</source>
+        <translation>移动或重命名(&amp;M)...</translation>
     </message>
     <message>
         <source>Copy &amp;path</source>
@@ -16410,24 +16410,24 @@ token (czxid) %4</source>
         <translation>复制子树(&amp;B)</translation>
     </message>
     <message>
-        <source>Pas&amp;te as child…</source>
-        <translation>粘贴为子节点(&amp;T)…</translation>
+        <source>Pas&amp;te as child...</source>
+        <translation>粘贴为子节点(&amp;T)...</translation>
     </message>
     <message>
-        <source>Export data to &amp;file…</source>
-        <translation>导出数据到文件(&amp;F)…</translation>
+        <source>Export data to &amp;file...</source>
+        <translation>导出数据到文件(&amp;F)...</translation>
     </message>
     <message>
-        <source>&amp;Load data from file…</source>
-        <translation>从文件加载数据(&amp;L)…</translation>
+        <source>&amp;Load data from file...</source>
+        <translation>从文件加载数据(&amp;L)...</translation>
     </message>
     <message>
-        <source>&amp;Export subtree…</source>
-        <translation>导出子树(&amp;E)…</translation>
+        <source>&amp;Export subtree...</source>
+        <translation>导出子树(&amp;E)...</translation>
     </message>
     <message>
-        <source>&amp;Import subtree…</source>
-        <translation>导入子树(&amp;I)…</translation>
+        <source>&amp;Import subtree...</source>
+        <translation>导入子树(&amp;I)...</translation>
     </message>
     <message>
         <source>Busy: %1</source>
@@ -16450,8 +16450,8 @@ token (czxid) %4</source>
         <translation>将文件加载到编辑器，确认后再保存</translation>
     </message>
     <message>
-        <source>Reading znodes…</source>
-        <translation>正在读取 znode…</translation>
+        <source>Reading znodes...</source>
+        <translation>正在读取 znode...</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -19261,7 +19261,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>&amp;Choose path and value...</source>
-        <translation>选择路径和值(&amp;C)…</translation>
+        <translation>选择路径和值(&amp;C)...</translation>
     </message>
     <message>
         <source>Write the next value to %1 via node %2. Click the arrow to select a different node.</source>
@@ -19515,8 +19515,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 <context>
     <name>ZnodeActions</name>
     <message>
-        <source>&amp;New child…</source>
-        <translation>新建子节点(&amp;N)…</translation>
+        <source>&amp;New child...</source>
+        <translation>新建子节点(&amp;N)...</translation>
     </message>
     <message>
         <source>New</source>
@@ -19527,16 +19527,16 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>保存数据(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;ACL…</source>
-        <translation>ACL(&amp;A)…</translation>
+        <source>&amp;ACL...</source>
+        <translation>ACL(&amp;A)...</translation>
     </message>
     <message>
         <source>&amp;History</source>
         <translation>历史(&amp;H)</translation>
     </message>
     <message>
-        <source>&amp;Delete…</source>
-        <translation>删除(&amp;D)…</translation>
+        <source>&amp;Delete...</source>
+        <translation>删除(&amp;D)...</translation>
     </message>
     <message>
         <source>Delete</source>
@@ -19859,8 +19859,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>数据</translation>
     </message>
     <message>
-        <source>%1 found, %2 searched…</source>
-        <translation>已搜索 %2 个 znode，找到 %1 个…</translation>
+        <source>%1 found, %2 searched...</source>
+        <translation>已搜索 %2 个 znode，找到 %1 个...</translation>
     </message>
     <message>
         <source>Stopped: %1 found, %2 searched.</source>

@@ -1,7 +1,6 @@
 // Finds faults in the text that widgets paint, including the text of diagrams, which no widget property describes.
 #pragma once
 
-#include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QPaintEngine>
 #include <QRegularExpression>
@@ -61,12 +60,14 @@ private:
 /// Describes each text that is clipped, overlaps another one, or is elided inside a word. `vocabulary` contains all
 /// words that may precede an ellipsis. Lists and editors scroll, so their edges may cut their content.
 inline QStringList paintedTextFaults(QWidget& window, const QSet<QString>& vocabulary) {
-    static const QRegularExpression elided(u"([A-Za-z]+)…|…([A-Za-z]+)"_s);
+    static const QRegularExpression elided(u"[A-Za-z]+(?=…)|(?<=…)[A-Za-z]+"_s);
     QStringList found;
     for (QWidget* widget : window.findChildren<QWidget*>()) {
         if (!widget->isVisible() || widget->size().isEmpty()) continue;
         const QWidget& owner = misplaced::scrolls(*widget) ? *widget->parentWidget() : *widget;
-        const auto report = [&](const QString& what) { found << misplaced::nameOf(owner) + u": "_s + what; };
+        const auto report = [&](const QString& what) {
+            found << misplaced::nameOf(owner.inherits("QHeaderView") ? *owner.parentWidget() : owner) + u": "_s + what;
+        };
         if (const auto* area = qobject_cast<QScrollArea*>(widget); area && area->horizontalScrollBar()->maximum() > 0)
             report(misplaced::nameOf(*area->widget()) + u" is too wide"_s);
         if (owner.inherits("QTextEdit") || owner.inherits("QPlainTextEdit")) continue;
@@ -78,8 +79,8 @@ inline QStringList paintedTextFaults(QWidget& window, const QSet<QString>& vocab
             if (qobject_cast<const QAbstractItemView*>(&owner) ? !fitsWidth : !each->clip.contains(each->ink))
                 report(u"\"%1\" is clipped"_s.arg(each->text));
             for (const QRegularExpressionMatch& match : elided.globalMatch(each->text))
-                if (!vocabulary.contains(match.captured(match.lastCapturedIndex())) ||
-                    qobject_cast<QAbstractButton*>(widget))
+                if (!vocabulary.contains(match.captured()) || widget->inherits("QPushButton") ||
+                    widget->inherits("QToolButton"))
                     report(u"\"%1\" is cut"_s.arg(each->text));
             for (auto other = texts.begin(); other != each; ++other)
                 if ((other->ink & other->clip).intersects(each->ink))

@@ -372,10 +372,11 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             break;
         case CE_ItemViewItem:
             if (const auto* item = qstyleoption_cast<const QStyleOptionViewItem*>(option);
-                item && item->textElideMode == Qt::ElideRight && item->rect.height() < 2 * item->fontMetrics.height()) {
+                item && item->rect.height() < 2 * item->fontMetrics.height()) {
                 QStyleOptionViewItem shown = *item;
                 shown.text = elideWords(item->text, item->font,
-                                        subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1);
+                                        subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1,
+                                        item->textElideMode);
                 return QProxyStyle::drawControl(element, &shown, painter, widget);
             }
             break;

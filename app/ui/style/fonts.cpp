@@ -5,7 +5,7 @@
 #include <QFontDatabase>
 #include <QFontInfo>
 #include <QPainter>
-#include <QTextBoundaryFinder>
+#include <QRegularExpression>
 #include <QWidget>
 #include <algorithm>
 #include <cmath>
@@ -62,15 +62,29 @@ QFont uiFont(FontSize size, bool bold) {
     return font;
 }
 
-QString elideWords(const QString& text, const QFont& font, qreal width) {
+QString elideWords(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode) {
+    static const QRegularExpression zeros(uR"((?<!\d)(?=\d{10}(?!\d))0{3,8})"_s);
+    static const QRegularExpression gap(u"[ _]*…[ _…]*"_s);
     const QFontMetricsF metrics(font);
     // Callers round widths to whole pixels.
-    if (metrics.horizontalAdvance(text) <= width + 1) return text;
-    QString cut = metrics.elidedText(text, Qt::ElideRight, width);
-    QTextBoundaryFinder words(QTextBoundaryFinder::Line, text.left(cut.size() + 1));
-    words.setPosition(cut.size());
-    const qsizetype end = words.toPreviousBoundary();
-    return end > 1 ? text.left(end).trimmed() + u'…' : cut;
+    if (mode == Qt::ElideNone || metrics.horizontalAdvance(text) <= width + 1) return text;
+    const QString whole = QString(text).replace(zeros, u"…"_s);
+    QString cut = metrics.elidedText(whole, mode, width);
+    if (cut == whole || cut.isEmpty()) return cut;
+
+    // Every Chinese character counts as a word. So does every digit after the ellipsis, where a cut is obvious.
+    const auto isLetter = [&](qsizetype i) {
+        return i >= 0 && i < whole.size() && whole[i].isLetter() && whole[i].script() != QChar::Script_Han;
+    };
+    const auto isInWord = [&](qsizetype i) { return isLetter(i) || whole[i].isDigit(); };
+    qsizetype head = mode == Qt::ElideLeft ? 0 : std::ranges::mismatch(cut.chopped(1), whole).in2 - whole.begin();
+    qsizetype tail = std::max(head, whole.size() - (cut.size() - head - 1));
+    while (head > 0 && head < whole.size() && isInWord(head - 1) && isInWord(head))
+        --head;
+    while (isLetter(tail - 1) && isLetter(tail))
+        ++tail;
+    if (head + whole.size() - tail < 2 && !whole.contains(u' ')) return cut;
+    return QString(whole.left(head) + u'…' + whole.mid(tail)).replace(gap, u"…"_s);
 }
 
 qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt::TextElideMode elision) {
@@ -78,8 +92,7 @@ qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt
     QString shown = text;
     qreal width = metrics.horizontalAdvance(shown);
     if (elision != Qt::ElideNone && width > box.width() + 1) {
-        shown = elision == Qt::ElideRight ? elideWords(text, painter.font(), box.width())
-                                          : metrics.elidedText(text, elision, box.width() + 1);
+        shown = elideWords(text, painter.font(), box.width(), elision);
         width = metrics.horizontalAdvance(shown);
     }
     painter.drawText(QPointF(box.left(), box.center().y() + (metrics.ascent() - metrics.descent()) / 2), shown);

@@ -37,8 +37,9 @@ QFont scaledFont(const QFont& font, qreal factor);
 /// Calls `handler` whenever the font of `widget` changes, which is when sizes from scaled() become stale.
 void onFontChange(QWidget* widget, std::function<void()> handler);
 
-/// Replaces the words that do not fit in `width` pixels with an ellipsis. Only a first word that is too wide is cut.
-QString elideWords(const QString& text, const QFont& font, qreal width);
+/// Replaces the words that do not fit in `width` pixels with an ellipsis. The leading zeros of a sequence number go
+/// first. A word is cut only if nothing else would remain.
+QString elideWords(const QString& text, const QFont& font, qreal width, Qt::TextElideMode mode = Qt::ElideRight);
 
 /// Draws one line of text at the left edge of `box`, centered vertically, and returns its width. This is faster than
 /// the overloads of QPainter::drawText() that take a rectangle.

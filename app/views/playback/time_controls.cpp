@@ -19,8 +19,8 @@ namespace {
 
 constexpr int ClockIntervalMs = 1000;
 constexpr int SlowMotionClockIntervalMs = 100;
-constexpr int StepWidth = 88;
-constexpr int SpeedWidth = 112;  ///< Fits the widest speed label and the menu arrow.
+constexpr int StepWidth = 80;
+constexpr int SpeedWidth = 108;  ///< Fits the widest speed label and the menu arrow.
 
 }  // namespace
 

@@ -45,9 +45,16 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
     // The partition changed and may have freed space, so retry the cards that did not fit.
     if (scene.sides != painted.sides) m_attempted = {};
     // A new leader has its tally in another place, and fault labels can move. Move the cards that are in the way.
-    const std::vector<QRectF> faultBoxes = linkFaultBoxes(scene, layout);
+    std::vector<QRectF> reserved = linkFaultBoxes(scene, layout);
+    // Votes fill the inside of the ring.
+    if (scene.election) {
+        const QSizeF size = QSizeF(2, 2) * layout.nodeRadius;
+        reserved.emplace_back(layout.sideOf(scene.election->votes.front().second.nodes().front()).center -
+                                  QPointF(size.width(), size.height()) / 2,
+                              size);
+    }
     std::vector<QRectF> movable = quorumTallyAreas(scene, layout);
-    movable.insert(movable.end(), faultBoxes.begin(), faultBoxes.end());
+    movable.insert(movable.end(), reserved.begin(), reserved.end());
     const auto removeCardsIn = [this](const QRectF& area) {
         return std::erase_if(m_positions, [&area](const auto& card) { return card.second.intersects(area); }) > 0;
     };
@@ -64,7 +71,7 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
         nodes.insert(card.node);
     if (std::exchange(m_attempted, nodes) != nodes) {
         std::vector<QRectF> obstacles = cardObstacles(scene, layout, nodes);
-        obstacles.insert(obstacles.end(), faultBoxes.begin(), faultBoxes.end());
+        obstacles.insert(obstacles.end(), reserved.begin(), reserved.end());
         placeCards(m_positions, scene.cards, layout, canvas, obstacles);
     }
     for (const ClientCard& card : scene.cards) {

@@ -286,7 +286,9 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
         const auto box =
             findFreeBox(line, size, progress, [&layout](const QRectF& each) { return !overlapsAnyNode(layout, each); });
         const QRectF plain = boxAt(line, {MessageDotSize, MessageDotSize}, progress);
-        m_cards.push_back({flight.sentSeq, box.value_or(plain), stack.count, toQString(candidate), false, 0, {}, true});
+        if (box || !overlapsAny(plain, m_occupied))
+            m_cards.push_back(
+                {flight.sentSeq, box.value_or(plain), stack.count, toQString(candidate), false, 0, {}, true});
         return true;
     });
 }

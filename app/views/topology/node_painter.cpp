@@ -53,7 +53,9 @@ public:
             addClients(node, layout);
             return;
         }
-        add(node.roleText, uiFont(FontSize::Button, true), false);
+        // A large ring has space for two lines. The outline shows the role of a candidate.
+        if (!node.candidacy || node.detailText.isEmpty() || layout.sideOf(node.id).nodes.size() <= 6)
+            add(node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
         add(node.detailText, uiFont(node.candidacy ? FontSize::Small : FontSize::Body), false);
         if (node.candidacy) addCandidacy(*node.candidacy);
@@ -128,7 +130,7 @@ private:
                 maxWidth = std::min(maxWidth, std::abs(other.x() - c.x()) - 2);
         // A name can end in a number that identifies it. A count of clients starts with its number.
         const Qt::TextElideMode mode = node.clientsText.contains(u' ') ? Qt::ElideRight : Qt::ElideMiddle;
-        const QString text = metrics.elidedText(node.clientsText, mode, maxWidth);
+        const QString text = elideWords(node.clientsText, font, maxWidth, mode);
         const qreal width = metrics.horizontalAdvance(text);
         m_box = QRectF(c.x() - width / 2, c.y() + layout.nodeRadius + 4, width, metrics.height());
         if (!text.isEmpty()) m_lines.push_back({text, font, false, m_box});

@@ -35,7 +35,7 @@ void paintQuorumTally(QPainter& p, const ProposalItem& tally, const QRectF& box,
     const QRectF inside = box.adjusted(4 * scale, 3 * scale, -4 * scale, -3 * scale);
     const auto drawLine = [&](const QString& text, const QFont& font, const QColor& ink, Qt::Alignment edge) {
         drawText(p, font, ink, inside, static_cast<int>(Qt::AlignHCenter | edge),
-                 QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, inside.width()));
+                 elideWords(text, font, inside.width()));
     };
     drawLine(tally.title, uiFont(FontSize::Table, true), color, Qt::AlignTop);
     drawLine(tally.ackCountText, uiFont(FontSize::Small), theme.text, Qt::AlignBottom);

@@ -97,7 +97,7 @@ QWidget* HistoricalTreeView::createHistoryPage() {
     connect(children, &QCheckBox::toggled, m_history, &HistoryModel::setIncludeChildren);
     connect(m_history, &HistoryModel::scanProgressed, this, [this, summary] {
         const int count = m_history->rowCount();
-        summary->setText(m_history->isScanning() ? tr("%n change(s) so far…", nullptr, count)
+        summary->setText(m_history->isScanning() ? tr("%n change(s) so far...", nullptr, count)
                          : m_contents->history.hasGaps
                              ? tr("%n change(s). The logs have gaps, so others may be missing.", nullptr, count)
                              : tr("%n change(s) in the transactions below", nullptr, count));

@@ -68,8 +68,7 @@ public:
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
             drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment),
-                     elide == Qt::ElideRight ? elideWords(label, font, textRect.width())
-                                             : metrics.elidedText(label, elide, textRect.width()));
+                     elideWords(label, font, textRect.width(), elide));
             return metrics.horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {

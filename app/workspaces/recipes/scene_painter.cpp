@@ -108,8 +108,8 @@ private:
     qreal drawTextLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
                        Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
-        const QString shown = text.contains(u' ') ? elideWords(text, font, box.width())
-                                                  : metrics.elidedText(text, Qt::ElideMiddle, box.width());
+        const QString shown =
+            elideWords(text, font, box.width(), text.contains(u' ') ? Qt::ElideRight : Qt::ElideMiddle);
         drawText(m_p, font, color, box, static_cast<int>(align) | Qt::TextSingleLine, shown);
         return box.left() + metrics.horizontalAdvance(shown);
     }

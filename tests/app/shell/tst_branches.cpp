@@ -267,6 +267,7 @@ private slots:
 
     void savedRunIsPresentedWithClicker() {
         open("at 1s say \"one\"\nat 100s kill 1\nat 200s say \"two\"\nat 300s say \"three\"\nat 301s\nview\n");
+        m_host.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&m_host));
         const auto press = [this](Qt::Key key) { QTest::keyClick(m_host.windowHandle(), key); };
         press(Qt::Key_F5);

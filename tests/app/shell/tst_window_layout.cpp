@@ -25,7 +25,7 @@ namespace {
 
 /// Returns the words of all texts of the application.
 QSet<QString> readVocabulary() {
-    QSet<QString> out;
+    QSet<QString> out{u"amy"_s, u"bob"_s, u"cem"_s};
     const QRegularExpression word(u"[A-Za-z]{2,}|\\ba\\b"_s);
     QDirIterator files(QStringLiteral(QS_SOURCE_DIR "/resources"), {u"*.ts"_s, u"*.scenario"_s}, QDir::Files,
                        QDirIterator::Subdirectories);
@@ -132,6 +132,9 @@ private slots:
                     QVERIFY(log->gridGeometry().cellRect({row, 0}).bottom() < log->viewport()->height());
         }
         run.viewState.setCursor({});
+        run.viewState.setSequenceDiagramShown(true);
+        inspect();
+        run.viewState.setSequenceDiagramShown(false);
         for (const Workspace& workspace : window.frame().workspaces()) {
             window.frame().open(workspace.name);
             window.frame().revealBars();
@@ -179,7 +182,7 @@ private slots:
             for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Backtab}) {
                 start->setFocus();
                 QSet<QWidget*> visited;
-                while (!visited.contains(window.focusWidget())) {
+                for (int i = 0; i < 100 && (i == 0 || window.focusWidget() != start); ++i) {
                     visited << window.focusWidget();
                     QTest::keyClick(window.focusWidget(), key);
                 }

@@ -170,7 +170,7 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
         }
         if (i % every != 0) continue;
         p.setPen(theme.text);
-        p.drawText(QRectF(0, row.top(), plot.left() - 6, height), Qt::AlignRight | Qt::AlignVCenter,
+        p.drawText(QRectF(0, row.top(), plot.left() - 6, height), Qt::AlignRight | Qt::AlignVCenter | Qt::TextDontClip,
                    QString::number(lane.node.value));
     }
 }
@@ -207,9 +207,7 @@ void PlotView::drawForeground(QPainter* p, const QRectF&) {
         const int wrapped = Qt::AlignCenter | Qt::TextWordWrap;
         const bool fits = p->boundingRect(textRect, wrapped, m_placeholder).height() <= textRect.height();
         const int flags = fits ? wrapped : Qt::AlignCenter;
-        const QString text =
-            fits ? m_placeholder
-                 : p->fontMetrics().elidedText(m_placeholder, Qt::ElideRight, static_cast<int>(textRect.width()));
+        const QString text = fits ? m_placeholder : elideWords(m_placeholder, p->font(), textRect.width());
         p->fillRect(p->boundingRect(textRect, flags, text).adjusted(-4, 0, 4, 0), palette().window());
         p->setPen(theme.mutedText);
         p->drawText(textRect, flags, text);

@@ -199,8 +199,7 @@ void SequencePainter::paintBox(const QString& text, QRectF box, const QColor& co
     drawRoundedRect(
         m_p, QPen(color == m_theme.text || color == m_theme.mutedText ? m_theme.controlBorder : color, 1, border),
         m_theme.surface, box, radius);
-    drawText(m_p, m_font, color, box, OneLineText | Qt::AlignHCenter,
-             QFontMetricsF(m_font).elidedText(text, Qt::ElideRight, box.width() - 8));
+    drawText(m_p, m_font, color, box, OneLineText | Qt::AlignHCenter, elideWords(text, m_font, box.width() - 8));
 }
 
 /// A message in flight is dashed. One that does not arrive is a stub, which ends in a cross if it is lost and in a
@@ -221,7 +220,7 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     // The label is centered on the first span between two lifelines. That of a stub follows the stub.
     const qreal nameWidth = widthOf(content.name + u' ', true);
     const qreal available = m_geometry.right - m_geometry.left;
-    const QString detail = QFontMetricsF(m_font).elidedText(content.detail, Qt::ElideRight, available - nameWidth);
+    const QString detail = elideWords(content.detail, m_font, available - nameWidth);
     const qreal width = std::min(available, nameWidth + widthOf(detail, false));
     const qreal offset = isStub ? std::abs(end - start) + scaled(14) + width / 2
                                 : std::max(width / 2 + 4, m_geometry.lifelineSpacing / 2 - LifelineHalfWidth);

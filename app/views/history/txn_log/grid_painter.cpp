@@ -139,8 +139,7 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         heading = plainStaticText(bold.elidedText(cell.heading, Qt::ElideLeft, width), m_boldFont);
         contentX = bold.horizontalAdvance(heading.text()) + CellPadding;
         const bool fits = width - contentX > 2 * MinLabeledCellWidth;
-        content = fits ? plainStaticText(
-                             QFontMetrics(m_font).elidedText(cell.content, Qt::ElideMiddle, width - contentX), m_font)
+        content = fits ? plainStaticText(elideWords(cell.content, m_font, width - contentX, Qt::ElideMiddle), m_font)
                        : QStaticText();
         laidOut = &cell;
     };

@@ -113,7 +113,7 @@ void VersionGrid::paintEvent(QPaintEvent*) {
     const auto write = [&p](const QRectF& box, const QString& text, const QColor& color) {
         p.setPen(color);
         p.drawText(box.adjusted(6, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
-                   p.fontMetrics().elidedText(text, Qt::ElideMiddle, static_cast<int>(box.width()) - 8));
+                   elideWords(text, p.font(), box.width() - 8, Qt::ElideMiddle));
     };
     for (const Column& column : shown) {
         const tree::Txn& txn = *m_index.tables().txn(column.txn);

@@ -44,7 +44,7 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
         const tree::Txn& txn = *tables.txn(txnAt(column));
         cells[column - first] = {{}, toQString(txn.zxid), TxnText::summarize(txn.body)};
     }
-    LogFrame out{epochHeadings(first, last), {}};
+    LogFrame out{epochHeadings(first, std::min(last, shownColumnCount())), {}};
     for (std::size_t row = 0; row < replicas().size(); ++row) {
         for (std::size_t column = first; column < last; ++column)
             cells[column - first].state = snapshot.cellState(row, txnAt(column));

@@ -60,7 +60,7 @@ QWidget* BranchActions::createButton() {
     connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillMenu(*button->menu()); });
     const auto showBranch = [this, button] {
         button->setText(tr("Branch %1").arg(BranchState::letterOf(m_branches.current())));
-        button->setFixedWidth(scaled(96));
+        button->setFixedWidth(scaled(92));
         // The end of a replay can remove a branch, which would invalidate the index that a menu or dialog holds.
         button->setEnabled(m_branches.mode() == BranchState::Mode::Ready);
     };

@@ -14,7 +14,7 @@ namespace {
 
 constexpr qreal MaxLogHeightRatio = 0.44;
 constexpr int MinLogHeight = 110;  ///< The title, the epoch headings and four rows.
-constexpr int PreferredTopologyHeight = 420;
+constexpr int PreferredTopologyHeight = 380;
 
 std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
     constexpr double Mebi = 1 << 20;

@@ -80,7 +80,7 @@ void DuplicateOrMoveDialog::showPlan() {
     const std::optional<WritePlan>& plan = m_plan.result();
     m_confirmButton->setEnabled(plan && !plan->requests.empty());
     if (!plan) {
-        m_hint->setText(error.isEmpty() ? tr("Scanning znodes…") : error);
+        m_hint->setText(error.isEmpty() ? tr("Scanning znodes...") : error);
     } else if (plan->requests.empty()) {
         m_hint->setText(
             tr("An atomic move supports at most 250 persistent znodes with the open ACL. Duplicate this subtree and "

@@ -92,7 +92,7 @@ void ImportDialog::showPlan() {
     const QString error = validationError();
     const std::optional<WritePlan>& plan = m_plan.result();
     m_import->setEnabled(plan && !plan->requests.empty());
-    if (!plan) return m_summary->setText(error.isEmpty() ? tr("Scanning znodes…") : error);
+    if (!plan) return m_summary->setText(error.isEmpty() ? tr("Scanning znodes...") : error);
     m_summary->setText(tr("Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and "
                           "stops at the first error.",
                           nullptr, static_cast<int>(plan->requests.size()))

@@ -42,8 +42,8 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, std::functi
       m_reader(std::move(reader)),
       m_selectedZnode(std::move(selectedZnode)) {
     using enum DuplicateOrMoveDialog::Operation;
-    m_duplicate = add(tr("D&uplicate…"), u"znodeDuplicate"_s, {}, [this] { duplicateOrMove(Duplicate); });
-    m_move = add(tr("&Move or rename…"), u"znodeMove"_s, Qt::Key_F2, [this] { duplicateOrMove(Move); });
+    m_duplicate = add(tr("D&uplicate..."), u"znodeDuplicate"_s, {}, [this] { duplicateOrMove(Duplicate); });
+    m_move = add(tr("&Move or rename..."), u"znodeMove"_s, Qt::Key_F2, [this] { duplicateOrMove(Move); });
     m_move->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addSeparator();
     m_copyPath = add(tr("Copy &path"), u"znodeCopyPath"_s, QKeySequence::Copy,
@@ -51,11 +51,11 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, TreeReader reader, std::functi
     m_copyPath->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     m_readActions << add(tr("&Copy data"), u"znodeCopyData"_s, {}, [this] { copyData(); });
     m_readActions << add(tr("Copy su&btree"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
-    m_pasteTree = add(tr("Pas&te as child…"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
-    m_readActions << add(tr("Export data to &file…"), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
-    m_fromFile = add(tr("&Load data from file…"), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
-    m_readActions << add(tr("&Export subtree…"), u"znodeExport"_s, {}, [this] { promptExport(); });
-    m_import = add(tr("&Import subtree…"), u"znodeImport"_s, {}, [this] { promptImport(); });
+    m_pasteTree = add(tr("Pas&te as child..."), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
+    m_readActions << add(tr("Export data to &file..."), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
+    m_fromFile = add(tr("&Load data from file..."), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
+    m_readActions << add(tr("&Export subtree..."), u"znodeExport"_s, {}, [this] { promptExport(); });
+    m_import = add(tr("&Import subtree..."), u"znodeImport"_s, {}, [this] { promptImport(); });
     connect(&m_batch, &WriteBatch::changed, this, &SubtreeActions::refresh);
     SubtreeActions::refresh();
 }
@@ -119,7 +119,7 @@ std::optional<tree::Tree> SubtreeActions::readSubtree(const std::string& path) {
             result = tree;
             if (progress) progress->accept();
         });
-        if (!result) progress.emplace(tr("Reading znodes…"), tr("Cancel"), 0, 0, m_window).exec();
+        if (!result) progress.emplace(tr("Reading znodes..."), tr("Cancel"), 0, 0, m_window).exec();
     }
     if (!result) return std::nullopt;
     if (!*result) {

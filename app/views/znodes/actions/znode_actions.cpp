@@ -29,17 +29,17 @@ ZnodeActions::ZnodeActions(GuiClient& client, const RequestTracker& requests, Wr
 
 void ZnodeActions::makeActions() {
     const QList<QAction*> subtreeActions = std::exchange(m_all, {});
-    m_create = add(tr("&New child…"), u"znodeCreate"_s, QKeySequence::New, [this] { createChild(); });
+    m_create = add(tr("&New child..."), u"znodeCreate"_s, QKeySequence::New, [this] { createChild(); });
     m_create->setIconText(tr("New"));  // The tool button label.
     m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveRequested(); });
     m_all += subtreeActions;
     addSeparator();
     makeWatchMenu();
-    m_acl = add(tr("&ACL…"), u"znodeAcl"_s, {}, [this] { editAcl(); });
+    m_acl = add(tr("&ACL..."), u"znodeAcl"_s, {}, [this] { editAcl(); });
     m_history = add(tr("&History"), u"znodeHistoryAction"_s, {}, [this] { emit historyRequested(); });
     makeRecipeMenu();
     addSeparator();
-    m_delete = add(tr("&Delete…"), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteSelected(); });
+    m_delete = add(tr("&Delete..."), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteSelected(); });
     m_delete->setIconText(tr("Delete"));
     m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addSeparator();

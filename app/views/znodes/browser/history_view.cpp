@@ -32,7 +32,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
       m_summary(named(wrappingLabel(this), u"historyWords"_s)),
       m_view(named(new CompactTreeView(this), u"znodeHistory"_s)),
       m_children(named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
-      m_compare(named(new QPushButton(tr("Compare…"), this), u"historyCompare"_s)),
+      m_compare(named(new QPushButton(tr("Compare..."), this), u"historyCompare"_s)),
       m_editButton(named(new QPushButton(tr("Edi&t"), this), u"historyTake"_s)),
       m_goToButton(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
     m_model->setSessionNameLookup([this](SessionId session) {
@@ -90,7 +90,7 @@ void HistoryView::updateControls() {
     if (m_path.empty()) {
         m_summary->setText(tr("Select a znode to see its history."));
     } else if (m_model->isScanning()) {
-        m_summary->setText(tr("%n change(s) so far…", nullptr, rows));
+        m_summary->setText(tr("%n change(s) so far...", nullptr, rows));
     } else if (m_records.firstSeq() > 1) {
         m_summary->setText(tr("%n recent change(s). Go back on the timeline to see older ones.", nullptr, rows));
     } else {

@@ -60,7 +60,7 @@ QString ReplicaBar::replicaLabel(const NodeState& node) const {
 
 void ReplicaBar::refresh() {
     for (QComboBox* box : {m_replica, m_other}) {
-        if (box->count() == 0) box->addItem(box == m_other ? tr("Compare with…") : QString(), 0);
+        if (box->count() == 0) box->addItem(box == m_other ? tr("Compare with...") : QString(), 0);
         for (int i = box->count() - 1; i > 0; --i) {
             if (m_index.nodes().contains(NodeId{static_cast<std::uint8_t>(box->itemData(i).toInt())})) continue;
             if (box->currentIndex() == i) box->setCurrentIndex(0);
@@ -104,7 +104,7 @@ void ReplicaBar::setDifferenceCounter(std::optional<int> found, int current) {
     m_previous->setEnabled(count > 0);
     m_next->setEnabled(count > 0);
     if (!found) {
-        m_count->setText(tr("comparing…"));
+        m_count->setText(tr("comparing..."));
         m_count->setToolTip({});
     } else if (count == 0) {
         m_count->setText(tr("= same"));

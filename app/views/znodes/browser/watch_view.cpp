@@ -63,7 +63,7 @@ QTreeView* WatchView::makeTable(const QString& name, const QString& description,
     view->setRootIsDecorated(false);
     view->setUniformRowHeights(true);
     view->setTextElideMode(Qt::ElideMiddle);
-    view->header()->setDefaultSectionSize(112);
+    view->header()->setSectionResizeMode(QHeaderView::Stretch);
     view->setMinimumHeight(fontMetrics().height() * 3);
     return view;
 }

@@ -15,13 +15,13 @@ EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wra
         connect(button, &QPushButton::clicked, this, onClick);
         return button;
     };
-    m_merge = addButton(tr("Merge…"), u"znodeMerge"_s, &EditorNotice::mergeRequested);
+    m_merge = addButton(tr("Merge..."), u"znodeMerge"_s, &EditorNotice::mergeRequested);
     m_merge->setToolTip(tr("Show your version, the other client's version and the base version side by side"));
-    m_theirs = addButton(tr("Discard mine…"), u"znodeTheirs"_s,
+    m_theirs = addButton(tr("Discard mine..."), u"znodeTheirs"_s,
                          [this] { emit discardRequested(tr("The other client's version will be loaded instead.")); });
     m_create = addButton(tr("Recreate"), u"znodeCreateAgain"_s, &EditorNotice::createRequested);
     m_create->setToolTip(tr("Recreate the znode with this text and its previous ACL"));
-    m_discard = addButton(tr("Discard…"), u"znodeDiscard"_s,
+    m_discard = addButton(tr("Discard..."), u"znodeDiscard"_s,
                           [this] { emit discardRequested(tr("The znode will not be changed.")); });
     vbox(this, NoMargins, {m_label, hbox({m_merge, m_theirs, m_create, m_discard, Spacer{1}})});
 }

@@ -26,7 +26,7 @@ MergeDialog::MergeDialog(const QString& path, MergeInputs sides, const DataDispl
     m_newer->hide();
     auto* buttons = new QDialogButtonBox(this);
     m_save = named(buttons->addButton(tr("&Save this text"), QDialogButtonBox::ActionRole), u"mergeSave"_s);
-    auto* theirs = named(buttons->addButton(tr("&Discard mine…"), QDialogButtonBox::ActionRole), u"mergeTheirs"_s);
+    auto* theirs = named(buttons->addButton(tr("&Discard mine..."), QDialogButtonBox::ActionRole), u"mergeTheirs"_s);
     auto* cancel = buttons->addButton(QDialogButtonBox::Cancel);
     auto* overwrite = named(new QPushButton(tr("&Overwrite theirs with mine"), this), u"mergeOverwrite"_s);
     overwrite->setToolTip(
