@@ -6274,15 +6274,15 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Add a caption (saved in recordings)</source>
-        <translation>添加字幕（会保存到录制文件中）</translation>
+        <translation>添加解说（会保存到录制文件中）</translation>
     </message>
     <message>
         <source>Add caption</source>
-        <translation>添加字幕</translation>
+        <translation>添加解说</translation>
     </message>
     <message>
         <source>Caption for the audience:</source>
-        <translation>向观众显示的字幕：</translation>
+        <translation>向观众显示的解说：</translation>
     </message>
     <message>
         <source>The servers of %1 will stop and their clients will be disconnected. The data will be kept.</source>
@@ -6298,7 +6298,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Add captio&amp;n...</source>
-        <translation>添加字幕(&amp;N)...</translation>
+        <translation>添加解说(&amp;N)...</translation>
     </message>
 </context>
 <context>
@@ -9364,7 +9364,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Page Down steps. Space or the period key plays to your next caption.</source>
-        <translation>按 Page Down 逐步前进。按空格或句点键播放到你的下一条字幕。</translation>
+        <translation>按 Page Down 逐步前进。按空格或句点键播放到你的下一条解说。</translation>
     </message>
 </context>
 <context>

@@ -17,7 +17,7 @@ Theme themeFor(ColorScheme scheme) {
     t.mutedText = pick(0x536173, 0xa5b3c3);
     t.accent = pick(0x1a66c9, 0x5aa9ff);
     t.textOnAccent = pick(0xffffff, 0x0b1624);
-    t.selectionBackground = pick(0xe0ecfc, 0x1f3652);
+    t.selectionBackground = pick(0xe0ecfc, 0x1c3048);
     t.leaderNode = pick(0xa85300, 0xffb545);
     t.followerNode = pick(0x42566c, 0xb4c4d6);
     t.observerNode = pick(0x853f9e, 0xd9a3ee);

@@ -127,7 +127,6 @@ void ClusterState::loseDisk(NodeState& node) {
     node.versions = {};
 }
 
-/// Removes the version `removed` of the znode that `txn` writes. Adds `txn` as a version if `isStored` is true.
 std::map<Epoch, Zxid> ClusterState::writesKnownAtOriginOf(trace::TxnRef txn) const {
     // The epoch field of a version's zxid holds the server that accepted the write.
     const NodeId origin{static_cast<decltype(NodeId::value)>(m_tables->zxid(txn).epoch().value)};
@@ -138,10 +137,16 @@ std::map<Epoch, Zxid> ClusterState::writesKnownAtOriginOf(trace::TxnRef txn) con
 trace::TxnRef ClusterState::writeLostBy(NodeId id, const trace::VersionStored& stored) const {
     const auto* versions = node(id).versions.find(std::string(tree::pathOf(m_tables->txn(stored.txn)->body)));
     if (!versions || m_store.keepsSiblings) return {};
+    const auto effectOf = [this](trace::TxnRef txn) {
+        const tree::TxnBody& body = m_tables->txn(txn)->body;
+        return std::pair(isOneOf<tree::DeleteTxn>(body), std::string(*tree::dataOf(body)));
+    };
+    if (effectOf(stored.txn) == effectOf(versions->back().txn)) return {};
     return writesKnownAtOriginOf(stored.txn)[stored.replaced.epoch()] < stored.replaced ? versions->back().txn
                                                                                         : trace::TxnRef();
 }
 
+/// Removes the version `removed` of the znode that `txn` writes. Adds `txn` as a version if `isStored` is true.
 void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored) {
     const std::string path(tree::pathOf(m_tables->txn(txn)->body));
     const std::vector<StoredVersion>* before = node.versions.find(path);

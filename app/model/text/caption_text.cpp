@@ -17,6 +17,15 @@ namespace {
 
 using trace::Role;
 
+QString plainSeconds(VirtualTime time) {
+    return QString::number(static_cast<double>(time.us) / 1e6);
+}
+
+QString upperFirst(QString reason) {
+    reason[0] = reason.at(0).toUpper();
+    return reason;
+}
+
 class CaptionFormatter {
     Q_DECLARE_TR_FUNCTIONS(CaptionFormatter)
 public:
@@ -125,11 +134,13 @@ private:
             case StepDownReason::LeaderTimeout:
                 return (single() ? tr("It received nothing from node %1 for %2 s.")
                                  : tr("They received nothing from node %1 for %2 s."))
-                    .arg(otherNode(), seconds(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
+                    .arg(otherNode(),
+                         plainSeconds(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
             case StepDownReason::ConnectionLost:
                 return tr("The connection to the leader, node %1, was closed.").arg(otherNode());
             case StepDownReason::SyncTimeout:
-                return tr("Syncing with node %1 timed out after %2 s.").arg(otherNode(), seconds(limits.initTimeout()));
+                return tr("Syncing with node %1 timed out after %2 s.")
+                    .arg(otherNode(), plainSeconds(limits.initTimeout()));
             case StepDownReason::ConnectionRefused:
                 return tr("Node %1 was elected but is not accepting connections.").arg(otherNode());
             case StepDownReason::Reconfigured:
@@ -145,14 +156,12 @@ private:
                              : tr("There was no previous leader.", "leader");
     }
 
-    static QString seconds(VirtualTime time) { return QString::number(static_cast<double>(time.us) / 1e6); }
-
     CaptionText stepsDown() const {
         const TimeLimits& limits = m_index.settings().timeLimits;
         QString what = tr("It is now looking for a leader.");
         if (m_c.reason == StepDownReason::QuorumLost) what = tr("It lost contact with a quorum.");
         if (m_c.reason == StepDownReason::NoFollowers)
-            what = tr("It failed to sync with a quorum within %1 s.").arg(seconds(limits.initTimeout()));
+            what = tr("It failed to sync with a quorum within %1 s.").arg(plainSeconds(limits.initTimeout()));
         if (m_c.reason == StepDownReason::Reconfigured) what = tr("The new configuration does not include it.");
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
@@ -320,7 +329,7 @@ private:
         const QString inOrder = tr("A failed write changes nothing, but is still ordered with all other writes.");
         if (const auto* error = std::get_if<tree::ErrorTxn>(&body))
             return {tr("Write failed"),
-                    tr("%1 (%2).").arg(capitalized(errorReasonText(error->code)), toQString(error->code)), inOrder};
+                    tr("%1 (%2).").arg(upperFirst(errorReasonText(error->code)), toQString(error->code)), inOrder};
         if (const auto* multi = std::get_if<tree::MultiTxn>(&body); multi && multi->hasFailed())
             return {tr("Write failed"), tr("One operation in the multi failed, so none was applied."), inOrder};
         return {std::holds_alternative<tree::DeleteTxn>(body) ? tr("Deleted") : tr("Committed"),
@@ -339,11 +348,6 @@ private:
         return tr("%1 of %2 nodes acknowledged it (%3)").arg(acked.size()).arg(voters()).arg(nodeListPhrase(acked));
     }
 
-    static QString capitalized(QString reason) {
-        reason[0] = reason.at(0).toUpper();
-        return reason;
-    }
-
     static QString durabilityNote() {
         return tr("Every future leader will have the write unless these disks lose data.");
     }
@@ -355,7 +359,7 @@ private:
         if (e.error == tree::ErrorCode::NoNode)
             return {tr("Read"), tr("Node %1 does not have %2.").arg(node(), path), why};
         if (e.error != tree::ErrorCode::Ok)
-            return {tr("Failed"), tr("%1 (%2).").arg(capitalized(errorReasonText(e.error)), toQString(e.error)), {}};
+            return {tr("Failed"), tr("%1 (%2).").arg(upperFirst(errorReasonText(e.error)), toQString(e.error)), {}};
         // ClusterState does not know which version an AP store returned.
         if (m_index.shownState().isLeaderless())
             return {tr("Read"), tr("Node %1 responded to a read of %2.").arg(node(), path), status()};

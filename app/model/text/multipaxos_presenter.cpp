@@ -58,8 +58,8 @@ public:
         return item;
     }
 
-    /// A slot number does not identify the write.
     std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
+    /// A slot number does not identify the write.
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return false; }
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {

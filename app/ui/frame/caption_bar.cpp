@@ -44,7 +44,7 @@ QString fitSentences(const QString& text, int width, const QFont& font) {
         if (metrics.horizontalAdvance(text.left(end)) > width) break;
         fits = end;
     }
-    return fits > 0 ? text.left(fits) : elideWords(text, font, width);
+    return fits > 0 ? text.left(fits) : elideWords(text, font, width - 2);
 }
 
 QString firstLineOf(const QString& text, int width, const QFont& font) {

@@ -260,6 +260,8 @@ private slots:
         auto* leave = m_window->findChild<QPushButton*>(u"leaveStage"_s);
         QVERIFY(!leave->isVisible());
         m_window->presenterMode().setPresenting(true);
+        QVERIFY(!leave->isVisible());
+        QTest::mouseMove(m_window->windowHandle(), {301, 302});
         QApplication::processEvents();
         QVERIFY(leave->isVisible());
         QVERIFY(m_window->rect().contains(QRect(leave->mapTo(m_window.get(), QPoint()), leave->size())));
@@ -280,11 +282,11 @@ private slots:
     void opensScenariosAndSavedRuns() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"some.scenario"_s);
-        QVERIFY(writeScenario(file, u"kill 1\n"_s).ok());
         QSignalSpy chosen(&m_window->runFiles(), &RunFiles::openRequested);
-        for (const auto& [keys, repeat] : {std::pair(u"Ctrl+O"_s, false), std::pair(u"Ctrl+Shift+O"_s, true)}) {
+        for (const bool repeat : {false, true}) {
+            QVERIFY(writeScenario(file, repeat ? u"kill 1\nview\n"_s : u"kill 1\n"_s).ok());
             answerFileDialog(file);
-            trigger(keys);
+            trigger(u"Ctrl+O"_s);
             QCOMPARE(chosen.count(), 1);
             const auto what = std::get<ScenarioFile>(chosen.takeFirst().at(0).value<OpenRequest>());
             QCOMPARE(QFileInfo(QString::fromStdString(what.scenario.file)), QFileInfo(file));
@@ -320,15 +322,13 @@ private slots:
         for (QAction* each : m_window->findChildren<QAction*>()) {
             const bool saves = each->objectName() == u"exportConfigs" || each->objectName() == u"znodeExport" ||
                                each->objectName() == u"znodeImport" || each->text() == u"Save as &PNG..." ||
-                               each->text().endsWith(u"as &CSV..."_s) ||
-                               each->shortcut() == QKeySequence(u"Ctrl+O"_s) ||
-                               each->shortcut() == QKeySequence(u"Ctrl+Shift+O"_s);
+                               each->text().endsWith(u"as &CSV..."_s) || each->shortcut() == QKeySequence(u"Ctrl+O"_s);
             if (!saves) continue;
             triggered << each->text();
             QVERIFY2(each->isEnabled(), qPrintable(each->text()));
             QCOMPARE(QDir(initialFolder([each] { each->trigger(); })), QDir(folder.path()));
         }
-        QCOMPARE(triggered.size(), 7);
+        QCOMPARE(triggered.size(), 6);
         QCOMPARE(QDir(initialFolder([this] { m_window->runFiles().save(u"kill 1\n"_s); })), QDir(folder.path()));
     }
 
@@ -378,20 +378,12 @@ private slots:
         QVERIFY(themeBox && m_window->isSettingsDialogOpen());
         QTest::keyClick(themeBox, Qt::Key_End);  // selects "dark", the last entry
         QCOMPARE(m_theme->themeName(), u"dark"_s);
-        QVERIFY(entryNamed(u"&Dark"_s)->isChecked());
-        entryNamed(u"&Light"_s)->trigger();
-        QCOMPARE(themeBox->currentData().toString(), u"light"_s);
         auto* motion = m_window->findChild<QCheckBox*>(u"settingsMotion"_s);
-        QAction* reducedMotion = entryNamed(u"Reduced &motion"_s);
-        QCOMPARE(motion->isChecked(), reducedMotion->isChecked());
         for (int i = 0; i < 2; ++i) {
             QTest::keyClick(motion, Qt::Key_Space);
-            QCOMPARE(reducedMotion->isChecked(), motion->isChecked());
+            QCOMPARE(m_live->appearance().reducedMotion, motion->isChecked());
             QCOMPARE(Preferences().reducedMotion(), motion->isChecked());
         }
-        reducedMotion->trigger();
-        QCOMPARE(motion->isChecked(), reducedMotion->isChecked());
-        reducedMotion->trigger();
         auto* language = m_window->findChild<QComboBox*>(u"settingsLanguage"_s);
         QCOMPARE(language->currentData().toString(), u"en"_s);
         QSignalSpy changed(m_language.get(), &LanguageManager::languageChanged);
@@ -796,12 +788,12 @@ private slots:
         build();
         QVERIFY(m_window->findChild<QWidget*>(u"sentencePresent"_s)->isVisible());
         QCOMPARE(m_run->index.now().ms(), 300);
-        for (const QAction* entry : entriesOf(m_window->menuBar()->actions())) {
+        for (const QAction* entry : m_window->actions()) {
             if (entry->shortcut() == QKeySequence(u"Ctrl+N"_s)) QVERIFY(!entry->isEnabled());
         }
     }
 
-    /// With a local cluster, actions that require virtual time are disabled but stay in place.
+    /// With a local cluster, actions that require virtual time are hidden.
     void localClusterDisablesVirtualTimeActions() {
         m_window.reset();
         m_live = std::make_unique<LiveStatus>();
@@ -811,7 +803,7 @@ private slots:
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
         for (const QString& keys : {u"Space"_s, u"F10"_s, u"F11"_s, u"F7"_s, u"Ctrl+Up"_s})
-            QVERIFY2(!entryOf(keys)->isEnabled(), qPrintable(keys));
+            QVERIFY2(!entryOf(keys), qPrintable(keys));
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());

@@ -161,8 +161,7 @@ private slots:
             QVERIFY(QDir(m_folder->path()).mkpath(QString::number(repeat)));
             m_files->addRecentFile(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
             m_files->addRecentFile(builtIn + u"/zab_overview.scenario"_s, false);
-            for (const QString& keys : {u"Ctrl+O"_s, u"Ctrl+Shift+O"_s})
-                QCOMPARE(QDir(folderOf(keys)), QDir(path(QString::number(repeat))));
+            QCOMPARE(QDir(folderOf(u"Ctrl+O"_s)), QDir(path(QString::number(repeat))));
         }
         answerFileDialog(u"mine"_s);
         m_files->save(u"kill leader\n"_s);

@@ -138,6 +138,9 @@ private slots:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         } while (QApplication::focusWidget() != first && isInLesson.size() < 100);
         QVERIFY(isInLesson.count(true) > 3);
+        // The focus may start in the middle of the lesson, and then returns to its beginning.
+        while (isInLesson.last())
+            isInLesson.removeLast();
         QVERIFY(std::ranges::is_partitioned(isInLesson, std::identity()));
     }
 

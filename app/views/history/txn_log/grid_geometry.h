@@ -41,7 +41,6 @@ struct GridGeometry {
     int offsetOf(std::size_t column) const;
     /// Returns the column at this distance from the start of the log, or `columnCount`.
     std::size_t columnAt(int offset) const;
-    int contentWidth() const { return offsetOf(columnCount); }
     int contentHeight() const { return static_cast<int>(rowCount) * metrics.rowHeight; }
     /// Returns the scroll position that shows the columns up to `end`, without a partial column on the left.
     int scrollToShowUpTo(std::size_t end) const;

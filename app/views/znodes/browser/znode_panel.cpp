@@ -533,7 +533,8 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
     QString reason = refused                   ? rejectionReason(response.request, response.error)
                      : response.isOutcomeKnown ? QString()
                                                : tr("the connection was lost");
-    if (refused && response.error == tree::ErrorCode::NoAuth) reason = tr("%1 (sign in using Znode > ACL)").arg(reason);
+    if (refused && response.error == tree::ErrorCode::NoAuth)
+        reason = tr("%1 (right-click the znode and select ACL to sign in)").arg(reason);
     const std::string& path = response.request.path;
     if (isSave || response.request.verb == command::ClientVerb::Create)
         m_editor->handleResponse(path, response.request.data, reason, response.isOutcomeKnown);

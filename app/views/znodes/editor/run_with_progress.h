@@ -14,7 +14,7 @@ template <class Work>
 auto runWithProgress(QWidget* parent, bool isSlow, Work work) -> std::optional<decltype(work())> {
     if (!isSlow) return work();
     QProgressDialog progress(parent);
-    progress.setLabelText(QCoreApplication::translate("RunWithProgress", "Scanning znodes…"));
+    progress.setLabelText(QCoreApplication::translate("RunWithProgress", "Scanning znodes..."));
     progress.setRange(0, 0);
     LatestAsyncResult<decltype(work())> task([&progress] { progress.accept(); });
     task.submit(true, std::move(work));

@@ -66,16 +66,14 @@ private slots:
         menu.setActiveAction(entry);
         menu.resize(menu.sizeHint());
         const QImage image = menu.grab(menu.actionGeometry(entry)).toImage();
-        int light = 0;
         int dark = 0;
         for (int y = 0; y < image.height(); ++y) {
             for (int x = 0; x < image.width(); ++x) {
-                light += contrast(image.pixelColor(x, y), theme.textOnAccent) < 1.5;
                 dark += contrast(image.pixelColor(x, y), theme.text) < 1.5;
             }
         }
-        QVERIFY(light > 5);
-        QCOMPARE(dark, 0);
+        QVERIFY(dark > 5);
+        QCOMPARE(image.pixelColor(image.width() - 4, image.height() / 2), theme.selectionBackground);
     }
 
     /// The menu border is continuous around the corners, and no item covers it.

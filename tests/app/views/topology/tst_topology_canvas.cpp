@@ -519,7 +519,7 @@ private slots:
         QVERIFY(!QToolTip::text().contains(u"is down"_s));
         f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
         f.flush();
-        QTRY_VERIFY(QToolTip::text().startsWith(u"Node 1 is down"_s));
+        QTRY_VERIFY(QToolTip::text().startsWith(u"Node 1 is not running"_s));
     }
 
     void tooltipsDescribeLinkAndNodeFaults() {
