@@ -41,7 +41,7 @@ public:
             mirrorCommands();
         });
         connect(&m_handle.backend(), &Backend::commandFinished, &m_comparison, [this](const QString& command, bool ok) {
-            if (!ok) m_comparison.noteRefusal(command);
+            if (!ok) m_comparison.noteRefusal(m_commandTime, command);
         });
         start(&ComparedRun::mirrorCommands);
     }
@@ -88,9 +88,11 @@ private:
         if (m_isRunning || m_owner.m_change) return;
         m_isRunning = m_nextSeq < index.records().firstSeq();
         if (m_isRunning) {
-            emit m_owner.m_live.noticePosted(
-                BranchController::tr("This run is too long to repeat with another protocol."));
-            return QTimer::singleShot(0, &m_owner, [&owner = m_owner] { owner.show(nullptr); });
+            return QTimer::singleShot(0, &m_owner, [&owner = m_owner] {
+                owner.show(nullptr);
+                emit owner.m_live.noticePosted(
+                    BranchController::tr("This run is too long to repeat with another protocol."));
+            });
         }
         VirtualTime until = index.liveState().now();
         const VirtualTime reached = m_goal.time;
@@ -105,7 +107,8 @@ private:
             }
             const std::string& text = index.tables().text(issued->text);
             const auto command = command::parse(text);
-            command ? m_handle.execute(*command, issued->source) : m_comparison.noteRefusal(toQString(text));
+            command ? m_handle.execute(*command, issued->source) : m_comparison.noteRefusal(reached, toQString(text));
+            m_commandTime = reached;
             hasExecuted = true;
         }
         m_isRunning = hasExecuted || until > reached;
@@ -118,6 +121,7 @@ private:
     BackendHandle m_handle;
     BranchComparison m_comparison;
     StopCondition m_goal;
+    VirtualTime m_commandTime;    ///< The time of the commands that mirrorCommands() has executed last.
     std::uint64_t m_nextSeq = 1;  ///< The first record of the current branch that mirrorCommands() has not handled.
     bool m_isRunning = false;     ///< Whether mirrorCommands() waits for the simulator to reach m_goal.
 };
@@ -267,7 +271,7 @@ void BranchController::remove(std::size_t index) {
     if (index == m_tree.current()) return request({m_state.closestRelative(), {VirtualTime::never()}, false, true});
     std::optional<std::size_t> compared;
     if (m_state.comparison() && m_state.comparison()->branch() != index) compared = m_state.comparison()->branch();
-    compareWith(std::nullopt);
+    if (m_state.comparison() && m_state.comparison()->branch()) compareWith(std::nullopt);
     m_tree.remove(index);
     m_run.markModified();
     publish();

@@ -192,11 +192,12 @@ int runExport(const CommandLineOptions& options) {
         if (other->failure) return failWith(other->failure->message(), ExitRefused);
         comparison.emplace(run, live, *view->besideBranch).context().run.append(other->batch);
     } else if (view->rival) {
-        const auto other =
-            repeatCommands(played->batch, run.index.tables(), scenario::withProtocol(file->config, *view->rival));
+        const simulator::SimulatorConfig config = scenario::withProtocol(file->config, *view->rival);
         live.branches().setProtocols({{file->config.protocol, file->config.variant}});
-        comparison.emplace(run, live, *view->rival, other.settings).context().run.append(other.batch);
-        if (other.failure) comparison->noteRefusal(toQString(other.failure->message()));
+        BranchComparison& rival =
+            comparison.emplace(run, live, *view->rival, simulator::Simulator(config).ensembleSettings());
+        rival.context().run.append(repeatCommands(played->batch, run.index.tables(), config,
+                                                  std::bind_front(&BranchComparison::noteRefusal, &rival)));
     }
     if (comparison) live.branches().setComparison(&*comparison);
     const VirtualTime time = view->time.value_or(request.to);

@@ -128,21 +128,20 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
     return scenario ? playScenario(*scenario, until) : scenario.error();
 }
 
-ScenarioPlaybackResult repeatCommands(const trace::Batch& run, const trace::Tables& tables,
-                                      const simulator::SimulatorConfig& config) {
+trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables,
+                            const simulator::SimulatorConfig& config,
+                            const std::function<void(VirtualTime, const QString&)>& onRefusal) {
     SimulatorRun other(config);
-    ScenarioPlaybackResult out{{}, {}, config.seed, other.simulator().ensembleSettings(), {}};
     for (const trace::Record& record : run.records) {
         const auto* issued = trace::as<trace::CommandIssued>(record);
         if (!issued) continue;
         other.runUntil(record.at);
         const auto command = command::parse(tables.text(issued->text));
         if (!command || !other.execute(*command, issued->source, false))
-            out.failure = Error{{}, tables.text(issued->text)};
+            onRefusal(record.at, QString::fromStdString(tables.text(issued->text)));
     }
     other.runUntil(run.endTime);
-    out.batch = other.takeBatch();
-    return out;
+    return other.takeBatch();
 }
 
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {

@@ -59,10 +59,11 @@ struct ScenarioPlaybackResult {
 /// exports. The simulation continues after the last step unless `until` is never(), but a failed step ends the run.
 /// Returns an error if the run exceeds a limit.
 Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, VirtualTime until);
-/// Executes the commands of the trace `run` in another ensemble, at the same virtual times. `failure` gets the text of
-/// the last command that the ensemble refuses.
-ScenarioPlaybackResult repeatCommands(const trace::Batch& run, const trace::Tables& tables,
-                                      const simulator::SimulatorConfig& config);
+/// Executes the commands of the trace `run` in another ensemble, at the same virtual times. Calls `onRefusal` for each
+/// command that the ensemble refuses.
+trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables,
+                            const simulator::SimulatorConfig& config,
+                            const std::function<void(VirtualTime, const QString&)>& onRefusal);
 /// Reads the file first, and also returns the errors of readScenario().
 Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until);
 /// Like playScenario(), but plays a lesson up to the given page and stage. The page must exist, and the lesson must

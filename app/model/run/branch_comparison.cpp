@@ -48,32 +48,34 @@ QString nextStepText(const Run& run, std::size_t branch, std::uint64_t seq, Virt
     return BranchComparison::tr("%1 does not").arg(letter);
 }
 
-/// Returns the values of a znode, which are none if it does not exist. The newest committed state counts, even if its
-/// nodes are down. An AP store can have several values. Paxos has no znodes, and returns its chosen values.
-std::set<std::string> valuesOf(const std::string& path, const TraceIndex& index) {
+/// Returns the values of each znode, which are none if it does not exist. Without a leader, the newest committed state
+/// counts. The running nodes of an AP store can have several values. The chosen values of Paxos have an empty path.
+std::map<std::string, std::set<std::string>> valuesOf(const std::set<std::string>& paths, const TraceIndex& index) {
     const trace::Tables& tables = index.tables();
-    std::set<std::string> out;
+    std::map<std::string, std::set<std::string>> out;
+    for (const ChosenValue& each : index.shownState().paxos().chosenValues())
+        out[{}].insert(tables.text(each.value));
     trace::TxnRef newest;
     for (const auto& [id, node] : index.nodes()) {
         if (tables.zxid(node.lastCommittedTxn) > tables.zxid(newest)) newest = node.lastCommittedTxn;
-        if (const auto* versions = node.versions.find(path))
+        for (const std::string& path : paths) {
+            const auto* versions = node.versions.find(path);
+            if (!versions || !node.isAlive) continue;
             for (const StoredVersion& each : *versions)
                 if (const tree::TxnBody& body = tables.txn(each.txn)->body; !isOneOf<tree::DeleteTxn>(body))
-                    out.emplace(*tree::dataOf(body));
+                    out[path].emplace(*tree::dataOf(body));
+        }
     }
-    if (path.empty()) {
-        for (const ChosenValue& each : index.shownState().paxos().chosenValues())
-            out.insert(tables.text(each.value));
-    } else if (traitsOf(index.settings().protocol).hasLeader) {
-        const tree::Tree data = index.leader() ? index.node(index.leader()).tree : index.treeAfter(newest);
-        if (const tree::Znode* znode = data.find(path)) out.emplace(*znode->data);
-    }
+    if (!traitsOf(index.settings().protocol).hasLeader) return out;
+    const tree::Tree data = index.leader() ? index.node(index.leader()).tree : index.treeAfter(newest);
+    for (const std::string& path : paths)
+        if (const tree::Znode* znode = data.find(path)) out[path].emplace(*znode->data);
     return out;
 }
 
 QString valuesText(const std::set<std::string>& values) {
     return toStringList(values, [](const std::string& each) { return TxnText::describeData(tree::Data(each)); })
-        .join(u" | ");
+        .join(BranchComparison::tr(" or "));
 }
 
 bool hasViolation(const TraceIndex& index) {
@@ -81,6 +83,7 @@ bool hasViolation(const TraceIndex& index) {
 }
 
 QString leadershipText(const QString& letter, const TraceIndex& index) {
+    if (index.shownState().isLeaderless()) return BranchComparison::tr("%1 needs no leader.").arg(letter);
     if (!index.leader()) return BranchComparison::tr("%1 has no leader.").arg(letter);
     VirtualTime since;
     for (const NodeSpan* span = &index.intervals().spanAt(index.leader(), index.shownState().seq());
@@ -145,8 +148,37 @@ void BranchComparison::followCursor() {
     emit changed();
 }
 
+void BranchComparison::stopComparing(VirtualTime time, const QString& reason) {
+    if (time >= m_incomparableFrom) return;
+    m_incomparableFrom = time;
+    m_incomparableReason = reason;
+    emit changed();
+}
+
+void BranchComparison::noteRefusal(VirtualTime time, const QString& command) {
+    stopComparing(time, tr("%1 could not run \"%2\".").arg(letterOf(false), abbreviated(command)));
+}
+
+/// Some commands depend on what the current run has sent, and mean something else in another run.
+void BranchComparison::findUnrepeatableCommand() {
+    const RecordStore& records = m_current.index.records();
+    while (const trace::Record* record = records.after(m_examinedSeq)) {
+        m_examinedSeq = record->seq;
+        const auto* issued = trace::as<trace::CommandIssued>(*record);
+        if (issued && issued->source == trace::CommandSource::ExternalClient)
+            stopComparing(record->at, tr("An external client uses only one of them."));
+        if (!issued || issued->source != trace::CommandSource::User) continue;
+        const auto command = command::parse(records.tables().text(issued->text));
+        if (command && isOneOf<command::Deliver, command::Drop, command::Duplicate, command::FireTimer>(*command))
+            stopComparing(record->at, tr("Manual delivery applies to only one of them."));
+    }
+}
+
 void BranchComparison::findDifference() {
-    if (m_rival) return followCursor();
+    if (m_rival) {
+        findUnrepeatableCommand();
+        return followCursor();
+    }
     const RecordStore& a = m_current.index.records();
     const RecordStore& b = m_run.index.records();
     std::uint64_t seq = std::max({m_equalUpTo + 1, a.firstSeq(), b.firstSeq()});
@@ -190,7 +222,8 @@ std::optional<BranchComparison::Difference> BranchComparison::describeDifference
 }
 
 QString BranchComparison::letterOf(bool isCurrent) const {
-    return BranchState::letterOf(m_rival ? !isCurrent : isCurrent ? m_currentStatus.branches().current() : *m_branch);
+    const BranchState& branches = m_currentStatus.branches();
+    return BranchState::letterOf(isCurrent ? branches.current() : m_branch.value_or(branches.all().size()));
 }
 
 QString BranchComparison::labelOf(bool isCurrent) const {
@@ -203,36 +236,42 @@ QString BranchComparison::labelOf(bool isCurrent) const {
 
 QString BranchComparison::outcome() const {
     constexpr qsizetype MaxSentences = 3;
+    constexpr std::size_t MaxPaths = 50;
     const TraceIndex& current = m_current.index;
-    std::set<std::string> paths = recentlyWrittenPaths(current);
-    paths.merge(recentlyWrittenPaths(m_run.index));
+    if (current.now() >= m_incomparableFrom)
+        return tr("The runs are no longer comparable. %1").arg(m_incomparableReason);
+    std::set<std::string> paths = recentlyWrittenPaths(current, MaxPaths);
+    paths.merge(recentlyWrittenPaths(m_run.index, MaxPaths));
     const bool hasRoles = traitsOf(current.settings().protocol).hasRoles;
     if (hasRoles) paths = {std::string()};
 
     QStringList out;
     if (hasViolation(current) != hasViolation(m_run.index))
         out << tr("Only %1 violates an invariant.").arg(letterOf(hasViolation(current)));
+    auto ownValues = valuesOf(paths, current);
+    auto otherValues = valuesOf(paths, m_run.index);
     for (const std::string& path : paths) {
-        const std::set<std::string> own = valuesOf(path, current);
-        const std::set<std::string> other = valuesOf(path, m_run.index);
+        const QString own = valuesText(ownValues[path]);
+        const QString other = valuesText(otherValues[path]);
         const QString subject = hasRoles ? tr("The chosen value") : TxnText::elidedPath(path);
-        if (own == other || out.size() == MaxSentences) continue;
-        out << (own.empty() || other.empty()
-                    ? tr("%1 is %2 only in %3.")
-                          .arg(subject, valuesText(own.empty() ? other : own), letterOf(other.empty()))
-                    : tr("%1 is %2 in %3, but %4 in %5.")
-                          .arg(subject, valuesText(own), letterOf(true), valuesText(other), letterOf(false)));
+        if (ownValues[path] == otherValues[path]) {
+            if (paths.size() == 1 && !own.isEmpty()) out << tr("%1 is %2 in both runs.").arg(subject, own);
+        } else if (own.isEmpty() || other.isEmpty()) {
+            out << tr("%1 is %2 only in %3.").arg(subject, own + other, letterOf(other.isEmpty()));
+        } else {
+            // Long values are shown only by their size.
+            out << (own == other ? tr("%1 differs between the runs.").arg(subject)
+                                 : tr("%1 is %2 in %3, but %4 in %5.")
+                                       .arg(subject, own, letterOf(true), other, letterOf(false)));
+        }
     }
-    if (!out.isEmpty()) return out.join(u' ');
-    return hasRoles        ? tr("The runs have the same outcome so far.")
-           : paths.empty() ? tr("Neither run has a recent write.")
-                           : tr("The recently written znodes are equal in both runs.");
+    if (!out.isEmpty()) return out.mid(0, MaxSentences).join(u' ');
+    return paths.size() <= 1 ? tr("No difference in the data has been seen so far.")
+                             : tr("The %1 compared znodes are equal in both runs.").arg(paths.size());
 }
 
 QString BranchComparison::summary() const {
-    if (!m_refusedCommand.isEmpty())
-        return tr("%1 could not run \"%2\".").arg(letterOf(false), abbreviated(m_refusedCommand));
-    if (m_rival && traitsOf(m_rival->protocol).hasRoles) return tr("Both runs get the same commands.");
+    if (m_rival && traitsOf(m_rival->protocol).hasRoles) return {};
     if (m_rival)
         return leadershipText(letterOf(true), m_current.index) + u' ' + leadershipText(letterOf(false), m_run.index);
     if (!m_difference) return tr("The branches are identical so far.");

@@ -27,8 +27,8 @@ public:
     std::optional<RivalProtocol> rival() const { return m_rival; }
     /// Returns the heading of the current or of the other run, such as "B: Multi-Paxos".
     QString labelOf(bool isCurrent) const;
-    /// Records a command that the rival could not execute.
-    void noteRefusal(const QString& command) { m_refusedCommand = command; }
+    /// Records a command that the rival could not execute. From the first such `time` on, the runs are not compared.
+    void noteRefusal(VirtualTime time, const QString& command);
     /// Returns the context for the views of the other branch. Its sink accepts no commands.
     ViewContext context() { return {m_run, m_sink, m_status}; }
     /// Returns nullopt while the branches are identical up to the end of the current one.
@@ -48,13 +48,17 @@ private:
     void followCursor();
     void followViewOptions();
     void findDifference();
+    void findUnrepeatableCommand();
+    void stopComparing(VirtualTime time, const QString& reason);
     std::optional<Difference> describeDifference(std::uint64_t seq) const;
 
     const Run& m_current;
     const LiveStatus& m_currentStatus;
     std::optional<std::size_t> m_branch;
     std::optional<RivalProtocol> m_rival;
-    QString m_refusedCommand;
+    VirtualTime m_incomparableFrom = VirtualTime::never();
+    QString m_incomparableReason;
+    std::uint64_t m_examinedSeq = 0;  ///< The last record that findUnrepeatableCommand() has read.
     Run m_run;
     LiveStatus m_status;
     ReadOnlySink m_sink;

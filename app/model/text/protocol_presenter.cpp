@@ -40,11 +40,16 @@ bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index) {
     return index.isLinkCut(leader, voter) || index.isLinkCut(voter, leader) || !index.node(voter).isAlive;
 }
 
-std::set<std::string> recentlyWrittenPaths(const TraceIndex& index) {
+trace::TxnRef knownCommitPoint(const NodeState& node, const trace::Tables& tables) {
+    return node.isAlive && node.lastAppliedZxid < tables.zxid(node.lastCommittedTxn) ? trace::TxnRef()
+                                                                                     : node.lastCommittedTxn;
+}
+
+std::set<std::string> recentlyWrittenPaths(const TraceIndex& index, std::size_t maxCount) {
     std::set<std::string> out;
-    const auto add = [&out](std::string_view path) {
-        if (!path.empty() && out.size() < MaxRecentPaths) out.emplace(path);
-        return out.size() < MaxRecentPaths;
+    const auto add = [&](std::string_view path) {
+        if (!path.empty() && out.size() < maxCount) out.emplace(path);
+        return out.size() < maxCount;
     };
     add(index.shownState().lastWrittenPath());
     for (const auto& [id, node] : index.nodes()) {

@@ -138,10 +138,13 @@ inline const ProtocolPresenter& presenterOf(const TraceIndex& index) {
 /// Requires: ProtocolTraits::hasLeader.
 const LeaderPresenter& leaderPresenterOf(Protocol protocol);
 
-constexpr std::size_t MaxRecentPaths = 12;
+/// Returns the last transaction that a ZAB node knows to be committed, or knew when it stopped. A restarted node learns
+/// that from its leader, and only then applies its log.
+trace::TxnRef knownCommitPoint(const NodeState& node, const trace::Tables& tables);
+
 /// Returns the paths of the znodes that were written most recently, in alphabetical order. For an AP store, returns the
 /// first paths of each node.
-std::set<std::string> recentlyWrittenPaths(const TraceIndex& index);
+std::set<std::string> recentlyWrittenPaths(const TraceIndex& index, std::size_t maxCount);
 
 // --- For presenters ------------------------------------------------------------------------------------------------
 

@@ -32,19 +32,19 @@ public:
         NodeCardData out;
         // A snapshot from the leader is in the data tree before it is on disk.
         out.fields[0] = {tr("last zxid"), toQString(std::max(tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid))};
-        // A restarted node does not know what is committed, and applies its log only after it has joined a leader.
-        const bool hasData = node.lastAppliedZxid >= tables.zxid(node.lastCommittedTxn);
-        out.fields[1] = {
-            tr("committed"),
-            hasData && node.lastCommittedTxn ? toQString(tables.zxid(node.lastCommittedTxn)) : NoFieldValue, true};
-        if (hasData) addZnodeValue(out, node, path, index);
+        const trace::TxnRef committed = knownCommitPoint(node, tables);
+        out.fields[1] = {tr("committed"), committed ? toQString(tables.zxid(committed)) : NoFieldValue, true};
+        // A restarted node applies its log only after it has joined a leader.
+        if (node.lastAppliedZxid >= tables.zxid(node.lastCommittedTxn)) addZnodeValue(out, node, path, index);
         return out;
     }
 
     /// The candidacy remains during discovery, so that the caption of the election can compare the winner.
     std::optional<Candidacy> candidacyOf(const NodeState& node, const TraceIndex& index) const override {
         const VoteState& own = node.zab.candidacy;
-        const bool isElecting = node.role == trace::Role::Looking || node.phase == trace::Phase::Discovery;
+        const bool isElecting = node.role == trace::Role::Looking ||
+                                (node.phase == trace::Phase::Discovery && node.zab.vote.leader == node.leader &&
+                                 !index.node(node.leader).isServing);
         if (!isElecting || !node.isVoter || !own.leader || !node.zab.vote.leader) return std::nullopt;
         Candidacy out{{}, {}, node.zab.vote.leader, node.zab.vote.round};
         out.fields = {{{tr("epoch"), toQString(own.epoch)},

@@ -52,7 +52,8 @@ quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
 void HistoryPlayer::step() {
     stop();
     const RecordStore& records = m_index.records();
-    const quint64 next = records.endOfStep(nextNotableRecord(m_index.shownState().seq()));
+    quint64 next = records.endOfStep(nextNotableRecord(m_index.shownState().seq()));
+    if (next == 0 && m_index.hasLaterHistory()) next = records.lastSeq();  // This loads the history after it.
     m_state.selectRecord(0);
     m_state.setCursor(next == 0 ? std::nullopt : std::optional(Cursor{records.at(next).at, next}));
 }

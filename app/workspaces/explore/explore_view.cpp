@@ -22,6 +22,7 @@ namespace {
 constexpr int ToolBarMargin = 4;
 constexpr int ToolBarHeight = 26;
 constexpr int ZnodeButtonWidth = 160;
+constexpr std::size_t MaxZnodeMenuEntries = 12;
 
 }  // namespace
 
@@ -85,7 +86,7 @@ void ExploreView::fillZnodeMenu() {
     };
     add(tr("Last written znode"), {});
     menu.addSeparator();
-    for (const std::string& path : recentlyWrittenPaths(m_index))
+    for (const std::string& path : recentlyWrittenPaths(m_index, MaxZnodeMenuEntries))
         add(toButtonText(TxnText::elidedPath(path)), toQString(path));
 }
 

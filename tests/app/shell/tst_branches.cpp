@@ -20,6 +20,7 @@
 #include "app/shell/run_files.h"
 #include "app/ui/frame/caption_bar.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/views/playback/caption_controller.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/playback_controller.h"
 #include "tests/support/temporary_settings.h"
@@ -263,6 +264,27 @@ private slots:
         open("at 1s client amy at 1\nat 2s cut 1<->all\nclient amy: create /hello b\nat 3s\nview versus eventual\n");
         QTRY_COMPARE(caption().description, u"/hello is \"b\" only in B."_s);
         QVERIFY(!scenario::parse("at 1s\nview versus paxos\n", {}).ok());
+    }
+
+    void runsAreComparedOnlyUpToFirstRefusal() {
+        open("at 2s add-server\nat 3s\nview versus multipaxos\n");
+        QTRY_VERIFY2(caption().description.contains(u"no longer comparable. B could not run \"add-server"),
+                     qPrintable(caption().description));
+        seek(1500);
+        QVERIFY(!caption().description.contains(u"no longer"));
+    }
+
+    void nextCaptionStopsForBothProtocols() {
+        open("at 2s kill leader\nview versus multipaxos\n");
+        const auto* captions = m_session->window().findChild<CaptionController*>({}, Qt::FindDirectChildrenOnly);
+        const auto* other = find<QWidget>(u"otherBranch"_s)->findChild<CaptionBar*>();
+        const TraceIndex& rival = branches().comparison()->context().run.index;
+        for (int presses = 0; !other->caption().title.contains(u"starts ballot 2"); ++presses) {
+            QVERIFY(presses < 20);
+            captions->forwardAction()->trigger();
+            QTRY_VERIFY_WITH_TIMEOUT(context().live.speedSetting().paused && rival.liveState().now() >= index().now(),
+                                     TimeoutMs);
+        }
     }
 
     void savedRunIsPresentedWithClicker() {

@@ -1,6 +1,7 @@
 #include "app/views/history/txn_log/log_snapshot.h"
 
 #include "app/model/store/text.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/views/common/message_style.h"
 
 namespace qs::app {
@@ -15,7 +16,8 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
         if (!index.node(follower).isAlive) continue;
         if ((kind == Proposal || kind == Inform) && !flight.isBlocked) m_inFlight.emplace(follower, message.txn());
         Traffic& traffic = m_traffic[follower];
-        if (!traffic.synchronization && (kind == Diff || kind == Trunc || kind == Snap))
+        const bool isAwaited = index.node(follower).leader == flight.from && !index.node(follower).isServing;
+        if (!traffic.synchronization && isAwaited && (kind == Diff || kind == Trunc || kind == Snap))
             traffic.synchronization = &flight;
         // A message may stay blocked after the follower has left that leader or caught up by other means.
         const NodeState& replica = index.node(follower);
@@ -58,7 +60,8 @@ CellState LogSnapshot::cellState(std::size_t row, trace::TxnRef txn) const {
         return removal != 0 && trace::as<trace::Persisted>(m_index.records().at(removal)) ? CellState::Truncated
                                                                                           : CellState::Absent;
     }
-    if (m_index.tables().zxid(txn) <= m_index.tables().zxid(replica.lastCommittedTxn)) return CellState::Committed;
+    if (m_index.tables().zxid(txn) <= m_index.tables().zxid(knownCommitPoint(replica, m_index.tables())))
+        return CellState::Committed;
     return status.isDurable ? CellState::Logged : CellState::Unsynced;
 }
 

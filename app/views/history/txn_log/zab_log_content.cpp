@@ -5,6 +5,7 @@
 #include "app/model/state/cluster_state.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::app {
 
@@ -50,7 +51,7 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
             cells[column - first].state = snapshot.cellState(row, txnAt(column));
         const NodeState& node = snapshot.node(row);
         const auto lastColumn = m_logIndex.columnOf(node.lastLoggedTxn);
-        out.rows.push_back({cells, m_logIndex.columnOf(node.lastCommittedTxn),
+        out.rows.push_back({cells, m_logIndex.columnOf(knownCommitPoint(node, tables)),
                             shownColumnCount() > 0 ? snapshot.statusText(row) : QString(),
                             lastColumn && *lastColumn < first
                                 ? tr("\u2190 Log ends at %1").arg(toQString(tables.zxid(node.lastLoggedTxn)))

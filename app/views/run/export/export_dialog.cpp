@@ -30,17 +30,21 @@ double secondsOf(VirtualTime time) {
     return static_cast<double>(time.us) / 1e6;
 }
 
-/// Returns when the first running node that `leader` could reach at record `seq` had stopped serving. After a
+/// Returns when the first running node that `leader` could reach at record `seq` began to look for it. After a
 /// partition, that can be long before the old leader steps down.
 VirtualTime electionStart(const TraceIndex& index, NodeId leader, std::uint64_t seq) {
     const IntervalIndex& intervals = index.intervals();
     VirtualTime out = index.records().at(seq).at;
     for (const NodeId node : index.liveState().membershipTracker().allServers().nodes()) {
         if (intervals.isCut(node, leader, seq)) continue;
-        for (const NodeSpan* span = &intervals.spanAt(node, seq - 1);
-             span->seq > 0 && span->isAlive && (!span->isServing || span->role == trace::Role::Looking);
-             span = &intervals.spanAt(node, span->seq - 1))
-            out = std::min(out, span->startTime);
+        bool hasLooked = false;
+        for (const NodeSpan* span = &intervals.spanAt(node, seq - 1); span->seq > 0 && span->isAlive;
+             span = &intervals.spanAt(node, span->seq - 1)) {
+            const bool isLooking = span->role == trace::Role::Looking;
+            if (!isLooking && (hasLooked || (span->isServing && span->role != trace::Role::Leading))) break;
+            if (isLooking) out = std::min(out, span->startTime);
+            hasLooked = isLooking;
+        }
     }
     return out;
 }

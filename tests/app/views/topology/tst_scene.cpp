@@ -290,7 +290,7 @@ private slots:
         QCOMPARE(cards(), u"1:3 1:2 /b=, 1:3 1:3 /b=\"y\"!, 1:3 1:3 /b=\"y\"!"_s);
         bench.view.selectZnode(u"/a"_s);
         bench.executeCommand("kill 2");
-        QCOMPARE(cards(), u"1:3 1:2 /a=\"x\"!, 1:3 – =, 1:3 1:3 /a=\"x\""_s);
+        QCOMPARE(cards(), u"1:3 1:2 /a=\"x\"!, 1:3 1:3 =, 1:3 1:3 /a=\"x\""_s);
     }
 
     void storeCardsShowDivergingValues() {
