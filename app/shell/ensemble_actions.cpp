@@ -96,6 +96,7 @@ void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {
 }
 
 void EnsembleActions::promptForNarration() {
+    m_playback.leaveHistory();  // The caption belongs to the live state.
     auto* box = new QInputDialog(&m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setWindowTitle(tr("Add caption"));

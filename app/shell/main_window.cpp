@@ -149,9 +149,11 @@ WindowFrame* MainWindow::makeFrame() {
         // Do not show the scenario's question during a lesson, which asks its own questions.
         const bool showsTopic =
             !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
-        bar->setRunQuestion(showsTopic ? translated(m_info.question) : QString());
+        const bool showsNotice = m_run.viewState.isPresenting() && !m_narrator->notice().isEmpty();
+        bar->setRunQuestion(showsNotice ? m_narrator->notice() : showsTopic ? translated(m_info.question) : QString());
     };
     connect(m_narrator, &CaptionController::changed, bar, updateCaption);
+    connect(m_narrator, &CaptionController::noticeChanged, bar, updateCaption);
     connect(&m_run.viewState, &ViewState::mainViewChanged, bar,
             [this, bar] { bar->setButtonsVisible(!m_run.viewState.isPresenting()); });
     updateCaption();

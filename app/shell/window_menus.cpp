@@ -204,7 +204,7 @@ void WindowMenus::addPresenterKeys() {
     for (const PresenterMode::Shortcut& key : keys)
         m_targets.presenter.addShortcut(key);
     connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
-        if (on) return emit m_targets.live.noticePosted(tr("Presenter mode: press ? for shortcuts or Esc to exit."));
+        if (on) return emit m_targets.live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
         m_targets.narrator.dismissNotice();
         for (TopologyCanvas* each : m_window.findChildren<TopologyCanvas*>())
             each->setSpotlightEnabled(false);

@@ -110,9 +110,7 @@ QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
 /// Creates the "Go to live" button. The button keeps its space while hidden, so the layout does not shift.
 QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
     QAbstractButton* button = makeButton(action, u"sentencePresent"_s);
-    QSizePolicy policy = button->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    button->setSizePolicy(policy);
+    keepSpaceWhenHidden(*button);
     const auto refresh = [button, action] { button->setVisible(action->isEnabled()); };
     connect(action, &QAction::changed, button, refresh);
     refresh();

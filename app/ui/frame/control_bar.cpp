@@ -36,7 +36,8 @@ void ControlBar::arrange() {
 
 bool ControlBar::event(QEvent* event) {
     const QEvent::Type type = event->type();
-    if (type == QEvent::Resize || type == QEvent::LayoutRequest || type == QEvent::FontChange) arrange();
+    if (type == QEvent::Resize || type == QEvent::Show || type == QEvent::LayoutRequest || type == QEvent::FontChange)
+        arrange();
     return QWidget::event(event);
 }
 

@@ -42,6 +42,7 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
     vbox(m_lowerBars, NoMargins, {new ControlBar(playbackControls, m_buttonArea), m_timeBar})->setSpacing(0);
     m_lowerBars->setAutoFillBackground(true);
     m_tabs->setAutoFillBackground(true);
+    keepSpaceWhenHidden(*m_tabs);
     m_revealTimer.setSingleShot(true);
     connect(&m_revealTimer, &QTimer::timeout, this,
             [this] { QApplication::activePopupWidget() ? revealBars() : updateBarVisibility(); });
@@ -133,8 +134,11 @@ void WindowFrame::updateBarVisibility() {
     constexpr int ShortWindowHeight = 640;
     const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
     const bool showsBars = !m_presenterMode || m_revealTimer.isActive();
+    // Hiding the focused widget would act like the Tab key, and draw a focus ring.
+    if (!showsBars && (m_tabs->isAncestorOf(focusWidget()) || m_lowerBars->isAncestorOf(focusWidget())))
+        currentView()->setFocus();
     m_tabs->setVisible(showsBars);
-    m_lowerBars->setVisible(showsBars && shown.hasTimeBar && !isTight);
+    m_lowerBars->setVisible((showsBars || !shown.allowsOverlays) && shown.hasTimeBar && !isTight);
 
     auto* column = static_cast<QBoxLayout*>(layout());
     column->removeWidget(m_tabs);
@@ -155,9 +159,9 @@ void WindowFrame::placeOverlays() {
 }
 
 void WindowFrame::revealBars() {
-    constexpr int RevealMs = 3000;
+    const int durationMs = m_tabs->underMouse() || m_lowerBars->underMouse() ? 6000 : 2000;
     if (!m_presenterMode) return;
-    m_revealTimer.start(RevealMs);
+    m_revealTimer.start(durationMs);
     if (m_tabs->isHidden()) updateBarVisibility();
 }
 
@@ -171,7 +175,7 @@ void WindowFrame::setPresenterMode(bool on) {
 
 void WindowFrame::setNotice(const QString& message) {
     m_tabs->noticeBar().setNotice(message);
-    if (!message.isEmpty()) revealBars();
+    if (!message.isEmpty() && m_captionBar->isHidden()) revealBars();  // Otherwise, the caption shows the notice.
 }
 
 /// Sets the heights of the bars below the main view. The heights depend only on the font size.

@@ -19,7 +19,8 @@ struct Workspace {
     /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's name, and menu
     /// commands apply to the ensemble.
     bool showsEnsemble = hasRail;
-    /// Whether the bars may cover the edges of the view in presenter mode, because it has no controls there.
+    /// Whether the bars may cover the edges of the view in presenter mode, because it has no controls there. Otherwise,
+    /// the lower bars stay visible.
     bool allowsOverlays = false;
 };
 

@@ -114,4 +114,10 @@ void addPanes(QSplitter& splitter, std::initializer_list<BoxItem> panes) {
     }
 }
 
+void keepSpaceWhenHidden(QWidget& widget) {
+    QSizePolicy policy = widget.sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    widget.setSizePolicy(policy);
+}
+
 }  // namespace qs::app

@@ -44,6 +44,9 @@ void setUpFilterField(QLineEdit& field, const QString& placeholder, const QStrin
 /// Applies the style of all tables. The Tab key leaves the table instead of moving to the next cell.
 void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selectionMode);
 
+/// Keeps the other widgets of the layout in place while `widget` is hidden.
+void keepSpaceWhenHidden(QWidget& widget);
+
 /// Empty space in a box layout, as added by QBoxLayout::addStretch().
 struct Spacer {
     int stretch = 0;

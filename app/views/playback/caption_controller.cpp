@@ -92,9 +92,21 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
 
 void CaptionController::followComparison() {
     if (const BranchComparison* comparison = m_live.branches().comparison())
-        connect(comparison, &BranchComparison::changed, this,
-                [this] { m_index.isLive() ? refreshThrottled() : refreshNow(); });
+        connect(comparison, &BranchComparison::changed, this, [this] {
+            stopAtCaptionOfOtherRun();
+            m_index.isLive() ? refreshThrottled() : refreshNow();
+        });
     refreshNow();
+}
+
+/// The other run trails the live one, so its caption is already history when it appears.
+void CaptionController::stopAtCaptionOfOtherRun() {
+    const std::optional<VirtualTime> from = std::exchange(m_runningFrom, std::nullopt);
+    if (!from || !m_index.isLive()) return;
+    const TraceIndex& other = m_live.branches().comparison()->context().run.index;
+    const auto next = other.captions().nextCaptionCursor(other.records().lastSeqAt(*from));
+    if (next && next->time < m_index.now()) return goTo({next->time});
+    if (!m_live.speedSetting().paused || other.liveState().now() < m_index.now()) m_runningFrom = from;
 }
 
 QAction* CaptionController::makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
@@ -360,6 +372,7 @@ void CaptionController::goBack() {
 void CaptionController::goForward() {
     if (m_index.isLive()) {
         dismissNotice();
+        if (m_live.branches().comparison() && !m_runningFrom) m_runningFrom = m_index.now();
         return emit m_live.nextCaptionRequested();
     }
     std::optional<Cursor> cursor = m_index.captions().nextCaptionCursor(m_index.shownState().seq());

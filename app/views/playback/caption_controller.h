@@ -75,6 +75,7 @@ private:
     void dismissOnPauseChange();
     void goTo(const Cursor& cursor);
     void followComparison();
+    void stopAtCaptionOfOtherRun();
     void goBack();
     void goForward();
     void goToCause();
@@ -96,8 +97,9 @@ private:
     /// Measures the notice's minimum display time, during which only the user can dismiss the notice.
     SingleShotTimer m_noticeTimer{this, &CaptionController::refreshNow};
     bool m_wasPaused;
-    QTimer m_timer;          ///< Runs after each refresh until the next one is allowed.
-    bool m_isStale = false;  ///< Records have arrived since the last refresh.
+    std::optional<VirtualTime> m_runningFrom;  ///< Set while Forward runs two live runs to their next caption.
+    QTimer m_timer;                            ///< Runs after each refresh until the next one is allowed.
+    bool m_isStale = false;                    ///< Records have arrived since the last refresh.
 };
 
 }  // namespace qs::app

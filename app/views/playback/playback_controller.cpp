@@ -188,6 +188,7 @@ void PlaybackController::setPaused(bool paused) {
     wanted.paused = paused;
     wanted.manualDelivery = wanted.manualDelivery && paused;
     if (paused && std::exchange(m_pauseOnce, false)) wanted.pausesAtCaptions = false;
+    if (paused && std::exchange(m_skipsSlowMotion, false)) wanted.autoSlowMotion = true;
     requestSpeed(wanted);
 }
 
@@ -209,10 +210,9 @@ void PlaybackController::onCursorChanged() {
     if (m_index.isLive()) {
         if (std::exchange(m_isPausedForHistory, false)) setPaused(false);
     } else if (!speedSetting().paused && !m_isRunningToGoal && canControlTime() && m_live.externalClients().isEmpty()) {
-        SpeedSettings wanted = speedSetting();
-        wanted.paused = true;
-        requestSpeed(wanted);
-        m_isPausedForHistory = true;
+        // A user who steps from caption to caption does not want the run to resume on its own.
+        m_isPausedForHistory = !m_pauseOnce;
+        setPaused(true);
     }
 }
 
@@ -261,6 +261,8 @@ void PlaybackController::runToNextCaption() {
     if (!canControlTime()) return;
     leaveHistory();
     SpeedSettings wanted = speedSetting();
+    if (!wanted.paused && wanted.pausesAtCaptions && std::exchange(wanted.autoSlowMotion, false))
+        m_skipsSlowMotion = true;
     m_pauseOnce = m_pauseOnce || !wanted.pausesAtCaptions;
     wanted.paused = wanted.manualDelivery = false;
     wanted.pausesAtCaptions = true;
@@ -361,7 +363,6 @@ void PlaybackController::refreshPause() {
     const bool paused = speedSetting().paused && !m_historyPlayer->isPlaying();
     QString tip;
     if (paused && !m_index.isLive()) tip = tr("Replay from here to the live state (Space)");
-    if (!canControlTime()) tip = tr("A local cluster runs in real time and cannot be paused");
     using enum PauseAction::State;
     const bool isWaiting = m_live.speed().reason.phrase == Phrase::PausedForCaption && m_index.isLive();
     m_pause->setState(paused ? Paused : isWaiting ? Waiting : Running, tip);

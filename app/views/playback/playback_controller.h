@@ -47,7 +47,7 @@ public slots:
     /// time does not advance, and a Paxos run performs the step returned by nextStep(). If the user is viewing history,
     /// moves the cursor by one step instead.
     void step();
-    /// Runs until the next caption, then pauses.
+    /// Runs until the next caption, then pauses. A second call in the meantime skips the slow motion.
     void runToNextCaption();
     void requestSpeed(const qs::app::SpeedSettings& setting);
     /// Marks the run as paused at its goal, and emits goalReached().
@@ -109,7 +109,8 @@ private:
     std::optional<SpeedSettings> m_speedAfterGoal;
     /// True while running until a condition is met. New captions do not pause the run during this time.
     bool m_isRunningToGoal = false;
-    bool m_pauseOnce = false;  ///< Pause only at the next caption, not at every caption.
+    bool m_pauseOnce = false;        ///< Pause only at the next caption, not at every caption.
+    bool m_skipsSlowMotion = false;  ///< Slow motion is off until the run pauses.
     bool m_wasRunningBeforeReplay = false;
     bool m_isPausedForHistory = false;  ///< The run is paused only because the user is viewing history.
 };

@@ -67,9 +67,7 @@ QWidget* ExploreView::createToolBar() {
     m_znodeButton->setMenu(new QMenu(m_znodeButton));
     connect(m_znodeButton->menu(), &QMenu::aboutToShow, this, &ExploreView::fillZnodeMenu);
 
-    QSizePolicy keepsSpace = m_znodeButton->sizePolicy();
-    keepsSpace.setRetainSizeWhenHidden(true);
-    m_znodeButton->setSizePolicy(keepsSpace);
+    keepSpaceWhenHidden(*m_znodeButton);
 
     auto* bar = new QWidget;
     hbox(bar, {12, ToolBarMargin, 10, 0}, {m_modes, Spacer{1}, pings, m_znodeButton});

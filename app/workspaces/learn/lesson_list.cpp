@@ -3,6 +3,8 @@
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QPainter>
+#include <QScrollArea>
+#include <QShortcut>
 #include <algorithm>
 
 #include "app/model/store/text.h"
@@ -138,6 +140,11 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
 
     connect(&m_search->lineEdit(), &QLineEdit::textChanged, this, &LessonList::arrangeCards);
     connect(&m_search->lineEdit(), &QLineEdit::returnPressed, this, &LessonList::openHighlightedLesson);
+    // A presentation remote selects a card with these keys, and opens it with F5. An open lesson needs the keys itself.
+    if (!current) {
+        new QShortcut(Qt::Key_PageDown, this, [this] { moveHighlight(1); });
+        new QShortcut(Qt::Key_PageUp, this, [this] { moveHighlight(-1); });
+    }
     if (!focusProxy() && !m_chapters.empty()) setFocusProxy(m_chapters.front().cards.first());
     arrangeCards();
 }
@@ -230,6 +237,15 @@ void LessonList::arrangeCards() {
 void LessonList::open(const LessonEntry& lesson) {
     if (lesson.isInGuide()) return emit guideRequested(lesson.filePath, m_search->lineEdit().text());
     emit lessonSelected(lesson.filePath, pageToResume(lesson.filePath, lesson.pageCount));
+}
+
+void LessonList::moveHighlight(int step) {
+    QList<LessonCard*> cards = findChildren<LessonCard*>();
+    cards.removeIf([](const LessonCard* card) { return !card->isVisible(); });
+    if (cards.isEmpty()) return;
+    LessonCard* card = cards.at(std::clamp<qsizetype>(cards.indexOf(focusWidget()) + step, 0, cards.size() - 1));
+    card->setFocus(Qt::ShortcutFocusReason);
+    findChild<QScrollArea*>()->ensureWidgetVisible(card);
 }
 
 void LessonList::openHighlightedLesson() {

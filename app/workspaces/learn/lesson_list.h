@@ -46,6 +46,7 @@ private:
     QWidget* createChapter(const QList<LessonEntry>& lessons);
     void open(const LessonEntry& lesson);
     /// Shows the cards that match the search, in as many columns as fit.
+    void moveHighlight(int step);
     void arrangeCards();
 
     SearchField* m_search;

@@ -149,9 +149,7 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
         each->setCompact(true);
     }
     // Reserve space for this button while it is hidden, so that the other buttons do not move.
-    QSizePolicy policy = m_doIt->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    m_doIt->setSizePolicy(policy);
+    keepSpaceWhenHidden(*m_doIt);
     auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, Spacer{1}, m_doIt, Spacer{1}, m_next});
     row->setSpacing(12);
     column.addSpacing(8);
@@ -306,9 +304,9 @@ void LessonPanel::refreshText() {
     QString verdict;
     QString text;
     if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
-        verdict = tr("You are viewing history. Click Go to live below to continue.");
+        verdict = tr("You are viewing history. Press Page Down or Ctrl+End to continue.");
     } else if (m_playbackState == PlaybackState::Paused && stage == Stage::Playing) {
-        verdict = tr("The simulation is paused. Click Resume below to see the answer.");
+        verdict = tr("The simulation is paused. Press Page Down or Space to see the answer.");
     } else if (stage == Stage::Question) {
         text = m_lesson.canContinue() ? tr("Click Next to see what happens.") : QString();
     } else if (stage == Stage::Playing) {
