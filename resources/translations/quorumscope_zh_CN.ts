@@ -748,24 +748,44 @@
         <translation>%1 在 %3 中为 %2，而在 %5 中为 %4。</translation>
     </message>
     <message>
-        <source>The runs have the same outcome so far.</source>
-        <translation>到目前为止，两次运行的结果相同。</translation>
-    </message>
-    <message>
-        <source>Neither run has a recent write.</source>
-        <translation>两次运行最近都没有写入。</translation>
-    </message>
-    <message>
-        <source>The recently written znodes are equal in both runs.</source>
-        <translation>最近写入的 znode 在两次运行中相同。</translation>
-    </message>
-    <message>
         <source>%1 could not run &quot;%2&quot;.</source>
         <translation>%1 无法执行“%2”。</translation>
     </message>
     <message>
-        <source>Both runs get the same commands.</source>
-        <translation>两次运行收到相同的命令。</translation>
+        <source> or </source>
+        <translation> 或 </translation>
+    </message>
+    <message>
+        <source>%1 needs no leader.</source>
+        <translation>%1 不需要 Leader。</translation>
+    </message>
+    <message>
+        <source>An external client uses only one of them.</source>
+        <translation>外部客户端只使用其中一个。</translation>
+    </message>
+    <message>
+        <source>Manual delivery applies to only one of them.</source>
+        <translation>手动投递只作用于其中一个。</translation>
+    </message>
+    <message>
+        <source>The runs are no longer comparable. %1</source>
+        <translation>两次运行已不可比较。%1</translation>
+    </message>
+    <message>
+        <source>%1 is %2 in both runs.</source>
+        <translation>%1 在两次运行中均为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 differs between the runs.</source>
+        <translation>%1 在两次运行中不同。</translation>
+    </message>
+    <message>
+        <source>No difference in the data has been seen so far.</source>
+        <translation>目前尚未发现数据差异。</translation>
+    </message>
+    <message>
+        <source>The %1 compared znodes are equal in both runs.</source>
+        <translation>所比较的 %1 个 znode 在两次运行中相同。</translation>
     </message>
 </context>
 <context>
@@ -8722,14 +8742,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>第 %1 步，共 %2 步</translation>
     </message>
     <message>
-        <source>You are viewing history. Click Go to live below to continue.</source>
-        <translation>正在查看历史。单击下方的“回到当前”继续。</translation>
-    </message>
-    <message>
-        <source>The simulation is paused. Click Resume below to see the answer.</source>
-        <translation>模拟已暂停。单击下方的“继续”查看答案。</translation>
-    </message>
-    <message>
         <source>Click Next to see what happens.</source>
         <translation>单击“下一步”查看结果。</translation>
     </message>
@@ -8800,6 +8812,14 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Next lesson</source>
         <translation>下一课</translation>
+    </message>
+    <message>
+        <source>You are viewing history. Press Page Down or Ctrl+End to continue.</source>
+        <translation>你正在查看历史。按 Page Down 或 Ctrl+End 继续。</translation>
+    </message>
+    <message>
+        <source>The simulation is paused. Press Page Down or Space to see the answer.</source>
+        <translation>模拟已暂停。按 Page Down 或空格查看答案。</translation>
     </message>
 </context>
 <context>
@@ -13101,10 +13121,6 @@ token (czxid) %4</source>
         <translation>从此处回放至最新状态（空格键）</translation>
     </message>
     <message>
-        <source>A local cluster runs in real time and cannot be paused</source>
-        <translation>本地集群按真实时间运行，无法暂停</translation>
-    </message>
-    <message>
         <source>Pause, or run to the next request, message, fsync or response if already paused (F11)</source>
         <translation>暂停；如已暂停，则运行到下一个请求、消息、落盘或响应（F11）</translation>
     </message>
@@ -14965,8 +14981,8 @@ token (czxid) %4</source>
 <context>
     <name>RunWithProgress</name>
     <message>
-        <source>Scanning znodes…</source>
-        <translation type="unfinished"></translation>
+        <source>Scanning znodes...</source>
+        <translation>正在扫描 znode...</translation>
     </message>
 </context>
 <context>
@@ -16829,6 +16845,10 @@ token (czxid) %4</source>
     <message>
         <source>node %1</source>
         <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
     </message>
 </context>
 <context>
@@ -19095,10 +19115,6 @@ token (czxid) %4</source>
         <translation>退出演示模式</translation>
     </message>
     <message>
-        <source>Presenter mode: press ? for shortcuts or Esc to exit.</source>
-        <translation>演示模式：按 ? 查看快捷键，按 Esc 退出。</translation>
-    </message>
-    <message>
         <source>About Quorumscope</source>
         <translation>关于 Quorumscope</translation>
     </message>
@@ -19129,6 +19145,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Und&amp;o last move</source>
         <translation>撤销上一步(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Press ? for shortcuts or Esc to exit.</source>
+        <translation>按 ? 查看快捷键，按 Esc 退出。</translation>
     </message>
 </context>
 <context>
@@ -19820,10 +19840,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>连接丢失</translation>
     </message>
     <message>
-        <source>%1 (sign in using Znode &gt; ACL)</source>
-        <translation>%1（请通过“Znode &gt; ACL”登录）</translation>
-    </message>
-    <message>
         <source>%1 was not saved: %2.</source>
         <translation>%1 未保存：%2。</translation>
     </message>
@@ -19846,6 +19862,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Inferred at zxid %1.</source>
         <translation>推断至 zxid %1。</translation>
+    </message>
+    <message>
+        <source>%1 (right-click the znode and select ACL to sign in)</source>
+        <translation>%1（右键单击该 znode 并选择 ACL 即可登录）</translation>
     </message>
 </context>
 <context>

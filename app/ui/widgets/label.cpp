@@ -99,6 +99,7 @@ void Label::paintEvent(QPaintEvent* event) {
     drawFrame(&painter);
     const QRect inside = contentsRect().marginsRemoved(QMargins() + margin());
     const QString shown = wordWrap() ? shownText() : elideWords(shownText(), font(), inside.width());
+    if (shown.size() <= 3 && shown != shownText()) return;  // Such a remnant says nothing.
     const int flags =
         static_cast<int>(alignment()) | (wordWrap() ? Qt::TextWordWrap : 0) | (buddy() ? Qt::TextShowMnemonic : 0);
     style()->drawItemText(&painter, inside, flags, palette(), isEnabled(), shown, foregroundRole());

@@ -102,6 +102,8 @@ QColor candidateColor(NodeId candidate, const Theme& t) {
 }
 
 NodeId candidateOf(const trace::MessageSent& message) {
+    if (message.slot() && (message.kind == MessageKind::Prepare || message.kind == MessageKind::Promise))
+        return message.slot()->ballot.proposer();
     const trace::SentVote* vote = message.vote();
     return vote && vote->senderRole == trace::Role::Looking ? vote->voteFor : NodeId();
 }

@@ -59,7 +59,7 @@ void NodeInboxPanel::setUpTree() {
     m_tree->setIndentation(charWidth * 2);
     const std::pair<InboxModel::Column, QString> samples[]{{InboxModel::TypeColumn, u"xxxxFOLLOWERINFO"_s},
                                                            {InboxModel::FromColumn, u"A9"_s},
-                                                           {InboxModel::ZxidColumn, u"00:000"_s},
+                                                           {InboxModel::ZxidColumn, u"0:00"_s},
                                                            {InboxModel::StateColumn, u"in 000 ms"_s}};
     for (const auto& [column, sample] : samples)
         m_tree->header()->resizeSection(column, std::max(m_tree->header()->sectionSizeHint(column),

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <optional>
 
+#include "app/views/topology/compact_layout.h"
 #include "app/views/topology/geometry.h"
 
 namespace qs::app {
@@ -82,11 +83,15 @@ QRectF findElectionSpace(const TopologyLayout& layout, NodeSet nodes, int voterC
     const auto penalty = [&](const QRectF& box) { return mesh.intersects(box) ? area.width() + area.height() : 0; };
     const qreal width = std::max(QuorumTallySize.width(), 66 + 18.0 * voterCount);
     QRectF out;
-    for (int rows = std::clamp(nodes.size(), 2, MaxCandidateRows); rows >= 2 && (out.isNull() || penalty(out) > 0);
-         --rows)
-        out = findSpace(area, QSizeF(width, ElectionRowHeight * (rows + 1) + 2) * layout.scale, obstacles,
-                        area.topRight(), layout.scale, penalty)
-                  .value_or(out);
+    const auto costOf = [&](const QRectF& box) {
+        return penalty(box) + QLineF(area.topRight(), box.topRight()).length();
+    };
+    for (int rows = std::min(nodes.size(), MaxCandidateRows); rows >= (out.isNull() || penalty(out) > 0 ? 1 : 2);
+         --rows) {
+        const auto box = findSpace(area, QSizeF(width, ElectionRowHeight * (rows + 1) + 2) * layout.scale, obstacles,
+                                   area.topRight(), layout.scale, penalty);
+        if (box && (out.isNull() || costOf(*box) + 1 < costOf(out))) out = *box;
+    }
     return out;
 }
 
@@ -184,10 +189,12 @@ std::vector<QRectF> nodeObstacles(const TopologyLayout& layout, NodeSet nodes) {
     for (const NodeId node : nodes.nodes()) {
         const QRectF rect = nodeRect(layout, node);
         out.push_back(layout.hasCards() ? rect : rect.adjusted(0, -0.6 * layout.nodeRadius, 0, 0));
-        if (layout.hasCards()) continue;
+        if (layout.hasCards() || !layout.hasLabels) continue;
         QRectF label(0, 0, NodeLabelWidth * layout.scale, NodeLabelHeight * layout.scale);
         label.moveCenter(rect.center());
         const LabelSide side = layout.labelSides.at(node);
+        constexpr qreal ClientSymbolReach = 22;
+        if (side == LabelSide::Above) out.back().adjust(0, 0, 0, ClientSymbolReach);
         if (side == LabelSide::Right) label.moveLeft(rect.right());
         if (side == LabelSide::Left) label.moveRight(rect.left());
         if (side == LabelSide::Below) label.moveTop(rect.bottom());
@@ -205,6 +212,13 @@ QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale) {
 TopologyLayout computeCardLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
                                  qreal scale) {
     TopologyLayout out = computeLayout(membership, sides, size, scale);
+    const auto isCrowded = [scale](const PartitionSideRegion& side) {
+        return side.nodes.size() >= 4 && side.box.width() < 3 * NodeLabelWidth * scale;
+    };
+    if (!sides.empty() && std::ranges::any_of(out.sides, isCrowded)) {
+        out = computeCompactLayout(membership, sides, size, 0, scale);
+        out.isCompact = out.hasLabels = false;
+    }
     out.size = size;
     for (const qreal width : NodeCardWidths) {
         TopologyLayout cards = out;

@@ -145,11 +145,12 @@ Icon iconOf(CardResponseStatus sign) {
     return sign == CardResponseStatus::Failure || sign == CardResponseStatus::Outdated ? Icon::Close : Icon::Clock;
 }
 
-/// Draws one line of a card, eliding long text in the middle.
-void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
+/// Draws one line of a card.
+void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color,
+                  Qt::TextElideMode elision = Qt::ElideMiddle) {
     p.setFont(font);
     p.setPen(color);
-    drawTextLine(p, line, text, Qt::ElideMiddle);
+    drawTextLine(p, line, text, elision);
 }
 
 void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {
@@ -167,7 +168,8 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     const QString more = card.otherClientCount == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClientCount);
     const QFont small = uiFont(FontSize::Small);
     const qreal moreWidth = more.isEmpty() ? 0 : QFontMetricsF(small).horizontalAdvance(more) + 6;
-    drawCardLine(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.title, small, theme.mutedText);
+    drawCardLine(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.title, small, theme.mutedText,
+                 Qt::ElideRight);
     drawCardLine(p, line(0, inside.width() - moreWidth + 6), more, small, theme.mutedText);
     drawCardLine(p, line(1, 0), card.requestText, uiFont(FontSize::Small), theme.text);
     if (card.responseText.isEmpty()) return;
@@ -206,7 +208,11 @@ std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout&
         if (!best || avoidsLink || distance(found->rect) < NarrowerCardDistanceRatio * distance(best->rect))
             best = found;
     }
-    return best ? std::optional(best->rect) : std::nullopt;
+    // Side by side, the messages matter more than the card.
+    constexpr qreal NarrowCanvasWidth = 660;
+    const bool hidesMessages =
+        best && best->isOnLink && layout.sides.size() == 1 && bounds.width() < NarrowCanvasWidth * layout.scale;
+    return best && !hidesMessages ? std::optional(best->rect) : std::nullopt;
 }
 
 }  // namespace

@@ -277,8 +277,8 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
     std::erase_if(stacks, [&](const Stack& stack) {
         const InFlightMessage& flight = *stack.first;
         const NodeId candidate = candidateOf(flight.message);
-        if (!candidate || flight.sentSeq == m_highlighted || flight.sentSeq == m_hovered ||
-            (motion == MotionMode::Paused && &flight == next))
+        if ((!candidate && flight.message.kind != MessageKind::PreVote) || flight.sentSeq == m_highlighted ||
+            flight.sentSeq == m_hovered || (motion == MotionMode::Paused && &flight == next))
             return false;
         const QLineF line = linkLine(layout, {flight.from, flight.message.to});
         const QSizeF size = QSizeF(VoteDotSize, VoteDotSize) * layout.scale;
@@ -286,9 +286,8 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
         const auto box =
             findFreeBox(line, size, progress, [&layout](const QRectF& each) { return !overlapsAnyNode(layout, each); });
         const QRectF plain = boxAt(line, {MessageDotSize, MessageDotSize}, progress);
-        if (box || !overlapsAny(plain, m_occupied))
-            m_cards.push_back(
-                {flight.sentSeq, box.value_or(plain), stack.count, toQString(candidate), false, 0, {}, true});
+        m_cards.push_back(
+            {flight.sentSeq, box && candidate ? *box : plain, stack.count, toQString(candidate), false, 0, {}, true});
         return true;
     });
 }
@@ -349,13 +348,15 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
 void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight,
                                       const Theme& theme) const {
     const NodeId candidate = candidateOf(flight.message);
-    const QColor color = candidate               ? candidateColor(candidate, theme)
-                         : flight.message.vote() ? theme.ack
-                                                 : colorOf(messageCategoryOf(flight.message.kind), theme);
+    QColor color = candidate               ? candidateColor(candidate, theme)
+                   : flight.message.vote() ? theme.ack
+                                           : colorOf(messageCategoryOf(flight.message.kind), theme);
+    if (color == theme.proposal && !traitsOf(m_index.settings().protocol).hasLeader) color = theme.accent;
     if (isHighlighted(card)) {
         const qreal radius = card.box.height() / 2 + 2;
         drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, card.box.adjusted(-2, -2, 2, 2), radius);
     }
+    if (card.isDot && overlapsAny(card.box, m_occupied)) return;  // The dot passes behind the text.
     if (card.isDot)
         return paintNodeBadge(p, card.box, card.box.width() > MessageDotSize ? card.text : QString(), color, theme);
     paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);

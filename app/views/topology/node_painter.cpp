@@ -49,7 +49,7 @@ void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
 class NodeLabel {
 public:
     NodeLabel(const NodeItem& node, const TopologyLayout& layout) : m_maxWidth(availableWidth(node.id, layout)) {
-        if (layout.isCompact) {
+        if (layout.isCompact || !layout.hasLabels) {
             addClients(node, layout);
             return;
         }

@@ -56,11 +56,13 @@ private:
         m_out.labelSides[node] = LabelSide::Below;
     }
 
+    /// A narrow view has smaller nodes, so that a message fits between two columns.
+    bool isNarrow() const { return m_size.width() < 700 * m_scale; }
     qreal slot(int count) const { return m_area.height() / std::max(1, count); }
 
     qreal discRadius(int count) const {
         const qreal free = slot(count) - (LinesBelow * PaxosLineHeight + 12) * m_scale;
-        return std::clamp(free / 2, MinDiscRadius * m_scale, MaxDiscRadius * m_scale);
+        return std::clamp(free / 2, MinDiscRadius * m_scale, MaxDiscRadius * m_scale / (isNarrow() ? 2 : 1));
     }
 
     void placeDiscs(const NodeSet& nodes, qreal x) {
@@ -76,8 +78,8 @@ private:
     void placeBoxes(qreal x) {
         const int count = m_rules.acceptors.size();
         const qreal step = std::min(slot(count), (BoxHeight + BoxGap * 1.5) * m_scale);
-        const qreal height =
-            std::clamp(step - std::min(BoxGap * m_scale, step * 0.14), MinBoxHeight * m_scale, BoxHeight * m_scale);
+        const qreal height = std::clamp(step - std::min(BoxGap * m_scale, step * 0.14), MinBoxHeight * m_scale,
+                                        (isNarrow() ? FullPaxosBoxHeight - 1 : BoxHeight) * m_scale);
         const bool hasTwoLines = height < FullPaxosBoxHeight * m_scale && height > TwoLinePaxosBoxHeight * m_scale;
         const qreal widest = (hasTwoLines ? NarrowBoxWidth : BoxWidth) * m_scale;
         const QSizeF size(std::min(widest, m_size.width() * 0.36), height);

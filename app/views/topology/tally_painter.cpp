@@ -71,7 +71,8 @@ void paintElectionTally(QPainter& p, const ElectionItem& election, const QRectF&
     for (std::size_t i = 0; i < election.votes.size(); ++i) {
         const auto& [candidate, voters] = election.votes[i];
         const QColor color = candidateColor(candidate, theme);
-        const bool isShared = election.votes.size() > maxRows && i + 1 >= maxRows;
+        const bool isShared = election.votes.size() > maxRows && i + 1 >= maxRows && i > 0;
+        if (isShared && maxRows == 1) return;
         if (i < maxRows) {
             row.translate(0, row.height());
             column = 0;

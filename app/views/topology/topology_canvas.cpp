@@ -133,7 +133,8 @@ void TopologyCanvas::setOverlayRect(const QRectF& box) {
 }
 
 bool TopologyCanvas::overlapsText(const QRectF& box) const {
-    return overlapsAny(camera().toScene(box), m_cache.occupiedAreas());
+    return overlapsAny(camera().toScene(box), m_cache.occupiedAreas()) ||
+           overlapsAnyNode(m_layout, camera().toScene(box));
 }
 
 void TopologyCanvas::hoverAt(QPointF point) {

@@ -55,7 +55,7 @@ public:
 
     /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
-    /// Returns true if a client card, a quorum tally or a label overlaps `box`, which is in widget coordinates.
+    /// Returns true if a node, a client card, a quorum tally or a label overlaps `box`, which is in widget coordinates.
     bool overlapsText(const QRectF& box) const;
     /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
     /// the area.

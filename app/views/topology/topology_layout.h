@@ -35,6 +35,7 @@ struct TopologyLayout {
     QRectF headlineArea;      ///< Area for the Paxos status headline. Null if the view has no headline.
     QRectF tallyArea;         ///< Area for the ballot tallies. Null if there are none.
     bool isCompact = false;   ///< Whether the only label of a node is NodeItem::clientsText.
+    bool hasLabels = true;    ///< False if the sides of a partition are too narrow for the labels of their nodes.
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< Font scale relative to the default size.
 

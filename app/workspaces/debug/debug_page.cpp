@@ -74,7 +74,7 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* mode
     (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);
     auto* middle = new QSplitter(Qt::Vertical);
     middle->setHandleWidth(SplitterHandleWidth);
-    addPanes(*middle, {createSessionPane(), {m_requests, 1}});
+    addPanes(*middle, {{createSessionPane(), 1}, {m_requests, 1}});
     middle->setSizes({scaled(SessionsHeight), scaled(2 * SessionsHeight)});
     m_columns->setHandleWidth(SplitterHandleWidth);
     addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeSurface({m_overview, {m_faults, 1}})});
@@ -89,7 +89,7 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* mode
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.viewState, &ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
     onFontChange(this, [this, middle] {
-        middle->setSizes({std::min(scaled(SessionsHeight), window()->height() / 4), scaled(2 * SessionsHeight)});
+        middle->setSizes({window()->height() / 4, window()->height() / 2});
         applyStyle();
         m_address->refresh();
         m_verdict->refresh();

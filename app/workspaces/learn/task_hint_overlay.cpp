@@ -114,13 +114,13 @@ QRect TaskHintOverlay::labelRect() const {
     const qreal aside = ringRect().width() / 2 + scaled(LabelGap);
     const qreal left = std::clamp(center.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
     const QPointF below(left, center.y() + offset);
-    for (const QPointF& corner :
-         {QPointF(left, center.y() - offset - high), below, QPointF(center.x() - aside - wide, center.y() - high / 2.0),
-          QPointF(center.x() + aside, center.y() - high / 2.0)}) {
+    const QPointF above(left, center.y() - offset - high);
+    for (const QPointF& corner : {above, below, QPointF(center.x() - aside - wide, center.y() - high / 2.0),
+                                  QPointF(center.x() + aside, center.y() - high / 2.0)}) {
         const QRect candidate(corner.toPoint(), QSize(wide, high));
         if (rect().contains(candidate) && !m_topologyView.overlapsText(candidate)) return candidate;
     }
-    return {below.toPoint(), QSize(wide, high)};
+    return {(above.y() < 0 ? below : above).toPoint(), QSize(wide, high)};
 }
 
 void TaskHintOverlay::paintEvent(QPaintEvent*) {

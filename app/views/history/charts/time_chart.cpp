@@ -86,6 +86,7 @@ void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& 
     for (qsizetype i = 0; i < content.curves.size(); ++i) {
         const QList<QPointF>& points = content.curves[i].points;
         m_series[i]->replace(points);
+        m_series[i]->setPointsVisible(points.size() == 1);  // One point makes no line.
         for (const QPointF& point : points)
             highest = std::max(highest, point.y());
     }

@@ -67,7 +67,8 @@ void TimeBandIndex::apply(const trace::Record& r) {
     if (r.node && m_membership.servers().allMembers().contains(r.node) &&
         m_intervals->spanAt(r.node, r.seq).seq == r.seq)
         trackLeader(r);
-    if (trace::as<trace::Committed>(r)) trackCommit(r);
+    if (const auto* committed = trace::as<trace::Committed>(r)) trackCommit(r, committed->txn);
+    if (const auto* stored = trace::as<trace::VersionStored>(r)) trackCommit(r, stored->txn);
     if (trace::as<trace::ValueChosen>(r)) add(TimeBandEvent::Kind::Committed, r);
     trackBallot(r);
     trackLockHolder(r);
@@ -204,9 +205,9 @@ void TimeBandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r)
 
 // --- Commits ---
 
-void TimeBandIndex::trackCommit(const trace::Record& r) {
-    const trace::TxnRef txn = std::get<trace::Committed>(r.event).txn;
-    // A new Multi-Paxos leader commits again the slots that it has recovered. Only ZAB has Proposed records.
+void TimeBandIndex::trackCommit(const trace::Record& r, trace::TxnRef txn) {
+    // A new Multi-Paxos leader commits again the slots that it has recovered, and an AP store stores a write on each
+    // node. Only ZAB has Proposed records.
     const bool isRepeated = txn <= m_lastCommitted && m_records->proposalSeqOf(txn) == 0;
     m_lastCommitted = std::max(m_lastCommitted, txn);
     if (isRepeated || !changesZnodes(m_records->tables().txn(txn)->body)) return;

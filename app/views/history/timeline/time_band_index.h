@@ -107,7 +107,7 @@ private:
     void trackLockHolder(const trace::Record& r);
     void endHolderSpan(trace::TextRef client, const trace::Record& r);
     void endBallot(NodeId proposer, const trace::Record& r);
-    void trackCommit(const trace::Record& r);
+    void trackCommit(const trace::Record& r, trace::TxnRef txn);
     void trackSessionExpiry(const trace::Record& r);
     /// Adds an event for record `r`, or merges the record into the last event. `fault` applies only to Fault and
     /// Recovered events.

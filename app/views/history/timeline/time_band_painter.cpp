@@ -106,6 +106,12 @@ void TimeBandPainter::paintLeaderSpans(QPainter& p, double right) const {
                              : span->leader ? m_theme.leaderNode
                                             : m_theme.lookingNode;
         QStringList labels{m_text.spanLabel(*span)};
+        // The scale is not linear, so the width of an election does not show its duration.
+        if (!span->leader && span != spans.rbegin()) {
+            const VirtualTime length = m_band.events()[std::prev(span)->startEventIndex].startTime -
+                                       m_band.events()[span->startEventIndex].startTime;
+            labels = {tr("%1, %2").arg(labels.first(), toQString(length)), labels.first()};
+        }
         if (span->leader) labels << tr("node %1").arg(span->leader.value) << toQString(span->leader);
         paintLabeledBar(p, {left, row.top(), right - left, row.height()},
                         {color, fillOf(color, m_theme), !span->leader && !isLeaderless, 1.2}, labels);
