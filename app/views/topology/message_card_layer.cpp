@@ -295,7 +295,7 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
 void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const TopologyLayout& layout, VirtualTime time,
                                          MotionMode motion, quint64 highlighted, const std::vector<QRectF>& occupied) {
     m_highlighted = highlighted;
-    m_occupied = occupied;
+    const bool keepsPositions = std::exchange(m_occupied, occupied) == occupied || hasRoles();
     updateCaptionMessages();
     std::vector<Stack> stacks = stackMessages(scene, time);
     const std::vector<PlacedCard> before = std::exchange(m_cards, {});
@@ -324,7 +324,7 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
         card.preferredBox = hasRoles()
                                 ? boxAt(linkLine(layout, {flight->from, flight->message.to}), size, progressOf(*flight))
                                 : pillAt(layout, *flight, size, progressOf(*flight));
-        if (!moves(*flight) && keepPosition(card, before)) {
+        if (keepsPositions && !moves(*flight) && keepPosition(card, before)) {
             m_cards.push_back(std::move(card));
         } else {
             others.emplace_back(flight, std::move(card));

@@ -53,12 +53,11 @@ public:
             addClients(node, layout);
             return;
         }
-        // A large ring has space for two lines. The outline shows the role of a candidate.
-        if (!node.candidacy || node.detailText.isEmpty() || layout.sideOf(node.id).nodes.size() <= 6)
-            add(node.roleText, uiFont(FontSize::Button, true), false);
+        // There is space for two lines. The vote of a node implies its role.
+        const bool showsVote = node.candidacy && node.role == trace::Role::Looking && !node.detailText.isEmpty();
+        add(showsVote ? node.detailText : node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
-        add(node.detailText, uiFont(node.candidacy ? FontSize::Small : FontSize::Body), false);
-        if (node.candidacy) addCandidacy(*node.candidacy);
+        node.candidacy ? addCandidacy(*node.candidacy) : add(node.detailText, uiFont(FontSize::Body), false);
         for (const QString& fault : node.faultDescriptions)
             add(fault, uiFont(FontSize::Small), true);
         place(node, layout);

@@ -138,7 +138,10 @@ void ClusterServerTable::setStatus(const ClusterStatus& status, bool isBusy, con
                             : server.pid == 0   ? theme.mutedText
                                                 : theme.statusWarning);
         for (const Column column : {Id, Role})
-            item(row, column)->setForeground(server.isFrozen ? theme.frozenNode : colorOf(server.role, theme));
+            item(row, column)
+                ->setForeground(server.hasCrashed ? theme.statusError
+                                : server.isFrozen ? theme.frozenNode
+                                                  : colorOf(server.role, theme));
         item(row, Role)->setFont(uiFont(FontSize::Table, server.role == trace::Role::Leading));
         const auto buttons = cellWidget(row, Actions)->findChildren<QToolButton*>();
         buttons[0]->setText(server.pid == 0 ? tr("Start") : tr("Restart"));

@@ -416,7 +416,7 @@ private slots:
         QTRY_VERIFY2(topology->height() >= 300, qPrintable(QString::number(topology->height())));
         QVERIFY(log->isVisible() && !sequence->isVisible());
         QCOMPARE(log->gridGeometry().maxScrollY(), 0);
-        QTRY_COMPARE(m_window->frame().height() - m_window->frame().body().geometry().bottom() - 1, 156);
+        QTRY_COMPARE(m_window->frame().height() - m_window->frame().body().geometry().bottom() - 1, 152);
         QTest::mouseDClick(band, Qt::LeftButton, {}, {20, 20});
         QTRY_VERIFY(sequence->isVisible() && !topology->isVisible());
         QTRY_VERIFY(sequence->sequenceGeometry().rowsPerPage() >= 18);
@@ -746,6 +746,8 @@ private slots:
         state();
         QVERIFY(QFontInfo(QApplication::font()).pixelSize() * 4 >= usual * 5);
         QVERIFY(m_window->frame().panelColumn().openPanels().isEmpty());
+        QVERIFY(!m_window->findChild<QWidget*>(u"timeBand"_s)->isVisible());
+        m_window->frame().revealBars();
         for (const QString& name : {u"timeBand"_s, u"timePause"_s, u"largeWrite"_s, u"sentenceBar"_s})
             QVERIFY2(m_window->findChild<QWidget*>(name)->isVisible(), qPrintable(name));
         m_window->presenterMode().setPresenting(false);

@@ -167,11 +167,11 @@ private slots:
         Fixture d;
         d.state.setPosition({1, Stage::Task, {"kill 3"}});
         d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
-        QVERIFY(d.text("lessonVerdict").contains(u"Go to live"_s));
+        QVERIFY(d.text("lessonVerdict").contains(u"Ctrl+End"_s));
         d.column.setPlaybackState(LessonPanel::PlaybackState::Paused);
         QCOMPARE(d.text("lessonVerdict"), QString());
         d.state.setPosition({1, Stage::Playing});
-        QVERIFY(d.text("lessonVerdict").contains(u"Resume"_s));
+        QVERIFY(d.text("lessonVerdict").contains(u"Space"_s));
     }
 
     void backReturnsToStartOfStep() {
