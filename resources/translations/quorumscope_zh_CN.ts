@@ -780,12 +780,16 @@
         <translation>%1 在两次运行中不同。</translation>
     </message>
     <message>
-        <source>No difference in the data has been seen so far.</source>
-        <translation>目前尚未发现数据差异。</translation>
-    </message>
-    <message>
         <source>The %1 compared znodes are equal in both runs.</source>
         <translation>所比较的 %1 个 znode 在两次运行中相同。</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>The data does not differ at this moment.</source>
+        <translation>此刻数据没有差异。</translation>
     </message>
 </context>
 <context>
@@ -1591,7 +1595,7 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>%1 %2</source>
         <comment>two sentences</comment>
-        <translation>%1：%2</translation>
+        <translation>%1%2</translation>
     </message>
     <message>
         <source>Earlier leaders can no longer commit anything.</source>
@@ -8271,7 +8275,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1：%2</translation>
+        <translation>%1 %2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -16859,7 +16863,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1：%2</translation>
+        <translation>%1 %2</translation>
     </message>
 </context>
 <context>

@@ -48,11 +48,14 @@ QString nextStepText(const Run& run, std::size_t branch, std::uint64_t seq, Virt
     return BranchComparison::tr("%1 does not").arg(letter);
 }
 
+/// The values that the nodes have for a znode. nullopt stands for a node that has deleted it.
+using Values = std::set<std::optional<std::string>>;
+
 /// Returns the values of each znode, which are none if it does not exist. Without a leader, the newest committed state
 /// counts. The running nodes of an AP store can have several values. The chosen values of Paxos have an empty path.
-std::map<std::string, std::set<std::string>> valuesOf(const std::set<std::string>& paths, const TraceIndex& index) {
+std::map<std::string, Values> valuesOf(const std::set<std::string>& paths, const TraceIndex& index) {
     const trace::Tables& tables = index.tables();
-    std::map<std::string, std::set<std::string>> out;
+    std::map<std::string, Values> out;
     for (const ChosenValue& each : index.shownState().paxos().chosenValues())
         out[{}].insert(tables.text(each.value));
     trace::TxnRef newest;
@@ -61,11 +64,13 @@ std::map<std::string, std::set<std::string>> valuesOf(const std::set<std::string
         for (const std::string& path : paths) {
             const auto* versions = node.versions.find(path);
             if (!versions || !node.isAlive) continue;
-            for (const StoredVersion& each : *versions)
-                if (const tree::TxnBody& body = tables.txn(each.txn)->body; !isOneOf<tree::DeleteTxn>(body))
-                    out[path].emplace(*tree::dataOf(body));
+            for (const StoredVersion& each : *versions) {
+                const tree::TxnBody& body = tables.txn(each.txn)->body;
+                out[path].insert(isOneOf<tree::DeleteTxn>(body) ? std::nullopt : Values::key_type(*tree::dataOf(body)));
+            }
         }
     }
+    std::erase_if(out, [](const auto& each) { return each.second == Values{std::nullopt}; });
     if (!traitsOf(index.settings().protocol).hasLeader) return out;
     const tree::Tree data = index.leader() ? index.node(index.leader()).tree : index.treeAfter(newest);
     for (const std::string& path : paths)
@@ -73,9 +78,11 @@ std::map<std::string, std::set<std::string>> valuesOf(const std::set<std::string
     return out;
 }
 
-QString valuesText(const std::set<std::string>& values) {
-    return toStringList(values, [](const std::string& each) { return TxnText::describeData(tree::Data(each)); })
-        .join(BranchComparison::tr(" or "));
+QString valuesText(const Values& values) {
+    const auto describe = [](const std::optional<std::string>& each) {
+        return each ? TxnText::describeData(tree::Data(*each)) : BranchComparison::tr("deleted");
+    };
+    return toStringList(values, describe).join(BranchComparison::tr(" or "));
 }
 
 bool hasViolation(const TraceIndex& index) {
@@ -266,7 +273,7 @@ QString BranchComparison::outcome() const {
         }
     }
     if (!out.isEmpty()) return out.mid(0, MaxSentences).join(u' ');
-    return paths.size() <= 1 ? tr("No difference in the data has been seen so far.")
+    return paths.size() <= 1 ? tr("The data does not differ at this moment.")
                              : tr("The %1 compared znodes are equal in both runs.").arg(paths.size());
 }
 

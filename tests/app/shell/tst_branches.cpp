@@ -266,6 +266,13 @@ private slots:
         QVERIFY(!scenario::parse("at 1s\nview versus paxos\n", {}).ok());
     }
 
+    void deletionOnSomeNodesIsDifference() {
+        open(
+            "at 1s client amy at 1\nclient amy: create /x v\nat 2s cut 1<->all\nclient amy: delete /x\nat 3s\nview "
+            "versus eventual\n");
+        QTRY_COMPARE(caption().description, u"/x is \"v\" in A, but deleted or \"v\" in B."_s);
+    }
+
     void runsAreComparedOnlyUpToFirstRefusal() {
         open("at 2s add-server\nat 3s\nview versus multipaxos\n");
         QTRY_VERIFY2(caption().description.contains(u"no longer comparable. B could not run \"add-server"),
