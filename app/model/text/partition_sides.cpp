@@ -86,7 +86,9 @@ SideStatus stateOf(const PartitionSide& side, const ClusterState& state) {
     if (state.membership().isQuorum(side.runningVoters)) {
         // A Multi-Paxos node keeps its clients while it looks for a leader.
         const bool noticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
-            return !isServing(node) || state.node(node).role == trace::Role::Looking;
+            const NodeState& voter = state.node(node);
+            const bool followsOtherSide = voter.leader && !side.nodes.contains(voter.leader);
+            return voter.role == trace::Role::Looking || (!isServing(node) && !followsOtherSide);
         });
         return noticed ? SideStatus::Electing : SideStatus::LostLeader;
     }

@@ -3,6 +3,7 @@
 // - L: leading and serving
 // - l: leading but not serving yet
 // - F3: following node 3 and serving
+// - f3: following node 3 but not serving yet
 // - ?: looking
 // - r: looking and serving reads
 // - x: crashed
@@ -43,7 +44,8 @@ void addNode(test::Batches& b, int n, const QString& state) {
                 b.add({}, n, trace::FaultChanged{FaultKind::Frozen, true, NodeId::fromByte(std::uint8_t(n))});
             break;
         case 'F':
-            become(trace::Role::Following, state.mid(1).toInt(), true);
+        case 'f':
+            become(trace::Role::Following, state.mid(1).toInt(), letter == 'F');
             break;
         case 'r':
             b.add({}, n, trace::ReadOnlyChanged{true, {}});
@@ -94,6 +96,7 @@ private slots:
         row("election", five, u"1? 2? 3? | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: no quorum"_s});
         row("leader not ready", five, u"1? 2? 3l | 4? 5?"_s, {u"3 of 5: leader elected"_s, u"2 of 5: no quorum"_s});
         row("undetected", five, u"1F5 2F5 3F5 | 4F5 5L"_s, {u"3 of 5: lost its leader"_s, u"2 of 5: cannot commit"_s});
+        row("syncing", five, u"1F5 2F5 3f5 | 4F5 5L"_s, {u"3 of 5: lost its leader"_s, u"2 of 5: cannot commit"_s});
         row("detected by one node", five, u"1F5 2? 3F5 | 4F5 5L"_s,
             {u"3 of 5: electing"_s, u"2 of 5: cannot commit"_s});
         row("reads only", five, u"1F3 2F3 3L | 4? 5r"_s, {u"3 of 5: has quorum"_s, u"2 of 5: read-only"_s});
