@@ -380,6 +380,9 @@ void CaptionController::goForward() {
         const TraceIndex& other = comparison->context().run.index;
         const auto next = other.captions().nextCaptionCursor(other.records().lastSeqAt(m_index.now()));
         if (next && next->time < (cursor ? cursor->time : m_index.liveState().now())) cursor = Cursor{next->time};
+        // The live state is only slightly ahead of the other run's last caption, so do not stop there.
+        if (!next && !cursor) goToLive();
+        if (m_index.isLive()) return goForward();
     }
     if (cursor) {
         goTo(*cursor);
