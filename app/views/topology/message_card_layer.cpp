@@ -149,22 +149,28 @@ bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& fli
     card.directionAngle = std::atan2(line.dy(), line.dx());
     const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
     const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), progress, isClear);
-    card.showsRoute = !own;
     if (own) {
         card.box = *own;
         return true;
     }
-    const trace::Tables& tables = m_index.tables();
-    card.text = QStringLiteral("%1→%2 %3")
-                    .arg(nodeDisplayName(flight.from, tables), nodeDisplayName(flight.message.to, tables), card.text);
-    const QSizeF size = sizeOf(card.text, flight);
+    const auto nameOf = [this](NodeId node) { return nodeDisplayName(node, m_index.tables()); };
+    const QString routeText = QStringLiteral("%1→%2 %3").arg(nameOf(flight.from), nameOf(flight.message.to), card.text);
+    const QSizeF size = sizeOf(routeText, flight);
     // Place a stationary card at the acceptor's end of the link, where the links are farthest apart.
     const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
     const qreal part = moves ? progress : isToAcceptor ? 1 : 0;
     std::optional<QRectF> wider = findFreeBox(line, size, part);
     if (!wider) wider = shiftVertically(boxAt(line, size, part), layout);
-    card.box = wider.value_or(QRectF());
-    return wider.has_value();
+    if (!wider) return false;
+    card.box = *wider;
+    // In a narrow view, only the short label or a dot may fit.
+    card.showsRoute = QRectF({}, layout.size).contains(card.box) && !overlapsAny(card.box, m_occupied);
+    if (card.showsRoute) {
+        card.text = routeText;
+    } else {
+        positionPill(card, flight, layout, std::clamp(progress, 0.35, 0.65));
+    }
+    return true;
 }
 
 /// Positions a pill as close to `progress` as possible. The pill may step aside to pass another one.

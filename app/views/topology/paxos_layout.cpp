@@ -40,10 +40,10 @@ public:
             placeRing();
         } else {
             m_area.setTop(m_area.top() + TitlesHeight * m_scale);
-            const qreal side = std::clamp(m_size.width() * 0.112, 70 * m_scale, 150 * m_scale);
+            const qreal side = std::clamp(m_size.width() * 0.112, 80 * m_scale, 150 * m_scale);
             m_out.nodeRadius = std::min(discRadius(m_rules.proposers.size()), discRadius(m_rules.learners.size()));
             placeDiscs(m_rules.proposers, side);
-            placeBoxes(m_size.width() * 0.52);
+            placeBoxes(m_size.width() * (isNarrow() ? 0.58 : 0.52));
             placeDiscs(m_rules.learners, m_size.width() - side);
         }
         m_out.sides.push_back({m_rules.allNodes(), {}, m_area.center()});

@@ -252,9 +252,9 @@ private:
                 .paintCentered(m_p, area.center());
         }
         constexpr qreal MinTallyWidth = 300;
-        const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(area.width() / (MinTallyWidth * m_scale)));
+        const auto fit = std::max<std::size_t>(2, static_cast<std::size_t>(area.width() / (MinTallyWidth * m_scale)));
         const std::vector<BallotTallyItem> shown = selectTallies(fit, m_paxos.tallies);
-        const qreal width = area.width() / static_cast<qreal>(std::max<std::size_t>(2, shown.size()));
+        const qreal width = area.width() / static_cast<qreal>(shown.size());
         for (std::size_t i = 0; i < shown.size(); ++i)
             paintTally(shown[i], {static_cast<qreal>(i) * width, area.top(), width, area.height()});
     }
