@@ -23,7 +23,7 @@ namespace {
 
 constexpr int RefreshMs = 250;
 /// Minimum chart width, in line heights.
-constexpr int ChartWidth = 12;
+constexpr int ChartWidth = 18;
 const QString SelectedChartsKey = u"charts/chosen"_s;
 const QString WholeRunKey = u"charts/wholeRun"_s;
 
