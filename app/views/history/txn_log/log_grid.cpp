@@ -75,8 +75,8 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     updateMetrics();
     onEvent(this, QEvent::Show, [this] { onUpdated(); });
     onFontChange(this, [this] { updateMetrics(); });
-    onEvent(this, QEvent::FocusIn, [this] { viewport()->update(); });
-    onEvent(this, QEvent::FocusOut, [this] { viewport()->update(); });
+    for (const auto type : {QEvent::FocusIn, QEvent::FocusOut})  // ~QWidget sends FocusOut, so do not capture `this`.
+        onEvent(this, type, [area = viewport()] { area->update(); });
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
