@@ -7,8 +7,6 @@
 
 #include <QProxyStyle>
 
-class QStyleOptionMenuItem;
-
 namespace qs::app {
 
 /// The property of a button in a segmented control. It holds the Qt::Edges at which the button has a neighbor.
