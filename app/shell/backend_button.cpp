@@ -7,6 +7,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/shell/run_files.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -34,7 +35,7 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
     setObjectName(u"backendButton"_s);
     updateText();
     connect(&run.index, &TraceIndex::membershipChanged, this, &BackendButton::updateText);
-    setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*this);
     setFocusPolicy(Qt::TabFocus);
     auto* menu = new QMenu(this);
     for (const int voters : {3, 5, 7}) {

@@ -6,6 +6,7 @@
 
 #include "app/model/text/protocol_presenter.h"
 #include "app/shell/presenter_mode.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/playback/fault_trigger.h"
 #include "app/workspaces/clusters/cluster_process.h"
 
@@ -63,15 +64,17 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
 }
 
 void EnsembleActions::confirmStopServers() {
-    const auto response = QMessageBox::question(
-        &m_window, tr("Stop cluster"),
-        tr("The servers of %1 will stop and their clients will be disconnected. The data will be kept.")
-            .arg(m_info.clusterName),
-        QMessageBox::Ok | QMessageBox::Cancel, QMessageBox::Cancel);
-    if (response != QMessageBox::Ok) return;
-    runClusterProcess({u"stop"_s, m_info.clusterName}, this, [this](bool ok, const QString& message) {
-        if (!ok) emit m_context.live.noticePosted(message);
+    auto* box =
+        new QMessageBox(QMessageBox::Question, tr("Stop cluster"),
+                        tr("The servers of %1 will stop and their clients will be disconnected. The data will be kept.")
+                            .arg(m_info.clusterName),
+                        QMessageBox::Ok | QMessageBox::Cancel, &m_window);
+    connect(box->button(QMessageBox::Ok), &QAbstractButton::clicked, this, [this] {
+        runClusterProcess({u"stop"_s, m_info.clusterName}, this, [this](bool ok, const QString& message) {
+            if (!ok) emit m_context.live.noticePosted(message);
+        });
     });
+    openConfirmation(box);
 }
 
 void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {

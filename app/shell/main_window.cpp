@@ -350,10 +350,11 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
     m_files->confirmQuit(m_info.clusterName, [this] {
-        if (!m_info.remotes->closeAll()) return;
-        // Reset the flag afterward, because another window can still cancel the shutdown.
-        const QScopedValueRollback guard(m_isClosing, true);
-        emit closed();
+        m_info.remotes->closeAll([this] {
+            // Reset the flag afterward, because another window can still cancel the shutdown.
+            const QScopedValueRollback guard(m_isClosing, true);
+            emit closed();
+        });
     });
 }
 

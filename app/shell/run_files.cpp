@@ -2,6 +2,7 @@
 
 #include <QAction>
 #include <QDateTime>
+#include <QDir>
 #include <QFileInfo>
 #include <QMessageBox>
 #include <QProgressDialog>
@@ -73,10 +74,10 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
     QAction* record = menu.addAction(tr("Save recor&ding..."), this, [this] {
-        const QString file =
-            FileDialog(&m_window, tr("Save recording"), tr("Recordings (*.qsrec)"), defaultFileName() + u".qsrec"_s)
-                .getFileName();
-        if (!file.isEmpty()) emit recordingSaveRequested(file);
+        chooseFile(
+            &m_window,
+            {FileRequest::Save, tr("Save recording"), tr("Recordings (*.qsrec)"), defaultFileName() + u".qsrec"_s},
+            std::bind_front(&RunFiles::recordingSaveRequested, this));
     });
     record->setObjectName(u"saveRecording"_s);
     record->setToolTip(tr("Save everything that has happened so far, to inspect it later"));
@@ -128,22 +129,23 @@ void RunFiles::setInitialOptions(const EnsembleOptions& ensemble) {
 }
 
 void RunFiles::exportConfigs() {
-    const QString folder = QFileDialog::getExistingDirectory(
-        &m_window, tr("Select an empty folder for the zoo.cfg files"), lastUsedFolder());
-    if (folder.isEmpty() || !m_initialOptions) return;
-    if (const auto error = exportServerConfigs(folder, *m_initialOptions).failure())
-        return void(QMessageBox::warning(&m_window, tr("Export failed"), translated(*error)));
-    rememberFolderOf(folder);
-    emit noticePosted(
-        tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
+    const FileRequest request{FileRequest::Directory, tr("Select an empty folder for the zoo.cfg files")};
+    chooseFile(&m_window, request, [this](const QString& folder) {
+        if (const auto error = exportServerConfigs(folder, *m_initialOptions).failure())
+            return showWarning(&m_window, tr("Export failed"), translated(*error));
+        emit noticePosted(
+            tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
+    });
 }
 
 // --- Files ---------------------------------------------------------------------------------------------------------
 
 void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
     if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Learn tab lists these already.
+    const bool isKept = QFileInfo(file).absolutePath() == keptRunsFolder();
+    if (!isKept && !canReopenChosenFiles()) return;
     m_files.add(file, replay, seconds);
-    if (QFileInfo(file).absolutePath() != keptRunsFolder()) rememberFolderOf(file);
+    if (!isKept) rememberFolderOf(file);
     fillRecent();
 }
 
@@ -151,11 +153,8 @@ void RunFiles::openRecentFile(const RecentFile& file) {
     if (QFileInfo::exists(file.path)) return openScenarioFile(file.path, file.isSavedRun);
     m_files.remove(file.path);
     fillRecent();
-    auto* box = new QMessageBox(QMessageBox::Warning, tr("File not found"),
-                                tr("%1 no longer exists and has been removed from the recent files.").arg(file.path),
-                                QMessageBox::Ok, &m_window);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->open();
+    showWarning(&m_window, tr("File not found"),
+                tr("%1 no longer exists and has been removed from the recent files.").arg(file.path));
 }
 
 void RunFiles::promptForNewEnsemble() {
@@ -242,15 +241,15 @@ void RunFiles::startChallenge(const Challenge& challenge) {
 void RunFiles::promptForFile() {
     const QString filter =
         tr("Scenarios, recordings and server data (*.scenario *.qsrec *.trace snapshot.* log.*);;All files (*)");
-    const QString file = FileDialog(&m_window, tr("Open"), filter).getFileName();
-    if (!file.isEmpty()) openScenarioFile(file, false);
+    chooseFile(&m_window, {FileRequest::Open, tr("Open"), filter},
+               [this](const QString& file) { openScenarioFile(file, false); });
 }
 
 void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t page) {
     constexpr qint64 LargeFileBytes = 1 << 20;  // larger files would block the UI noticeably
     const auto onLoaded = [this, replay, page](const Result<scenario::Scenario>& scenario) {
         if (!scenario) {
-            QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
+            showWarning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
         const bool isSavedRun = replay || (scenario->view && !isLesson(*scenario) &&
@@ -277,8 +276,7 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
 
 void RunFiles::openRecording(const QString& file) {
     const auto options = readFileBackendOptions(file);
-    if (!options)
-        return void(QMessageBox::warning(&m_window, tr("Cannot open recording"), translated(options.error())));
+    if (!options) return showWarning(&m_window, tr("Cannot open recording"), translated(options.error()));
     confirmEndRun([this, what = *options] { emit openRequested(what); });
 }
 
@@ -366,18 +364,16 @@ QString RunFiles::defaultFileName() const {
 
 void RunFiles::save(const QString& text) {
     if (m_afterKeeping) return keepRun(text);
-    const QString defaultName = defaultFileName() + u".scenario"_s;
-    FileDialog dialog(&m_window, tr("Save run"), tr("Scenarios (*.scenario)"), defaultName);
-    if (lastUsedFolder() == keptRunsFolder()) dialog.setDirectory(QDir::home());  // Old files there are deleted.
-    const QString file = dialog.getFileName();
-    if (file.isEmpty()) return;
-    if (const auto problem = writeScenario(file, text).failure()) {
-        QMessageBox::warning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
-        return;
-    }
-    m_run.markSaved();
-    addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
-    emit noticePosted(tr("Saved: %1").arg(file));
+    FileRequest request{FileRequest::Save, tr("Save run"), tr("Scenarios (*.scenario)"),
+                        defaultFileName() + u".scenario"_s};
+    if (lastUsedFolder() == keptRunsFolder()) request.folder = QDir::homePath();  // Old files there are deleted.
+    chooseFile(&m_window, request, [this, text](const QString& file) {
+        if (const auto problem = writeScenario(file, text).failure())
+            return showWarning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
+        m_run.markSaved();
+        addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
+        emit noticePosted(tr("Saved: %1").arg(file));
+    });
 }
 
 }  // namespace qs::app

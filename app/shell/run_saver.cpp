@@ -1,7 +1,6 @@
 #include "app/shell/run_saver.h"
 
 #include <QFileInfo>
-#include <QMessageBox>
 #include <QProgressDialog>
 #include <future>
 
@@ -13,6 +12,7 @@
 #include "app/shell/run_files.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/widgets/background_task.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -53,7 +53,7 @@ void RunSaver::saveRecordingAs(const QString& file) {
         const auto& contents = future.get();
         const auto error = contents ? saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
-            if (error) return void(QMessageBox::warning(m_window, RunFiles::tr("Not saved"), translated(*error)));
+            if (error) return showWarning(m_window, RunFiles::tr("Not saved"), translated(*error));
             m_window->runFiles().addRecentFile(file, false);
             emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
         });

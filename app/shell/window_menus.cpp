@@ -1,9 +1,9 @@
 #include "app/shell/window_menus.h"
 
 #include <QApplication>
+#include <QFileInfo>
 #include <QMenu>
 #include <QMenuBar>
-#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QTextEdit>
 
@@ -15,6 +15,7 @@
 #include "app/shell/run_files.h"
 #include "app/shell/shortcuts_dialog.h"
 #include "app/shell/window_panels.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/searchable.h"
 #include "app/views/history/events/command_console.h"
@@ -91,12 +92,13 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
 
 void WindowMenus::exportWorksheet(const Lesson& lesson) {
     const QString defaultName = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
-    const QString file = FileDialog(&m_window, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName).getFileName();
-    if (file.isEmpty()) return;
-    const auto scenario = readScenario(lesson.file);
-    const Result<void> saved = scenario ? saveWorksheet(*scenario, file) : scenario.error();
-    emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
-                                                : tr("Could not save %1").arg(translated(saved.error())));
+    const FileRequest request{FileRequest::Save, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName};
+    chooseFile(&m_window, request, [this, &lesson](const QString& file) {
+        const auto scenario = readScenario(lesson.file);
+        const Result<void> saved = scenario ? saveWorksheet(*scenario, file) : scenario.error();
+        emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
+                                                    : tr("Could not save %1").arg(translated(saved.error())));
+    });
 }
 
 void WindowMenus::addEditMenu(const Challenge& challenge) {
@@ -241,19 +243,19 @@ void WindowMenus::togglePresenterMode() {
 }
 
 void WindowMenus::showShortcuts() {
-    ShortcutsDialog sheet(&m_window);
-    sheet.addAllSections(m_window.actions(), m_targets.presenter);
-    sheet.exec();
+    auto* sheet = new ShortcutsDialog(&m_window);
+    sheet->addAllSections(m_window.actions(), m_targets.presenter);
+    openDialog(sheet);
 }
 
 void WindowMenus::showAbout() {
-    QMessageBox::about(&m_window, tr("About Quorumscope"),
-                       tr("Quorumscope %1\n\nA desktop application for learning, visualizing and testing "
-                          "consensus.\n\nThe source code is "
-                          "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
-                          "whole is licensed under the "
-                          "GNU General Public License 3.0.")
-                           .arg(QStringLiteral(QS_VERSION)));
+    showInformation(&m_window, tr("About Quorumscope"),
+                    tr("Quorumscope %1\n\nA desktop application for learning, visualizing and testing "
+                       "consensus.\n\nThe source code is "
+                       "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
+                       "whole is licensed under the "
+                       "GNU General Public License 3.0.")
+                        .arg(QStringLiteral(QS_VERSION)));
 }
 
 /// On a tab that has no sequence diagram, opens the diagram on the Explore tab.

@@ -4,7 +4,9 @@
 #include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QLineEdit>
+#include <QMenu>
 #include <QMessageBox>
+#include <QScreen>
 #include <QSplitter>
 #include <QTableView>
 #include <QToolButton>
@@ -31,6 +33,12 @@ Box* withItems(Box* box, std::initializer_list<BoxItem> items) {
     return box;
 }
 
+void showMessageBox(QMessageBox::Icon icon, QWidget* parent, const QString& title, const QString& text) {
+    auto* box = new QMessageBox(icon, title, text, QMessageBox::Ok, parent);
+    box->setTextFormat(Qt::PlainText);
+    openDialog(box);
+}
+
 }  // namespace
 
 Label* wrappingLabel(const QString& text, QWidget* parent) {
@@ -51,6 +59,22 @@ QToolButton* makeToolButton(const QString& name, const QString& text, const QStr
     return button;
 }
 
+void openMenuOnPress(QToolButton& button) {
+    button.setPopupMode(QToolButton::InstantPopup);
+    QObject::disconnect(&button, &QToolButton::pressed, &button, nullptr);
+    QObject::connect(&button, &QToolButton::pressed, &button, [&button] {
+        QMenu* menu = button.menu();
+        if (!menu) return;
+        button.setDown(false);
+        menu->setNoReplayFor(&button);  // A second click closes the menu.
+        const QRect box(button.mapToGlobal(QPoint()), button.size());
+        menu->popup(box.bottomLeft());
+        // The height is known only now, because a menu may fill itself when it opens.
+        if (menu->y() < box.bottom() && box.top() - menu->height() >= button.screen()->availableGeometry().top())
+            menu->move(menu->x(), box.top() - menu->height());
+    });
+}
+
 QDialogButtonBox* makeDialogButtons(QDialog* dialog) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
@@ -58,10 +82,23 @@ QDialogButtonBox* makeDialogButtons(QDialog* dialog) {
     return buttons;
 }
 
+void openDialog(QDialog* dialog, const std::function<void()>& onAccepted) {
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    if (onAccepted) QObject::connect(dialog, &QDialog::accepted, dialog, onAccepted);
+    dialog->open();
+}
+
+void showWarning(QWidget* parent, const QString& title, const QString& text) {
+    showMessageBox(QMessageBox::Warning, parent, title, text);
+}
+
+void showInformation(QWidget* parent, const QString& title, const QString& text) {
+    showMessageBox(QMessageBox::Information, parent, title, text);
+}
+
 void openConfirmation(QMessageBox* box) {
-    box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
-    box->open();
+    openDialog(box);
 }
 
 void setUpFilterField(QLineEdit& field, const QString& placeholder, const QString& accessibleName) {

@@ -3,6 +3,7 @@
 
 #include <QAbstractItemView>
 #include <QBoxLayout>
+#include <functional>
 #include <initializer_list>
 
 #include "app/ui/widgets/label.h"
@@ -35,8 +36,17 @@ T* muted(T* label) {
 Label* wrappingLabel(const QString& text, QWidget* parent);
 Label* wrappingLabel(QWidget* parent);
 QToolButton* makeToolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
+/// Makes the button open its menu when it is pressed, without the nested event loop that QToolButton would run.
+void openMenuOnPress(QToolButton& button);
+
 /// Creates a button box with a Cancel button, connected to the accept() and reject() slots of `dialog`.
 QDialogButtonBox* makeDialogButtons(QDialog* dialog);
+/// Opens `dialog` and returns. The dialog calls `onAccepted` if the user accepts it, and deletes itself when it closes.
+/// QDialog::exec() is not an alternative, because a browser cannot run a nested event loop.
+void openDialog(QDialog* dialog, const std::function<void()>& onAccepted = {});
+/// Open a message box with plain text, and return.
+void showWarning(QWidget* parent, const QString& title, const QString& text);
+void showInformation(QWidget* parent, const QString& title, const QString& text);
 /// Opens `box` with Cancel as the default button. The box deletes itself when it closes.
 void openConfirmation(QMessageBox* box);
 /// Adds a clear button and a placeholder. The accessible name defaults to the placeholder.

@@ -15,7 +15,7 @@ namespace {
 
 void press(QAbstractButton& button) {
     auto* tool = qobject_cast<QToolButton*>(&button);
-    if (tool && tool->menu() && tool->popupMode() == QToolButton::InstantPopup) return tool->showMenu();
+    if (tool && tool->menu()) return emit tool->pressed();  // See openMenuOnPress().
     button.click();
 }
 

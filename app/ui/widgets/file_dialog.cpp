@@ -1,11 +1,13 @@
 #include "app/ui/widgets/file_dialog.h"
 
 #include <QDir>
+#include <QFileDialog>
 #include <QFileInfo>
 #include <QSettings>
 #include <QStandardPaths>
 
 #include "app/common/built_in_scenarios.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -14,6 +16,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString FolderKey = u"files/folder"_s;
+
+decltype(&chooseFile) customFileChooser = nullptr;
 
 }  // namespace
 
@@ -29,30 +33,31 @@ void rememberFolderOf(const QString& file) {
     if (folder != builtInScenarioDirectory()) QSettings().setValue(FolderKey, folder);
 }
 
-QString chooseDirectory(QWidget* parent, const QString& title) {
-    FileDialog dialog(parent, title, {});
-    dialog.setFileMode(QFileDialog::Directory);
-    return dialog.getFileName();
+void chooseFile(QWidget* parent, const FileRequest& request, const FileCallback& onChosen) {
+    if (customFileChooser) return customFileChooser(parent, request, onChosen);
+    auto* dialog = new QFileDialog(parent, request.title, request.folder.isEmpty() ? lastUsedFolder() : request.folder,
+                                   request.filter);
+    dialog->setOption(QFileDialog::ShowDirsOnly, request.kind == FileRequest::Directory);
+    if (request.kind == FileRequest::Save) {
+        dialog->setAcceptMode(QFileDialog::AcceptSave);
+        dialog->setDefaultSuffix(QFileInfo(request.suggestedName).suffix());
+        dialog->selectFile(request.suggestedName);
+    } else {
+        dialog->setFileMode(request.kind == FileRequest::Open ? QFileDialog::ExistingFile : QFileDialog::Directory);
+    }
+    openDialog(dialog, [dialog, onChosen] {
+        const QString path = dialog->selectedFiles().constFirst();
+        rememberFolderOf(path);
+        onChosen(path);
+    });
 }
 
-FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& filter)
-    : QFileDialog(parent, title, lastUsedFolder(), filter) {
-    setFileMode(ExistingFile);
-    connect(this, &QFileDialog::fileSelected, this, &rememberFolderOf);
+void setFileChooser(decltype(&chooseFile) chooser) {
+    customFileChooser = chooser;
 }
 
-FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& suggestedName)
-    : FileDialog(parent, title, filter) {
-    setFileMode(AnyFile);
-    setAcceptMode(AcceptSave);
-    setDefaultSuffix(QFileInfo(suggestedName).suffix());
-    selectFile(suggestedName);
-}
-
-QString FileDialog::getFileName() {
-    return exec() == Accepted ? selectedFiles().constFirst() : QString();
+bool canReopenChosenFiles() {
+    return customFileChooser == nullptr;
 }
 
 }  // namespace qs::app
-
-#include "moc_file_dialog.cpp"

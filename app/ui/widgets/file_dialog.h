@@ -1,30 +1,36 @@
-// A file dialog that starts in the folder where the user last opened or saved a file of any type.
+// Asks the user for a file. The dialogs start in the folder where the user last opened or saved a file of any type.
 #pragma once
 
-#include <QFileDialog>
+#include <QString>
+#include <functional>
+
+class QWidget;
 
 namespace qs::app {
 
-/// Returns the initial folder for file dialogs: the one last saved by rememberFolderOf(), or the user's documents
-/// folder.
+struct FileRequest {
+    enum Kind { Open, Save, Directory };
+
+    Kind kind = Open;
+    QString title;
+    QString filter = {};         ///< Such as "PDF (*.pdf);;All files (*)".
+    QString suggestedName = {};  ///< For Save. Its extension is appended to a name that has none.
+    QString folder = {};         ///< The initial folder, or empty for the last one used.
+};
+
+using FileCallback = std::function<void(const QString& path)>;
+
+/// Opens a dialog and returns. Calls `onChosen` later, unless the user cancels or `parent` has been deleted.
+void chooseFile(QWidget* parent, const FileRequest& request, const FileCallback& onChosen);
+/// Makes chooseFile() call `chooser` instead. A browser uses this to upload and download files.
+void setFileChooser(decltype(&chooseFile) chooser);
+/// Returns false after setFileChooser(), because its paths name temporary copies of the user's files.
+bool canReopenChosenFiles();
+
+/// Returns the folder last saved by rememberFolderOf(), or the user's documents folder.
 QString lastUsedFolder();
 /// Remembers the file's folder for the next dialog. The folder of the built-in scenarios is ignored, because users do
 /// not save there.
 void rememberFolderOf(const QString& file);
-
-/// Asks for an existing directory. Returns an empty string if the user canceled.
-QString chooseDirectory(QWidget* parent, const QString& title);
-
-class FileDialog : public QFileDialog {
-    Q_OBJECT
-public:
-    /// Creates a dialog for opening an existing file.
-    FileDialog(QWidget* parent, const QString& title, const QString& filter);
-    /// Creates a dialog for saving a file. The extension of `suggestedName` is appended to names that have none.
-    FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& suggestedName);
-
-    /// Runs the dialog modally. Returns the selected file, or an empty string if the user canceled.
-    QString getFileName();
-};
 
 }  // namespace qs::app

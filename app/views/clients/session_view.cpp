@@ -244,7 +244,8 @@ void SessionView::setReadOnly(const QString& reason) {
 
 /// Opens the context menu. Tooltips are enabled in the menu so that disabled items can explain why they are disabled.
 void SessionView::openMenu(QPoint pos) {
-    QMenu menu(this);
+    QMenu& menu = *new QMenu(this);
+    menu.setAttribute(Qt::WA_DeleteOnClose);
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
     const auto clientItems =
@@ -258,7 +259,7 @@ void SessionView::openMenu(QPoint pos) {
         action->setToolTip(m_readOnlyReason.isEmpty() ? commandText(item.command) : m_readOnlyReason);
     }
     addPathActions(menu);
-    menu.exec(m_view->viewport()->mapToGlobal(pos));
+    menu.popup(m_view->viewport()->mapToGlobal(pos));
 }
 
 /// In wide mode, adds a "Go to" action for each znode of the selected session.

@@ -146,14 +146,15 @@ void NodeInboxPanel::submit(std::size_t action) {
 
 void NodeInboxPanel::openMenu(QPoint position) {
     if (!m_model.itemAt(m_tree->indexAt(position))) return;
-    QMenu menu(this);
+    QMenu& menu = *new QMenu(this);
+    menu.setAttribute(Qt::WA_DeleteOnClose);
     menu.setToolTipsVisible(true);
     for (QPushButton* button : m_buttons) {
         QAction* action = menu.addAction(button->text(), button, &QPushButton::click);
         action->setEnabled(button->isEnabled());
         action->setToolTip(button->toolTip());
     }
-    menu.exec(m_tree->viewport()->mapToGlobal(position));
+    menu.popup(m_tree->viewport()->mapToGlobal(position));
 }
 
 bool NodeInboxPanel::eventFilter(QObject*, QEvent* event) {

@@ -338,8 +338,10 @@ void PlaybackController::cancelGoal() {
 }
 
 void PlaybackController::showRunUntilDialog() {
-    RunUntilDialog dialog(m_index.membership().allMembers(), m_index.liveState().now(), &m_window);
-    if (dialog.exec() == QDialog::Accepted && dialog.goal()) runUntil(*dialog.goal());
+    auto* dialog = new RunUntilDialog(m_index.membership().allMembers(), m_index.liveState().now(), &m_window);
+    openDialog(dialog, [this, dialog] {
+        if (dialog->goal()) runUntil(*dialog->goal());
+    });
 }
 
 void PlaybackController::stepSpeed(int direction) {

@@ -32,7 +32,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
       m_step(addButton(u"timeStep"_s, playback.stepAction(), 1)),
       m_speedButton(makeToolButton(u"timePace"_s, {}, {}, this)),
       m_speedMenu(playback.speedMenu()) {
-    m_speedButton->setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*m_speedButton);
     m_speedButton->setMenu(playback.speedMenu());
     m_row->addWidget(m_speedButton);
     TimeControls::updateSizes();

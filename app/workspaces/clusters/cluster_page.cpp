@@ -156,7 +156,7 @@ void ClusterPage::setRunsInBackground(bool on) {
     setKeepsClustersRunning(on);
     if (m_details.status.state != Cluster::State::Running) return;
     if (const auto error = Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()).failure())
-        QMessageBox::warning(this, tr("Not saved"), translated(*error));
+        showWarning(this, tr("Not saved"), translated(*error));
 }
 
 void ClusterPage::confirmRemove() {

@@ -2,7 +2,8 @@
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
-#include <QFileDialog>
+#include <QDir>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QSpinBox>
 
@@ -12,6 +13,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_snippet_box.h"
+#include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/clusters/cluster_process.h"
 #include "engine/server/control/apache_installation.h"
@@ -139,20 +141,15 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
     auto* browse = new QPushButton(buttonText);
     browse->setAutoDefault(false);
     connect(browse, &QPushButton::clicked, this, [this, field, title, picksFile] {
-        // QFileDialog::getExistingDirectory() is unsafe here. It creates its dialog on the stack, and the parent may be
-        // deleted while that dialog is open.
-        auto* dialog = new QFileDialog(this, title, field->text());
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setFileMode(picksFile ? QFileDialog::ExistingFile : QFileDialog::Directory);
-        dialog->setOption(QFileDialog::ShowDirsOnly, !picksFile);
-        connect(dialog, &QFileDialog::fileSelected, field, [field](const QString& path) {
+        const FileRequest request{
+            .kind = picksFile ? FileRequest::Open : FileRequest::Directory, .title = title, .folder = field->text()};
+        chooseFile(this, request, [field](const QString& path) {
             // A file of a data directory stands for that directory, because a snapshot alone lacks the newest writes.
             const QFileInfo file(path);
             const bool hasLogs =
                 file.isFile() && !file.dir().entryList({QStringLiteral("log.*")}, QDir::Files).isEmpty();
             field->setText(hasLogs ? file.path() : path);
         });
-        dialog->open();
     });
     return hbox({{field, 1}, browse});
 }

@@ -331,13 +331,13 @@ bool ComparePage::warnIfBusy() {
 void ComparePage::saveReport() {
     if (warnIfBusy()) return;
     const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
-    const QString file =
-        FileDialog(this, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s).getFileName();
-    if (file.isEmpty()) return;
-    const Result<void> saved = writeReport(file, *m_run.thread.liveState());
-    if (saved.ok()) m_row->setSavedReportPath(file);
-    emit m_live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
-                                        : tr("Could not save the report: %1").arg(translated(saved.error())));
+    const FileRequest request{FileRequest::Save, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s};
+    chooseFile(this, request, [this](const QString& file) {
+        const Result<void> saved = writeReport(file, *m_run.thread.liveState());
+        if (saved.ok() && canReopenChosenFiles()) m_row->setSavedReportPath(file);
+        emit m_live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
+                                            : tr("Could not save the report: %1").arg(translated(saved.error())));
+    });
 }
 
 void ComparePage::updateRunning() {

@@ -35,7 +35,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
       m_metrics(new MetricTable(this)) {
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);
-    m_name->setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*m_name);
     m_name->setAutoRaise(true);
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);

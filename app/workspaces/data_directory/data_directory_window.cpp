@@ -64,8 +64,8 @@ void DataDirectoryWindow::load(const QStringList& paths, Zxid zxid) {
 }
 
 void DataDirectoryWindow::promptForDirectory() {
-    const QString path = chooseDirectory(this, m_addDirectory->text().remove(u'&'));
-    if (!path.isEmpty()) load(m_paths + QStringList{path}, NewestZxid);
+    chooseFile(this, {FileRequest::Directory, m_addDirectory->text().remove(u'&')},
+               [this](const QString& path) { load(m_paths + QStringList{path}, NewestZxid); });
 }
 
 void DataDirectoryWindow::showProblems(const QStringList& problems) {

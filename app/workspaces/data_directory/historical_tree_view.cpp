@@ -2,7 +2,6 @@
 
 #include <QCheckBox>
 #include <QHeaderView>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QShortcut>
 #include <QSplitter>
@@ -146,16 +145,15 @@ void HistoricalTreeView::selectPath(const std::string& path) {
 void HistoricalTreeView::promptForExport() {
     const QString path = QString::fromStdString(m_path);
     const QString name = path == u"/" ? u"znodes"_s : path.section(u'/', -1);
-    const QString file =
-        FileDialog(this, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s).getFileName();
-    if (!file.isEmpty()) exportTo(file);
+    chooseFile(this, {FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
+               std::bind_front(&HistoricalTreeView::exportTo, this));
 }
 
 void HistoricalTreeView::exportTo(const QString& file) {
     const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const BackgroundTask::Progress&) {
         const Result<void> saved = saveFile(file, serializeSubtree({path, tree.lastZxid(), subtreeOf(tree, path)}));
         return [this, saved] {
-            if (!saved.ok()) QMessageBox::warning(this, tr("Export failed"), translated(saved.error()));
+            if (!saved.ok()) showWarning(this, tr("Export failed"), translated(saved.error()));
         };
     };
     (new BackgroundTask(tr("Export"), tr("Writing %1").arg(abbreviated(file)), *this, save))->setParent(this);

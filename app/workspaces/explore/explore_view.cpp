@@ -63,7 +63,7 @@ QWidget* ExploreView::createToolBar() {
 
     m_znodeButton = makeToolButton(u"displayedZnode"_s, {}, tr("Select the znode whose value each node shows"), this);
     m_znodeButton->setAutoRaise(true);
-    m_znodeButton->setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*m_znodeButton);
     m_znodeButton->setMenu(new QMenu(m_znodeButton));
     connect(m_znodeButton->menu(), &QMenu::aboutToShow, this, &ExploreView::fillZnodeMenu);
 

@@ -2,6 +2,7 @@
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
+#include <QDir>
 #include <QFormLayout>
 #include <QJsonArray>
 #include <QLineEdit>
@@ -124,8 +125,8 @@ void FaultTestPage::showOptions() {
     auto* browse = new QPushButton(tr("Browse..."));
     browse->setAutoDefault(false);
     connect(browse, &QPushButton::clicked, directory, [directory] {
-        const QString chosen = chooseDirectory(directory, directory->accessibleName());
-        if (!chosen.isEmpty()) directory->setText(chosen);
+        chooseFile(directory, {FileRequest::Directory, directory->accessibleName()},
+                   std::bind_front(&QLineEdit::setText, directory));
     });
     form->addRow(directory->accessibleName(), hbox({{directory, 1}, browse}));
     form->addRow(tr("Faults"), faultChoices());

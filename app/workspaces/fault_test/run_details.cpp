@@ -1,5 +1,6 @@
 #include "app/workspaces/fault_test/run_details.h"
 
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QPushButton>
 #include <QTextBrowser>
@@ -117,13 +118,13 @@ void RunDetails::saveAsTest() {
     const QString source = run[u"scenario"].toString();
     const auto text = io::readFile(nativePath(m_session.absolutePath(source)), MaxScenarioBytes);
     if (!text) return showResult(text.error());
-    FileDialog dialog(this, tr("Save as a test"), tr("Scenarios (*.scenario)"), QFileInfo(source).fileName());
-    dialog.setDirectory(m_session.absolutePath({}));
-    const QString file = dialog.getFileName();
-    if (file.isEmpty()) return;
-    if (const auto error = saveFile(file, *text).failure()) return showResult(*error);
-    showResult(tr("Saved. To run the test, use: %1")
-                   .arg(run[u"reproduce"].toString().replace(shellCommand({source}), shellCommand({file}))));
+    const FileRequest request{FileRequest::Save, tr("Save as a test"), tr("Scenarios (*.scenario)"),
+                              QFileInfo(source).fileName(), m_session.absolutePath({})};
+    chooseFile(this, request, [this, run, source, text](const QString& file) {
+        if (const auto error = saveFile(file, *text).failure()) return showResult(*error);
+        showResult(tr("Saved. To run the test, use: %1")
+                       .arg(run[u"reproduce"].toString().replace(shellCommand({source}), shellCommand({file}))));
+    });
 }
 
 void RunDetails::showResult(const Result<QString>& result) {

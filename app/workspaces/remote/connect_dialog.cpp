@@ -121,10 +121,7 @@ QLineEdit* ConnectDialog::addFileField(QFormLayout& form, const QString& label, 
     form.addRow(label, row);
     qobject_cast<QLabel*>(form.labelForField(row))->setBuddy(field);
     connect(browse, &QPushButton::clicked, this, [this, field, label] {
-        auto* dialog = new FileDialog(this, QString(label).remove(u'&'), tr("All files (*)"));
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        connect(dialog, &QFileDialog::fileSelected, field, &QLineEdit::setText);
-        dialog->open();
+        chooseFile(this, {FileRequest::Open, QString(label).remove(u'&')}, std::bind_front(&QLineEdit::setText, field));
     });
     return field;
 }

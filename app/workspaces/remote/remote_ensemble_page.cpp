@@ -1,7 +1,6 @@
 #include "app/workspaces/remote/remote_ensemble_page.h"
 
 #include <QAction>
-#include <QCloseEvent>
 #include <QHeaderView>
 #include <QMessageBox>
 #include <QPainter>
@@ -69,7 +68,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const 
     QHBoxLayout* tools = hbox({{m_state, 1}});
     if (!backgroundColorOf(connection.color).isValid()) tools->addWidget(m_accessLabel);
     auto* disconnect = named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
-    connect(disconnect, &QAction::triggered, this, &QWidget::close);
+    connect(disconnect, &QAction::triggered, this, [this] { confirmClose([] {}); });
     for (QAction* action : {m_allow, m_signIn, disconnect}) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(action);
@@ -221,21 +220,25 @@ void RemoteEnsemblePage::paintEvent(QPaintEvent* event) {
         QPainter(this).fillRect(rect(), backgroundColorOf(m_connection.color));
 }
 
-/// Asks synchronously whether to discard unsaved editor text. Ignoring the close event in order to ask later would
-/// prevent the application from quitting. If a dialog has unsaved input, the dialog shows its own prompt and the page
-/// stays open.
-void RemoteEnsemblePage::closeEvent(QCloseEvent* event) {
+bool RemoteEnsemblePage::hasUnsavedInput() const {
+    return !openDialogsOf(*this).isEmpty() || !m_znodes->unsavedChangesSummary().isEmpty();
+}
+
+void RemoteEnsemblePage::confirmClose(const std::function<void()>& onClosed) {
     for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
-        if (dialog && !dialog->close()) return event->ignore();
+        if (dialog && !dialog->close()) return;
+    const auto finish = [this, onClosed] {
+        close();
+        onClosed();
+    };
     const QString unsaved = m_znodes->unsavedChangesSummary();
-    if (unsaved.isEmpty()) return QWidget::closeEvent(event);
-    QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
-                    tr("Disconnect from %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),
-                    QMessageBox::Cancel, this);
-    const QPushButton* discard = box.addButton(tr("Discard"), QMessageBox::DestructiveRole);
-    box.setDefaultButton(QMessageBox::Cancel);
-    box.exec();
-    event->setAccepted(box.clickedButton() == discard);
+    if (unsaved.isEmpty()) return finish();
+    auto* box = new QMessageBox(
+        QMessageBox::Question, tr("Unsaved changes"),
+        tr("Disconnect from %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),
+        QMessageBox::Cancel, this);
+    connect(box->addButton(tr("Discard"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, finish);
+    openConfirmation(box);
 }
 
 }  // namespace qs::app

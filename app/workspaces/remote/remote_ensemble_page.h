@@ -29,8 +29,12 @@ public:
 
     const SavedConnection& connection() const { return m_connection; }
 
+    bool hasUnsavedInput() const;
+    /// Closes the page and calls `onClosed`, after asking whether to discard any unsaved editor text. If a dialog has
+    /// unsaved input, that dialog shows its own prompt and the page stays open.
+    void confirmClose(const std::function<void()>& onClosed);
+
 protected:
-    void closeEvent(QCloseEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:

@@ -41,24 +41,27 @@ ConnectDialog* RemoteEnsembles::makeDialog(QWidget* parent) {
 
 /// Replaces an existing page for the same address, because the settings may have changed.
 void RemoteEnsembles::open(const SavedConnection& connection, const std::optional<TlsOptions>& tls) {
-    RemoteEnsemblePage* previous = find(connection.address);
-    if (!previous || previous->close()) {
-        m_pages.removeIf([previous](const QPointer<RemoteEnsemblePage>& page) { return !page || page == previous; });
-        m_pages << new RemoteEnsemblePage(connection, tls);
-        connect(m_pages.last(), &QObject::destroyed, this, &RemoteEnsembles::pageClosed, Qt::QueuedConnection);
-        saveConnection(connection);
-    }
+    if (RemoteEnsemblePage* previous = find(connection.address))
+        return close(previous, [this, connection, tls] { open(connection, tls); });
+    m_pages.removeAll(nullptr);
+    m_pages << new RemoteEnsemblePage(connection, tls);
+    connect(m_pages.last(), &QObject::destroyed, this, &RemoteEnsembles::pageClosed, Qt::QueuedConnection);
+    saveConnection(connection);
     emit showRequested(connection.address);
 }
 
-bool RemoteEnsembles::closeAll() {
-    return std::ranges::all_of(QList(m_pages), [this](const QPointer<RemoteEnsemblePage>& page) {
-        if (!page) return true;
-        const QString address = page->connection().address;
-        if (page->close()) return true;
-        emit showRequested(address);
-        return false;
+void RemoteEnsembles::close(RemoteEnsemblePage* page, const std::function<void()>& onClosed) {
+    if (page->hasUnsavedInput()) emit showRequested(page->connection().address);
+    page->confirmClose([this, page, onClosed] {
+        m_pages.removeAll(page);
+        onClosed();
     });
+}
+
+void RemoteEnsembles::closeAll(const std::function<void()>& onClosed) {
+    m_pages.removeAll(nullptr);
+    if (m_pages.isEmpty()) return onClosed();
+    close(m_pages.first(), [this, onClosed] { closeAll(onClosed); });
 }
 
 }  // namespace qs::app

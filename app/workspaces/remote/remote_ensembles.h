@@ -22,8 +22,8 @@ public:
     /// be loaded, for example because the key needs a passphrase. The address must be valid.
     void connectTo(const QString& address, QWidget* parent);
     void showConnectDialog(QWidget* parent);
-    /// Closes all pages. Returns false if the user kept one open because of unsaved changes.
-    bool closeAll();
+    /// Closes all pages, and then calls `onClosed`, unless the user keeps a page open because of unsaved changes.
+    void closeAll(const std::function<void()>& onClosed);
 
 signals:
     /// Requests that the page for `address` be shown.
@@ -31,6 +31,8 @@ signals:
     void pageClosed();
 
 private:
+    /// Shows the page first if it may ask the user.
+    void close(RemoteEnsemblePage* page, const std::function<void()>& onClosed);
     ConnectDialog* makeDialog(QWidget* parent);
     void open(const SavedConnection& connection, const std::optional<TlsOptions>& tls);
 

@@ -127,7 +127,7 @@ QWidget* RemoteZnodePanel::createToolBar() {
         row->addWidget(button);
     }
     QToolButton* more = makeToolButton(u"attachMore"_s, tr("More"), tr("Copy, move, import and export znodes"), bar);
-    more->setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*more);
     more->setMenu(new QMenu(more));
     more->menu()->addActions(m_actions->allActions());
     row->addWidget(more);

@@ -1,7 +1,6 @@
 // Tests branches and the export dialog in a live session with a real simulator.
 #include <QClipboard>
 #include <QComboBox>
-#include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
 #include <QMessageBox>
@@ -23,6 +22,7 @@
 #include "app/views/playback/caption_controller.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/playback_controller.h"
+#include "tests/support/dialogs.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_branches {
@@ -343,7 +343,7 @@ private slots:
         auto* dialog = find<QDialog>(u"exportDialog"_s);
         dialog->findChildren<QRadioButton*>().at(2)->click();
         find<QPushButton>(u"exportSave"_s)->click();
-        emit find<QFileDialog>()->fileSelected(folder.filePath(u"election.gif"_s));
+        test::answerFileDialog(folder.filePath(u"election.gif"_s));
         QTRY_VERIFY_WITH_TIMEOUT(dialog->findChild<QProgressBar*>()->value() > 0, TimeoutMs);
         dialog->reject();
         QVERIFY(QDir(folder.path()).isEmpty(QDir::Files | QDir::Hidden));

@@ -40,6 +40,7 @@
 #include "app/views/playback/playback_controller.h"
 #include "app/workspaces/fault_test/fault_test_page.h"
 #include "engine/simulation/simulator/simulator.h"
+#include "tests/support/dialogs.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
 
@@ -285,8 +286,8 @@ private slots:
         QSignalSpy chosen(&m_window->runFiles(), &RunFiles::openRequested);
         for (const bool repeat : {false, true}) {
             QVERIFY(writeScenario(file, repeat ? u"kill 1\nview\n"_s : u"kill 1\n"_s).ok());
-            answerFileDialog(file);
             trigger(u"Ctrl+O"_s);
+            test::answerFileDialog(file);
             QCOMPARE(chosen.count(), 1);
             const auto what = std::get<ScenarioFile>(chosen.takeFirst().at(0).value<OpenRequest>());
             QCOMPARE(QFileInfo(QString::fromStdString(what.scenario.file)), QFileInfo(file));
@@ -337,8 +338,8 @@ private slots:
         trigger(u"Ctrl+Shift+S"_s);
         QCOMPARE(asked.count(), 1);
         const QTemporaryDir folder;
-        answerFileDialog(folder.filePath(u"mine.scenario"_s));
         m_window->runFiles().save(u"at 3s kill leader\n"_s);
+        test::answerFileDialog(folder.filePath(u"mine.scenario"_s));
         const auto saved = readScenario(folder.filePath(u"mine.scenario"_s));
         QVERIFY(saved.ok());
         QCOMPARE(saved->steps.size(), std::size_t{2});
@@ -879,15 +880,6 @@ private:
         QAction* wanted = entryOf(keys);
         QVERIFY2(wanted, qPrintable(keys));
         wanted->trigger();
-    }
-
-    /// Types a file name into the file dialog that opens next, and presses Return.
-    static void answerFileDialog(const QString& file) {
-        QTimer::singleShot(0, [file] {
-            auto* name = QApplication::activeModalWidget()->findChild<QLineEdit*>(u"fileNameEdit"_s);
-            name->setText(file);
-            QTest::keyClick(name, Qt::Key_Return);
-        });
     }
 
     test::TemporarySettings m_settings;

@@ -25,6 +25,7 @@
 #include "app/shell/run_files.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
+#include "tests/support/dialogs.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_run_files {
@@ -163,8 +164,8 @@ private slots:
             m_files->addRecentFile(builtIn + u"/zab_overview.scenario"_s, false);
             QCOMPARE(QDir(folderOf(u"Ctrl+O"_s)), QDir(path(QString::number(repeat))));
         }
-        answerFileDialog(u"mine"_s);
         m_files->save(u"kill leader\n"_s);
+        test::answerFileDialog(u"mine"_s);
         QVERIFY(QFile::exists(path(u"1/mine.scenario"_s)));
     }
 
@@ -343,8 +344,8 @@ private slots:
 
     void savedRunIsNotKeptAgain() {
         startUnsavedRun();
-        answerFileDialog(path(u"mine.scenario"_s));
         m_files->save(u"kill leader\n"_s);
+        test::answerFileDialog(path(u"mine.scenario"_s));
         bool ended = false;
         m_files->confirmEndRun([&] { ended = true; });
         QVERIFY(ended);
@@ -379,8 +380,8 @@ private slots:
         m_files->setInitialOptions(EnsembleOptions{});
         QVERIFY(exports->isEnabled());
         QSignalSpy notices(m_files, &RunFiles::noticePosted);
-        answerFileDialog(folder);
         exports->trigger();
+        test::answerFileDialog(folder);
         QCOMPARE(notices.count(), 1);
         QCOMPARE(findConfigFiles(folder).size(), 3);
     }
@@ -437,12 +438,10 @@ private:
     }
     /// Returns the initial folder of the file dialog that the shortcut `keys` opens.
     QString folderOf(const QString& keys) const {
-        QString folder;
-        whenModal([&](QWidget* box) {
-            folder = qobject_cast<QFileDialog*>(box)->directory().path();
-            QTest::keyClick(box, Qt::Key_Escape);
-        });
         entry(keys)->trigger();
+        auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+        QString folder = dialog->directory().path();
+        dialog->reject();
         return folder;
     }
 
@@ -469,13 +468,6 @@ private:
         QTimer::singleShot(0, [action] {
             if (!QApplication::activeModalWidget()) return whenModal(action);
             action(QApplication::activeModalWidget());
-        });
-    }
-    static void answerFileDialog(const QString& file) {
-        QTimer::singleShot(0, [file] {
-            auto* name = QApplication::activeModalWidget()->findChild<QLineEdit*>(u"fileNameEdit"_s);
-            name->setText(file);
-            QTest::keyClick(name, Qt::Key_Return);
         });
     }
 

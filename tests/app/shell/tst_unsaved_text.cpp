@@ -19,6 +19,7 @@
 #include "app/workspaces/remote/remote_ensemble_page.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/simulation/simulator/simulator.h"
+#include "tests/support/dialogs.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_unsaved_text {
@@ -110,13 +111,8 @@ private slots:
         editor->setZnode("/a", &znode);
         editor->editBytes("typed");
         const auto closeAndAnswer = [this](QMessageBox::ButtonRole role) {
-            QTimer::singleShot(0, this, [role] {
-                auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
-                QVERIFY(box);
-                for (QAbstractButton* each : box->buttons())
-                    if (box->buttonRole(each) == role) each->click();
-            });
             m_window->close();
+            test::answerMessageBox(role);
         };
         QSignalSpy closed(m_window.get(), &MainWindow::closed);
         closeAndAnswer(QMessageBox::RejectRole);

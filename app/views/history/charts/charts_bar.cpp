@@ -61,7 +61,7 @@ QWidget* ChartsBar::makeChips() {
 QToolButton* ChartsBar::makeMenuButton(const QString& name, const QString& title) {
     auto* button = named(new QToolButton(this), name);
     button->setText(title);
-    button->setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*button);
     button->setMenu(new QMenu(button));
     return button;
 }

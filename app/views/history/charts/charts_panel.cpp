@@ -215,10 +215,7 @@ void ChartsPanel::resizeEvent(QResizeEvent* event) {
 
 void ChartsPanel::askForFile(const QString& title, const QString& filter, const QString& suggestedName,
                              void (ChartsPanel::*save)(const QString&)) {
-    auto* dialog = new FileDialog(this, title, filter, suggestedName);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QFileDialog::fileSelected, this, save);
-    dialog->open();
+    chooseFile(this, {FileRequest::Save, title, filter, suggestedName}, std::bind_front(save, this));
 }
 
 void ChartsPanel::savePng(const QString& file) {

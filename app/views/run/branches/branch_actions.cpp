@@ -55,7 +55,7 @@ void BranchActions::addTo(QMenu& menu) {
 QWidget* BranchActions::createButton() {
     QToolButton* button = makeToolButton(
         u"timeBranch"_s, {}, tr("Switch branches, or show another branch or protocol side by side"), nullptr);
-    button->setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*button);
     button->setMenu(new QMenu(button));
     connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillMenu(*button->menu()); });
     const auto showBranch = [this, button] {

@@ -6,6 +6,7 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDoubleSpinBox>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QProgressBar>
 #include <QPushButton>
@@ -229,12 +230,8 @@ void ExportDialog::updatePreview() {
 void ExportDialog::save() {
     const QString extension = extensionOf(request().format);
     const QString filter = u"%1 (*.%2)"_s.arg(m_format->currentText(), extension);
-    // The file dialog is not a child of this one, which could be deleted while the prompt to overwrite a file is open.
-    auto* dialog = new FileDialog(parentWidget(), tr("Export"), filter, u"quorumscope."_s + extension);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QFileDialog::fileSelected, this, &ExportDialog::start);
-    dialog->setModal(true);
-    dialog->show();
+    chooseFile(this, {FileRequest::Save, tr("Export"), filter, u"quorumscope."_s + extension},
+               std::bind_front(&ExportDialog::start, this));
 }
 
 void ExportDialog::start(const QString& file) {

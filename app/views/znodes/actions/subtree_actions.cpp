@@ -3,7 +3,6 @@
 #include <QClipboard>
 #include <QFileInfo>
 #include <QGuiApplication>
-#include <QMessageBox>
 #include <QMimeData>
 
 #include "app/common/save_file.h"
@@ -21,7 +20,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Maximum file size for importFrom(), which reads the whole file into memory.
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
 /// Larger files are processed in the background to avoid blocking the UI.
 constexpr qsizetype LargeFileBytes = qsizetype{256} * 1024;
@@ -110,53 +108,50 @@ QStringList SubtreeActions::selectedPaths() const {
     return toStringList(m_paths);
 }
 
-std::optional<tree::Tree> SubtreeActions::readSubtree(const std::string& path) {
-    std::optional<Result<tree::Tree>> result;
-    std::optional<QProgressDialog> progress;
-    {
-        QObject context;
-        m_reader({path}, &context, [&](const Result<tree::Tree>& tree) {
-            result = tree;
-            if (progress) progress->accept();
-        });
-        if (!result) progress.emplace(tr("Reading znodes..."), tr("Cancel"), 0, 0, m_window).exec();
-    }
-    if (!result) return std::nullopt;
-    if (!*result) {
-        emit statusMessage(QString::fromStdString(result->error().message()));
-    } else if (!(*result)->find(path)) {
-        emit statusMessage(tr("%1 no longer exists.").arg(QString::fromStdString(path)));
-    } else {
-        return **result;
-    }
-    return std::nullopt;
+void SubtreeActions::readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead) {
+    auto* dialog = new WaitDialog(tr("Reading znodes..."), m_window);
+    m_reader({path}, dialog, [this, dialog, path, onRead](const Result<tree::Tree>& tree) {
+        if (!dialog->end()) return;
+        if (!tree) return emit statusMessage(QString::fromStdString(tree.error().message()));
+        if (!tree->find(path)) return emit statusMessage(tr("%1 no longer exists.").arg(QString::fromStdString(path)));
+        onRead(*tree);
+    });
+    if (!dialog->hasEnded()) dialog->open();
+}
+
+void SubtreeActions::serialize(const std::string& path, const std::function<void(const QByteArray&, int)>& onDone) {
+    readSubtree(path, [this, path, onDone](const tree::Tree& tree) {
+        runWithProgress(
+            m_window, isLargeSubtree(tree, path), [tree, path] { return exportOf(tree, path); },
+            [onDone](const std::pair<QByteArray, int>& file) { onDone(file.first, file.second); });
+    });
 }
 
 void SubtreeActions::duplicateOrMove(DuplicateOrMoveDialog::Operation operation) {
-    const std::string from = m_path;
-    const std::optional<tree::Tree> source = readSubtree(from);
-    if (!source) return;
-    DuplicateOrMoveDialog dialog(operation, from, *source, m_reader, m_window);
-    if (dialog.exec() != QDialog::Accepted) return;
-    const bool moves = operation == DuplicateOrMoveDialog::Operation::Move;
-    WritePlan plan = dialog.takePlan();
-    if (moves) {
-        // The version checks cannot detect a znode that was deleted and recreated while the dialog was open.
-        const std::optional<tree::Tree> current = readSubtree(from);
-        if (!current) return;
-        if (isLargeSubtree(*current, from) || planMove(*current, from, dialog.targetPath()).requests != plan.requests)
+    readSubtree(m_path, [this, operation, from = m_path](const tree::Tree& source) {
+        auto* dialog = new DuplicateOrMoveDialog(operation, from, source, m_reader, m_window);
+        openDialog(dialog, [this, dialog, operation, from] {
+            if (operation == DuplicateOrMoveDialog::Operation::Move)
+                return moveIfUnchanged(from, dialog->targetPath(), dialog->takePlan());
+            emit aboutToCreate(dialog->targetPath());
+            m_batch.start(tr("Duplicating %1").arg(QString::fromStdString(from)), dialog->takePlan().requests);
+        });
+    });
+}
+
+/// The version checks of the plan cannot detect a znode that was deleted and recreated while the dialog was open.
+void SubtreeActions::moveIfUnchanged(const std::string& from, const std::string& to, const WritePlan& plan) {
+    readSubtree(from, [this, from, to, plan](const tree::Tree& current) {
+        if (isLargeSubtree(current, from) || planMove(current, from, to).requests != plan.requests)
             return emit statusMessage(
                 tr("%1 was not moved, because another client has changed it.").arg(QString::fromStdString(from)));
-    }
-    emit aboutToCreate(dialog.targetPath());
-    connect(
-        &m_batch, &WriteBatch::finished, this,
-        [this, moves, from, to = dialog.targetPath()](bool ok) {
-            if (ok && moves) emit subtreeMoved(from, to);
-        },
-        Qt::SingleShotConnection);
-    m_batch.start((moves ? tr("Moving %1") : tr("Duplicating %1")).arg(QString::fromStdString(from)),
-                  std::move(plan.requests));
+        emit aboutToCreate(to);
+        const auto report = [this, from, to](bool ok) {
+            if (ok) emit subtreeMoved(from, to);
+        };
+        connect(&m_batch, &WriteBatch::finished, this, report, Qt::SingleShotConnection);
+        m_batch.start(tr("Moving %1").arg(QString::fromStdString(from)), plan.requests);
+    });
 }
 
 void SubtreeActions::applyAclBelow(const std::string& path, const std::string& acl) {
@@ -198,108 +193,101 @@ void SubtreeActions::copyData() {
 void SubtreeActions::writeDataFile() {
     const std::string path = m_path;
     const QString name = QString::fromStdString(path.substr(path.rfind('/') + 1));
-    const QString file = FileDialog(m_window, tr("Save the data of %1").arg(QString::fromStdString(path)),
-                                    tr("All files (*)"), name.isEmpty() ? u"data"_s : name)
-                             .getFileName();
-    const tree::Znode* node = znode();
-    if (file.isEmpty() || !node || path != m_path) return;
-    const std::string_view bytes = *node->data;
-    if (const auto error = saveFile(file, bytes).failure())
-        return void(QMessageBox::warning(m_window, tr("Save failed"), translated(*error)));
-    emit statusMessage(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
+    const FileRequest request{FileRequest::Save, tr("Save the data of %1").arg(QString::fromStdString(path)),
+                              tr("All files (*)"), name.isEmpty() ? u"data"_s : name};
+    chooseFile(m_window, request, [this, path](const QString& file) {
+        const tree::Znode* node = znode();
+        if (!node || path != m_path) return;
+        const std::string_view bytes = *node->data;
+        if (const auto error = saveFile(file, bytes).failure())
+            return showWarning(m_window, tr("Save failed"), translated(*error));
+        emit statusMessage(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
+    });
 }
 
 void SubtreeActions::readDataFile() {
-    const QString file = FileDialog(m_window, tr("Load data from file"), tr("All files (*)")).getFileName();
-    if (file.isEmpty()) return;
-    constexpr std::size_t MaxDataFileBytes =
-        std::size_t{16} * 1024 * 1024;  // More than a znode can hold. The editor reports the actual limit.
-    const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
-    if (data) return emit dataImported(*data);
-    QMessageBox::warning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
+    // This is more than a znode can hold. The editor reports the actual limit.
+    constexpr std::size_t MaxDataFileBytes = std::size_t{16} * 1024 * 1024;
+    chooseFile(m_window, {FileRequest::Open, tr("Load data from file")}, [this](const QString& file) {
+        const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
+        if (data) return emit dataImported(*data);
+        showWarning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
+    });
 }
 
 /// Copies the subtree to the clipboard in export format, so that it can be pasted into another ensemble.
 void SubtreeActions::copySubtree() {
-    const std::string path = m_path;
-    const std::optional<tree::Tree> source = readSubtree(path);
-    if (!source) return;
-    const auto copy = runWithProgress(m_window, isLargeSubtree(*source, path),
-                                      [tree = *source, path] { return exportOf(tree, path); });
-    if (!copy || copy->second == 0) return;
-    auto* mime = new QMimeData;
-    mime->setData(SubtreeMime, copy->first);
-    QGuiApplication::clipboard()->setMimeData(mime);
-    emit statusMessage(tr("Copied %n znode(s) to the clipboard for pasting into any ensemble.", nullptr, copy->second));
+    serialize(m_path, [this](const QByteArray& bytes, int count) {
+        if (count == 0) return;
+        auto* mime = new QMimeData;
+        mime->setData(SubtreeMime, bytes);
+        QGuiApplication::clipboard()->setMimeData(mime);
+        emit statusMessage(tr("Copied %n znode(s) to the clipboard for pasting into any ensemble.", nullptr, count));
+    });
 }
 
 void SubtreeActions::pasteSubtree() {
     const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
     const QByteArray bytes = mime ? mime->data(SubtreeMime) : QByteArray();
-    auto read = runWithProgress(m_window, bytes.size() > LargeFileBytes, [bytes] { return parseSubtree(bytes); });
-    if (!read) return;
-    auto& subtree = *read;
-    if (!subtree) {
-        QMessageBox::information(m_window, tr("Nothing to paste"),
-                                 tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
-        return;
-    }
-    const std::string name(tree::baseName(subtree->rootPath));
-    const std::string target = name.empty() ? m_path : childPath(m_path, name);
-    importInto(target, std::move(subtree).value());
+    const auto paste = [this, parent = m_path](Result<SubtreeFile> subtree) {
+        if (!subtree)
+            return showInformation(m_window, tr("Nothing to paste"),
+                                   tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
+        const std::string name(tree::baseName(subtree->rootPath));
+        importInto(name.empty() ? parent : childPath(parent, name), std::move(subtree).value());
+    };
+    runWithProgress(m_window, bytes.size() > LargeFileBytes, std::bind_front(parseSubtree, bytes), paste);
 }
 
 void SubtreeActions::promptExport() {
     const QString path = QString::fromStdString(m_path);
     const QString name = path == u"/"_s ? u"znodes"_s : path.section(u'/', -1);
-    const QString file =
-        FileDialog(m_window, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s)
-            .getFileName();
-    if (!file.isEmpty()) exportTo(file);
+    chooseFile(m_window,
+               {FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
+               std::bind_front(&SubtreeActions::exportTo, this));
 }
 
 void SubtreeActions::exportTo(const QString& file) {
-    const std::string path = m_path;
-    const std::optional<tree::Tree> source = readSubtree(path);
-    if (!source) return;
-    const bool isLong = isLargeSubtree(*source, path);
-    const auto content = runWithProgress(m_window, isLong, [tree = *source, path] { return exportOf(tree, path); });
-    if (!content) return;
-    const auto saved =
-        runWithProgress(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
-    if (!saved) return emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
-    if (!saved->ok()) return void(QMessageBox::warning(m_window, tr("Export failed"), translated(saved->error())));
-    emit statusMessage(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
+    serialize(m_path, [this, file](const QByteArray& bytes, int count) {
+        const auto report = [this, file, count](const Result<void>& saved) {
+            if (!saved.ok()) return showWarning(m_window, tr("Export failed"), translated(saved.error()));
+            emit statusMessage(tr("%n znode(s) exported to %1.", nullptr, count).arg(file));
+        };
+        runWithProgress(
+            m_window, bytes.size() > LargeFileBytes, [file, bytes] { return saveFile(file, bytes); }, report,
+            [this, file] {
+                emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
+            });
+    });
 }
 
 void SubtreeActions::promptImport() {
-    const QString file =
-        FileDialog(m_window, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")).getFileName();
-    if (!file.isEmpty()) importFrom(file);
+    chooseFile(m_window, {FileRequest::Open, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")},
+               std::bind_front(&SubtreeActions::importFrom, this));
 }
 
 void SubtreeActions::importFrom(const QString& file) {
-    auto read = runWithProgress(m_window, QFileInfo(file).size() > LargeFileBytes, [file]() -> Result<SubtreeFile> {
+    const auto read = [file]() -> Result<SubtreeFile> {
         const auto bytes = io::readFile(file.toStdString(), MaxSubtreeFileBytes);
         if (!bytes) return Error{{}, bytes.error().text};
         return parseSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
+    };
+    runWithProgress(m_window, QFileInfo(file).size() > LargeFileBytes, read, [this, file](Result<SubtreeFile> subtree) {
+        if (!subtree)
+            return showWarning(m_window, tr("Import failed"),
+                               tr("%1: %2").arg(file, QString::fromStdString(subtree.error().message())));
+        const std::string target = subtree->rootPath;
+        importInto(target, std::move(subtree).value());
     });
-    if (!read) return;
-    auto& subtree = *read;
-    if (!subtree) {
-        const QString reason = QString::fromStdString(subtree.error().message());
-        QMessageBox::warning(m_window, tr("Import failed"), tr("%1: %2").arg(file, reason));
-        return;
-    }
-    const std::string target = subtree->rootPath;
-    importInto(target, std::move(subtree).value());
 }
 
 void SubtreeActions::importInto(const std::string& target, SubtreeFile subtree) {
-    ImportDialog dialog(std::move(subtree), target, m_reader, m_window);
-    if (dialog.exec() != QDialog::Accepted) return;
-    emit aboutToCreate(dialog.targetPath());
-    m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog.targetPath())), dialog.takePlan().requests);
+    auto* dialog = new ImportDialog(std::move(subtree), target, m_reader, m_window);
+    openDialog(dialog, [this, dialog] {
+        emit aboutToCreate(dialog->targetPath());
+        m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog->targetPath())),
+                      dialog->takePlan().requests);
+    });
 }
 
 }  // namespace qs::app

@@ -63,10 +63,12 @@ protected:
     QList<QAction*> m_all;
 
 private:
-    /// Waits for the subtree behind a progress dialog. Returns nullopt if the user cancels, or after reporting an
-    /// error.
-    std::optional<tree::Tree> readSubtree(const std::string& path);
+    /// Reads the subtree behind a progress dialog. Calls `onRead` unless the user cancels or an error is reported.
+    void readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead);
+    /// Like readSubtree(), but passes the contents of an export file and the number of znodes in it.
+    void serialize(const std::string& path, const std::function<void(const QByteArray&, int count)>& onDone);
     void duplicateOrMove(DuplicateOrMoveDialog::Operation operation);
+    void moveIfUnchanged(const std::string& from, const std::string& to, const WritePlan& plan);
     void startRecursiveAcl();
     void copyData();
     void writeDataFile();

@@ -4,6 +4,7 @@
 
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/client_text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
@@ -113,7 +114,7 @@ void ZnodeActions::refresh() {
 void ZnodeActions::createChild() {
     auto* dialog = new CreateZnodeDialog(m_path, m_window);
     m_dialogs.track(dialog);
-    dialog->exec();
+    dialog->open();
 }
 
 void ZnodeActions::send(const RequestDialog& dialog) {
@@ -131,13 +132,17 @@ void ZnodeActions::deleteSelected() {
     if (!canDelete()) return;
     const QStringList paths = selectedPaths();
     const auto isLarge = [this](const std::string& path) { return isLargeSubtree(m_tree(), path); };
-    auto plan =
-        runWithProgress(m_window, m_paths.size() > LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
-                        [tree = m_tree(), all = m_paths] { return planDeletion(tree, all); });
-    if (!plan) return;
-    DeleteDialog dialog(paths, *plan, m_window);
-    if (dialog.exec() != QDialog::Accepted) return destroyAsync(std::move(plan));
-    m_batch.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
+    const auto confirm = [this, paths](WritePlan result) {
+        const auto plan = std::make_shared<WritePlan>(std::move(result));
+        auto* dialog = new DeleteDialog(paths, *plan, m_window);
+        connect(dialog, &QDialog::rejected, this, [plan] { destroyAsync(std::move(*plan)); });
+        openDialog(dialog, [this, paths, plan] {
+            m_batch.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
+        });
+    };
+    runWithProgress(
+        m_window, m_paths.size() > LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
+        [tree = m_tree(), all = m_paths] { return planDeletion(tree, all); }, confirm);
 }
 
 QStringList ZnodeActions::identities() const {
@@ -161,7 +166,7 @@ void ZnodeActions::editAcl() {
     if (below > 0) dialog->enableRecursiveOption(below);
     connectAuthSignals(*dialog);
     m_dialogs.track(dialog);
-    dialog->exec();
+    dialog->open();
 }
 
 void ZnodeActions::connectAuthSignals(const AclDialog& dialog) {

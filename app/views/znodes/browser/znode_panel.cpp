@@ -186,7 +186,7 @@ QHBoxLayout* ZnodePanel::makeTools() {
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
     auto* more = makeToolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
     more->setAccessibleName(more->toolTip());
-    more->setPopupMode(QToolButton::InstantPopup);
+    openMenuOnPress(*more);
     auto* menu = new QMenu(more);
     menu->setToolTipsVisible(true);
     menu->addActions(m_actions->allActions());

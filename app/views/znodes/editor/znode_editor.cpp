@@ -402,18 +402,24 @@ void ZnodeEditor::openMerge() {
     const std::string mergedPath = path();
     const tree::Znode base = *m_document.baseZnode();
     const tree::Znode theirs = *m_document.latestZnode();
-    MergeDialog dialog(QString::fromStdString(mergedPath),
-                       {std::string(*base.data), *mine, std::string(*theirs.data), base.version, theirs.version},
-                       m_text.displayOptions(), this);
-    connect(this, &ZnodeEditor::stateChanged, &dialog, [&] {
+    auto* dialog =
+        new MergeDialog(QString::fromStdString(mergedPath),
+                        {std::string(*base.data), *mine, std::string(*theirs.data), base.version, theirs.version},
+                        m_text.displayOptions(), this);
+    connect(this, &ZnodeEditor::stateChanged, dialog, [this, dialog, theirs] {
         if (m_document.isLatest(theirs)) return;
         const std::optional<tree::Znode>& now = m_document.latestZnode();
-        dialog.showOutdatedWarning(!now ? tr("The znode has since been deleted.")
-                                   : now->czxid != theirs.czxid
-                                       ? tr("The znode has since been deleted and recreated.")
-                                       : tr("Another client has since saved version %1.").arg(now->version));
+        dialog->showOutdatedWarning(!now ? tr("The znode has since been deleted.")
+                                    : now->czxid != theirs.czxid
+                                        ? tr("The znode has since been deleted and recreated.")
+                                        : tr("Another client has since saved version %1.").arg(now->version));
     });
-    if (dialog.exec() != QDialog::Accepted || mergedPath != path()) return;
+    openDialog(dialog, [this, dialog, mergedPath, theirs] {
+        if (mergedPath == path()) finishMerge(*dialog, theirs);
+    });
+}
+
+void ZnodeEditor::finishMerge(const MergeDialog& dialog, const tree::Znode& theirs) {
     if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return reload();
     m_document.rebase(theirs);
     // Clear the undo history. Otherwise, the user could restore the pre-merge text and overwrite the other client's

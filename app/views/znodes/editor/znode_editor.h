@@ -19,6 +19,8 @@ class QPushButton;
 
 namespace qs::app {
 
+class MergeDialog;
+
 class ZnodeEditor : public QWidget {
     Q_OBJECT
 public:
@@ -109,6 +111,7 @@ private:
     void send(const ZnodeDocument::SaveRequest& save);
     void recreate();
     void openMerge();
+    void finishMerge(const MergeDialog& dialog, const tree::Znode& theirs);
     /// Calls `onConfirmed` if the user confirms and the same znode is still shown.
     void confirmDiscard(const QString& consequence, const std::function<void()>& onConfirmed);
 

@@ -417,25 +417,23 @@ private slots:
 
     void dialogAcceptsCustomGoal() {
         Fixture b;
-        QTimer::singleShot(0, [&] {
-            auto* dialog = b.window.findChild<RunUntilDialog*>();
-            QVERIFY(dialog);
-            auto* what = dialog->findChild<QComboBox*>(u"untilWhat"_s);
-            auto* zxid = dialog->findChild<QLineEdit*>(u"untilZxid"_s);
-            auto* run = dialog->findChild<QPushButton*>(u"untilRun"_s);
-            what->setCurrentIndex(2);
-            QVERIFY(!run->isEnabled());
-            QTest::keyClicks(zxid, u"2:7"_s);
-            QVERIFY(run->isEnabled());
-            what->setCurrentIndex(3);
-            auto* moment = dialog->findChild<QLineEdit*>(u"untilMoment"_s);
-            moment->clear();
-            QTest::keyClicks(moment, u"0ms"_s);  // the goal must be later than the current time
-            QVERIFY(!run->isEnabled());
-            what->setCurrentIndex(2);
-            QTest::keyClick(zxid, Qt::Key_Return);
-        });
         b.window.findChild<QMenu*>(u"transportUntilMenu"_s)->actions().last()->trigger();
+        auto* dialog = b.window.findChild<RunUntilDialog*>();
+        QVERIFY(dialog);
+        auto* what = dialog->findChild<QComboBox*>(u"untilWhat"_s);
+        auto* zxid = dialog->findChild<QLineEdit*>(u"untilZxid"_s);
+        auto* run = dialog->findChild<QPushButton*>(u"untilRun"_s);
+        what->setCurrentIndex(2);
+        QVERIFY(!run->isEnabled());
+        QTest::keyClicks(zxid, u"2:7"_s);
+        QVERIFY(run->isEnabled());
+        what->setCurrentIndex(3);
+        auto* moment = dialog->findChild<QLineEdit*>(u"untilMoment"_s);
+        moment->clear();
+        QTest::keyClicks(moment, u"0ms"_s);  // the goal must be later than the current time
+        QVERIFY(!run->isEnabled());
+        what->setCurrentIndex(2);
+        QTest::keyClick(zxid, Qt::Key_Return);
         QCOMPARE(b.goals.size(), 1);
         const auto goal = b.goals.first().first().value<StopCondition>();
         QVERIFY(goal.kind == StopCondition::Kind::Committed);

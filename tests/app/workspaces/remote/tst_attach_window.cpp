@@ -25,6 +25,7 @@
 #include "app/workspaces/remote/remote_ensemble_page.h"
 #include "app/workspaces/remote/session_table.h"
 #include "tests/support/attach_driver.h"
+#include "tests/support/dialogs.h"
 #include "tests/support/fake_zookeeper_server.h"
 #include "tests/support/temporary_settings.h"
 
@@ -295,12 +296,11 @@ private slots:
         selectZnode("/app");
         QTest::keyClick(part<QPlainTextEdit>("znodeData"), Qt::Key_A);
         m_window->setAttribute(Qt::WA_DeleteOnClose, false);
-        QTimer::singleShot(0, m_window, [this] {
-            const auto* question = m_window->findChild<QMessageBox*>();
-            for (QAbstractButton* button : question->buttons())
-                if (question->buttonRole(button) == QMessageBox::DestructiveRole) button->click();
-        });
-        QVERIFY(m_window->close());
+        bool isClosed = false;
+        m_window->confirmClose([&isClosed] { isClosed = true; });
+        QVERIFY(!isClosed);
+        test::answerMessageBox(QMessageBox::DestructiveRole);
+        QVERIFY(isClosed);
     }
 
     /// A recreated znode can have the same version as the deleted one.
@@ -354,13 +354,9 @@ private slots:
         auto* name = window.findChild<QLineEdit*>(u"newZnodeName"_s);
         name->setText(u"new"_s);
         QTest::keyClick(name, Qt::Key_Return);
-        QString prompt;
-        QTimer::singleShot(0, &window, [&] {
-            prompt = window.findChild<QMessageBox*>()->text();
-            window.findChild<QMessageBox*>()->close();
-        });
-        QVERIFY(!window.close());  // the create request is still pending
-        QVERIFY(prompt.contains(u"/new"_s));
+        window.confirmClose([] { QFAIL("the create request is still pending"); });
+        QVERIFY(window.findChild<QMessageBox*>()->text().contains(u"/new"_s));
+        test::answerMessageBox(QMessageBox::RejectRole);
         const QModelIndex top = tree.index(0, 1);
         QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), WaitTimeoutMs);
         BackendHandle late(std::make_unique<SimulatorBackend>(options));

@@ -342,11 +342,9 @@ private:
     }
 
     void merge(const char* button) {
-        QTimer::singleShot(0, m_panel.get(), [button] {
-            QWidget* dialog = QApplication::activeModalWidget();
-            if (dialog) QTest::mouseClick(dialog->findChild<QPushButton*>(QString::fromLatin1(button)), Qt::LeftButton);
-        });
         QTest::mouseClick(find<QPushButton>("znodeMerge"), Qt::LeftButton);
+        QWidget* dialog = QApplication::activeModalWidget();
+        if (dialog) QTest::mouseClick(dialog->findChild<QPushButton*>(QString::fromLatin1(button)), Qt::LeftButton);
     }
     void answerNotice() {
         auto* again = find<QPushButton>("znodeCreateAgain");

@@ -73,16 +73,11 @@ struct Fixture {
     }
     /// Triggers the action, and calls `act` with the dialog that opens.
     void inDialog(const char* name, const std::function<void(QWidget&)>& act) {
-        bool seen = false;
-        QTimer::singleShot(0, &panel, [&] {
-            QWidget* dialog = QApplication::activeModalWidget();
-            QVERIFY(dialog);
-            seen = true;
-            act(*dialog);
-            if (QApplication::activeModalWidget() == dialog) dialog->close();
-        });
         action(name)->trigger();
-        QVERIFY(seen);
+        QWidget* dialog = QApplication::activeModalWidget();
+        QVERIFY(dialog);
+        act(*dialog);
+        if (QApplication::activeModalWidget() == dialog) dialog->close();
     }
     QString last() const { return e.commands.isEmpty() ? QString() : e.commands.last(); }
     QString lastNotice() const { return notices.isEmpty() ? QString() : notices.last().first().toString(); }
@@ -663,18 +658,13 @@ private slots:
         auto* actions = b.panel.findChild<ZnodeActions*>();
         actions->exportTo(file);
         QVERIFY2(b.lastNotice().contains(u"2 znode"_s), qPrintable(b.lastNotice()));
-        bool asked = false;
-        QTimer::singleShot(0, &b.panel, [&] {
-            QWidget& d = *QApplication::activeModalWidget();
-            asked = true;
-            auto* target = in<QLineEdit>(d, "importTarget");
-            QCOMPARE(target->text(), u"/a"_s);
-            QVERIFY(!in<QPushButton>(d, "importConfirm")->isEnabled());  // every znode in the file already exists
-            target->setText(u"/copy"_s);
-            QTest::mouseClick(in<QPushButton>(d, "importConfirm"), Qt::LeftButton);
-        });
         actions->importFrom(file);
-        QVERIFY(asked);
+        QWidget& d = *QApplication::activeModalWidget();
+        auto* target = in<QLineEdit>(d, "importTarget");
+        QCOMPARE(target->text(), u"/a"_s);
+        QVERIFY(!in<QPushButton>(d, "importConfirm")->isEnabled());  // every znode in the file already exists
+        target->setText(u"/copy"_s);
+        QTest::mouseClick(in<QPushButton>(d, "importConfirm"), Qt::LeftButton);
         b.settle();
         QCOMPARE(*b.e.tree().find("/copy")->data, std::string("\0\xff", 2));
         QCOMPARE(*b.e.tree().find("/copy/b")->data, std::string("text"));
@@ -950,14 +940,11 @@ private slots:
         });
         b.settle();
         const auto who = [](ZnodePanel& panel) {
-            QString out;
-            QTimer::singleShot(0, &panel, [&out] {
-                QWidget* dialog = QApplication::activeModalWidget();
-                out = in<QLabel>(*dialog, "aclWho")->text();
-                dialog->close();
-            });
             for (QAction* action : panel.findChild<QToolButton*>(u"znodeMore"_s)->menu()->actions())
                 if (action->objectName() == u"znodeAcl"_s) action->trigger();
+            QWidget* dialog = QApplication::activeModalWidget();
+            QString out = in<QLabel>(*dialog, "aclWho")->text();
+            dialog->close();
             return out;
         };
         ZnodePanel next(b.e.index, b.state, b.clients, b.e);

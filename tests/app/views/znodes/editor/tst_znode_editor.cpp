@@ -60,16 +60,11 @@ struct Fixture {
 
 /// Clicks Merge, and calls `act` with the dialog that opens.
 void inMerge(Fixture& b, const std::function<void(QDialog&)>& act) {
-    bool seen = false;
-    QTimer::singleShot(0, &b.editor, [&] {
-        auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-        QVERIFY(dialog);
-        seen = true;
-        act(*dialog);
-        dialog->close();
-    });
     QTest::mouseClick(b.merge, Qt::LeftButton);
-    QVERIFY(seen);
+    auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+    QVERIFY(dialog);
+    act(*dialog);
+    dialog->close();
 }
 
 }  // namespace

@@ -1,0 +1,12 @@
+# The tools that build the browser version. qt6-main provides moc, rcc and lrelease, so its version must match the Qt
+# sources in sources.txt. Each release of Qt supports only a narrow range of Emscripten versions.
+name: quorumscope-web
+channels:
+  - conda-forge
+dependencies:
+  - cmake=3.31
+  - emscripten=3.1.58
+  - make=4.4.1
+  - ninja=1.13.2
+  - pkg-config=0.29.2
+  - qt6-main=6.8.2
