@@ -10,13 +10,8 @@ namespace qs::app {
 
 namespace {
 
-/// The internal ID of every top-level (session) index. A child index stores its session's ID instead, which stays valid
-/// when rows move.
-constexpr quintptr SessionRow = 0;
-static_assert(sizeof(quintptr) >= sizeof(SessionId));
-
 SessionId sessionOf(const QModelIndex& detail) {
-    return {static_cast<std::int64_t>(detail.internalId())};
+    return *static_cast<const SessionId*>(detail.constInternalPointer());
 }
 
 }  // namespace
@@ -113,8 +108,10 @@ void SessionModel::refresh(NodeId replica) {
             if (std::ranges::binary_search(fresh, m_sessions[i].sortKey(), {}, &Session::sortKey)) continue;
             beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
             m_firstSessions.erase(m_sessions[i].id);
+            const SessionId removed = m_sessions[i].id;
             m_sessions.erase(m_sessions.begin() + static_cast<std::ptrdiff_t>(i));
             endRemoveRows();
+            m_parentIds.erase(removed);
         }
         for (std::size_t i = 0; i < fresh.size(); ++i) {
             if (i < m_sessions.size() && m_sessions[i].id == fresh[i].id) continue;
@@ -172,7 +169,7 @@ ConnectionId SessionModel::externalConnectionOf(SessionId session) const {
 }
 
 const SessionDetailRow* SessionModel::detailAt(const QModelIndex& index) const {
-    if (!index.isValid() || index.internalId() == SessionRow) return nullptr;
+    if (!index.constInternalPointer()) return nullptr;
     return &m_sessions.at(rowOf(sessionOf(index))).details.at(static_cast<std::size_t>(index.row()));
 }
 
@@ -197,17 +194,17 @@ QModelIndex SessionModel::indexOf(const std::string& client) const {
 QModelIndex SessionModel::index(int row, int column, const QModelIndex& parent) const {
     if (!hasIndex(row, column, parent)) return {};
     const auto at = static_cast<std::size_t>(parent.row());
-    return createIndex(row, column, parent.isValid() ? static_cast<quintptr>(m_sessions[at].id.value) : SessionRow);
+    return createIndex(row, column, parent.isValid() ? &*m_parentIds.insert(m_sessions[at].id).first : nullptr);
 }
 
 QModelIndex SessionModel::parent(const QModelIndex& child) const {
-    if (!child.isValid() || child.internalId() == SessionRow) return {};
+    if (!child.constInternalPointer()) return {};
     return indexOf(sessionOf(child));
 }
 
 int SessionModel::rowCount(const QModelIndex& parent) const {
     if (!parent.isValid()) return static_cast<int>(m_sessions.size());
-    if (parent.column() > 0 || parent.internalId() != SessionRow) return 0;
+    if (parent.column() > 0 || parent.constInternalPointer()) return 0;
     return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).details.size());
 }
 

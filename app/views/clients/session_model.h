@@ -5,6 +5,7 @@
 
 #include <QAbstractItemModel>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -100,6 +101,9 @@ private:
 
     const TraceIndex& m_index;
     const ClientInfo& m_clientState;
+    /// A child index points to the ID of its session in this set, which stays valid when rows move. The ID itself would
+    /// not fit in an index on a 32-bit platform.
+    mutable std::set<SessionId> m_parentIds;
     std::vector<Session> m_sessions;  ///< Sorted by sortKey().
     /// Maps each listed session to the first session of the same client.
     std::map<SessionId, SessionId> m_firstSessions;
