@@ -29,11 +29,14 @@ qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
 set(precompiled qt_core)
-qs_module(backend/net USES engine/base engine/base/platform engine/trace/* engine/client/session LINKS Qt6::Network)
+qs_module(backend/net USES engine/base engine/base/platform engine/trace/* engine/client/session common
+          LINKS Qt6::Network)
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
-          engine/simulation/scenario common backend/net)
-qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
+          engine/simulation/scenario common)
+qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command backend/api
+          backend/net)
+qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/codec engine/trace/*
+          engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
           common backend/api backend/net)
@@ -41,7 +44,7 @@ qs_module(backend/cluster USES engine/base engine/base/io engine/zookeeper/confi
           engine/zookeeper/codec engine/server/storage engine/server/control common backend/net backend/local)
 qs_module(backend/data_directory USES engine/base engine/trace/record engine/server/storage common)
 qs_module(backend/recording USES engine/base engine/base/io engine/base/platform engine/trace/* engine/trace_reader common
-          backend/api backend/net)
+          backend/api)
 qs_module(backend/daemon USES engine/base engine/base/platform engine/invariants common
           backend/api backend/net backend/local backend/cluster backend/recording)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net

@@ -84,8 +84,8 @@ set(test_app_model_uses engine_simulation_scenario)
 set(test_app_views_uses app_backend)
 
 # The unit tests that use threads. A build with ThreadSanitizer contains no others.
-string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/(daemon|remote)/"
-       "app/backend/simulator/tst_(simulator_backend|external_connection|gateway)" app/shell/
+string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/(daemon|gateway|remote)/"
+       "app/backend/simulator/tst_(simulator_backend|gateway)" app/shell/
        "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
 # These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.
 set(sweeps "tst_(captions_fit|clipped_labels|compare_report|external_text|frames|long_runs|membership_views|moments|narrator|window_layout)")

@@ -7,13 +7,17 @@ namespace qs::app {
 std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind) {
     using BackendPtr = std::unique_ptr<Backend>;
     return std::visit(
-        overload{
+        overload {
             [](const SimulatorBackendOptions& simulator) -> BackendPtr {
                 return std::make_unique<SimulatorBackend>(simulator);
             },
-            [](const LocalBackendOptions& local) -> BackendPtr { return std::make_unique<LocalBackend>(local); },
-            [](const DaemonBackendOptions& daemon) -> BackendPtr { return std::make_unique<DaemonBackend>(daemon); },
-            [](const FileBackendOptions& file) -> BackendPtr { return std::make_unique<FileBackend>(file); },
+#if QS_LOCAL_CLUSTERS
+                [](const LocalBackendOptions& local) -> BackendPtr { return std::make_unique<LocalBackend>(local); },
+                [](const DaemonBackendOptions& daemon) -> BackendPtr {
+                    return std::make_unique<DaemonBackend>(daemon);
+                },
+#endif
+                [](const FileBackendOptions& file) -> BackendPtr { return std::make_unique<FileBackend>(file); },
         },
         kind);
 }
@@ -26,11 +30,11 @@ trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind) {
     return std::visit([](const auto& options) { return settingsOf(options); }, kind);
 }
 
-QHostAddress listenAddressOf(const AnyBackendOptions& kind) {
+QString listenAddressOf(const AnyBackendOptions& kind) {
     return std::visit(overload{
-                          [](const FileBackendOptions&) { return QHostAddress(QHostAddress::LocalHost); },
+                          [](const FileBackendOptions&) { return SimulatorBackendOptions().listenAddress; },
                           [](const SimulatorBackendOptions& options) { return options.listenAddress; },
-                          [](const auto& options) { return options.servers.listenAddress; },
+                          [](const auto& options) { return options.servers.listenAddress.toString(); },
                       },
                       kind);
 }

@@ -5,21 +5,28 @@
 #include <memory>
 #include <variant>
 
-#include "app/backend/daemon/daemon_backend.h"
-#include "app/backend/local/local_backend.h"
 #include "app/backend/recording/file_backend.h"
 #include "app/backend/simulator/simulator_backend.h"
 
+#if QS_LOCAL_CLUSTERS
+#include "app/backend/daemon/daemon_backend.h"
+#include "app/backend/local/local_backend.h"
+#endif
+
 namespace qs::app {
 
+#if QS_LOCAL_CLUSTERS
 using AnyBackendOptions =
     std::variant<SimulatorBackendOptions, LocalBackendOptions, DaemonBackendOptions, FileBackendOptions>;
+#else
+using AnyBackendOptions = std::variant<SimulatorBackendOptions, FileBackendOptions>;
+#endif
 
 std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind);
 Capabilities capabilitiesOf(const AnyBackendOptions& kind);
 /// Returns the membership and timeouts that checkers and views need to interpret the backend's trace.
 trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind);
 /// Returns the listen address for clients.
-QHostAddress listenAddressOf(const AnyBackendOptions& kind);
+QString listenAddressOf(const AnyBackendOptions& kind);
 
 }  // namespace qs::app

@@ -1,5 +1,7 @@
 #include "app/cli/check_command.h"
 
+#include "app/backend/net/peer_program.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;

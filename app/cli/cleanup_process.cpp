@@ -8,6 +8,7 @@
 #include <QThread>
 #include <csignal>
 
+#include "app/backend/net/peer_program.h"
 #include "app/cli/program_process.h"
 
 namespace qs::app {

@@ -15,6 +15,7 @@
 #include "app/cli/cluster_queries.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/statement_reader.h"
+#include "app/common/monotonic_clock.h"
 #include "app/common/plain_error.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"

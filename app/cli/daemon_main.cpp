@@ -15,6 +15,7 @@
 #include "app/cli/cleanup_process.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
+#include "app/common/monotonic_clock.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {

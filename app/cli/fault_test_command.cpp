@@ -8,6 +8,7 @@
 #include <QTimer>
 #include <cstdio>
 
+#include "app/backend/net/peer_program.h"
 #include "app/cli/cleanup_process.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/fault_trial.h"

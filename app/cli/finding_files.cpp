@@ -4,6 +4,7 @@
 #include <QDir>
 #include <QRegularExpression>
 
+#include "app/backend/net/peer_program.h"
 #include "app/backend/recording/recording_files.h"
 #include "app/cli/fault_trial.h"
 #include "app/cli/trace_file.h"

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "app/backend/daemon/daemon_connection.h"
+#include "app/backend/net/peer_program.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/cleanup_process.h"
 #include "app/cli/cluster_commands.h"
@@ -210,7 +211,7 @@ SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quin
     simulator.config.observerCount = options.observerCount;
     simulator.config.seed = options.seed;
     simulator.clientPort = clientPort;
-    simulator.listenAddress = options.listenAddress;
+    simulator.listenAddress = options.listenAddress.toString();
     if (!hasWindow) simulator.busyPortPolicy = BusyPortPolicy::Fail;
     simulator.speed = SpeedSettings{options.startPaused, hasWindow && !options.speed, options.speed.value_or(1.0)};
     return simulator;

@@ -7,10 +7,11 @@
 #include <cstring>
 #include <utility>
 
-#include "app/backend/net/client_socket.h"
 #include "app/backend/net/listen_address.h"
+#include "app/backend/net/peer_program.h"
 #include "app/backend/recording/recording_files.h"
 #include "app/cli/diagnostic.h"
+#include "app/common/monotonic_clock.h"
 #include "app/fault_test/program_history.h"
 #include "engine/base/format.h"
 

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "app/backend/local/unsupported_commands.h"
-#include "app/backend/net/client_socket.h"
+#include "app/common/monotonic_clock.h"
 #include "engine/base/format.h"
 #include "engine/trace/command/select.h"
 

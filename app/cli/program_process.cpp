@@ -36,7 +36,7 @@ bool sendSignal(std::vector<qint64> processes, int number) {
 
 void killProcesses(const ProgramUnderTest& program) {
     const QDeadlineTimer deadline(ProgramExitTimeoutMs);
-    while (sendSignal(program.processes(), SIGKILL) && !deadline.hasExpired())
+    while (sendSignal(processesOf(program), SIGKILL) && !deadline.hasExpired())
         QThread::msleep(ExitPollMs);
 }
 

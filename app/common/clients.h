@@ -8,6 +8,11 @@
 
 namespace qs::app {
 
+inline constexpr int MaxPort = 65535;
+
+/// What the simulator does if a client port is in use: use the next free block, or open no ports.
+enum class BusyPortPolicy : std::uint8_t { NextBlock, Fail };
+
 /// The port on which a replica accepts external clients.
 struct ReplicaEndpoint {
     NodeId node;
@@ -28,6 +33,19 @@ struct ExternalClient {
     NodeId node;
     QString address;  ///< for example "127.0.0.1:51034"
     bool operator==(const ExternalClient&) const = default;
+};
+
+/// The processes whose sessions are named `program`. Both numbers are process keys (PeerProgram::processKey).
+struct ProgramUnderTest {
+    qint64 root = 0;  ///< This process and its descendants belong to the program. 0 if there is no program.
+    qint64 run = 0;   ///< So do the processes that have this value in RunEnvVar, and their descendants.
+    /// Only the program knows the ports. It therefore also owns the connections whose process cannot be found, such as
+    /// those from a container.
+    bool hasPrivatePorts = false;
+    /// The clients of one process stand for different machines, so isolating one does not isolate the next.
+    bool isTestRunner = false;
+
+    bool operator==(const ProgramUnderTest&) const = default;
 };
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 #include <QVariant>
 #include <utility>
 
-#include "app/backend/net/port_block.h"
+#include "app/common/clients.h"
 #include "app/workspaces/start/ensemble_options.h"
 
 namespace qs::app {

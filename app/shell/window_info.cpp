@@ -26,7 +26,7 @@ QString WindowInfo::backendSummary() const {
 WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     WindowInfo out;
     out.capabilities = capabilitiesOf(backendOptions);
-    out.listenAddress = listenAddressOf(backendOptions);
+    out.listenAddress = QHostAddress(listenAddressOf(backendOptions));
     if (const auto* local = std::get_if<DaemonBackendOptions>(&backendOptions)) {
         out.clusterName = local->cluster.name();
         out.clusterDirectory = local->cluster.directory();

@@ -483,6 +483,7 @@ private slots:
             });
             probe.start(1);
             action();
+            QTRY_VERIFY_WITH_TIMEOUT(!QApplication::activeModalWidget(), 600'000);
             note();
             qInfo("%-12s longest iteration %.1f ms, %llu allocations", title, longest,
                   static_cast<unsigned long long>(peak));

@@ -6,7 +6,7 @@
 
 #include "app/backend/api/branch_tree.h"
 #include "app/backend/api/trace_store.h"
-#include "app/backend/net/peer_program.h"
+#include "app/common/clients.h"
 #include "app/common/history_extent.h"
 #include "app/common/speed_settings.h"
 #include "app/common/stop_condition.h"

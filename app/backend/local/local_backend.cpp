@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/backend/net/listen_address.h"
+#include "app/common/monotonic_clock.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {

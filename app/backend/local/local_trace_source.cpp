@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/common/monotonic_clock.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {

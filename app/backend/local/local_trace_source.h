@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "app/backend/net/client_socket.h"
+#include "app/common/monotonic_clock.h"
 #include "engine/invariants/checker.h"
 #include "engine/server/control/trace_collector.h"
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/backend/net/peer_program.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 
@@ -28,7 +29,7 @@ Result<Text> RunScopes::begin(const RunScope& scope) {
         if (other.cleanupDeadline) return Text("the cluster to recover from the previous run");
         if (!scope.isTest || !other.scope.isTest) continue;
         // A run that the program under test has started would wait forever.
-        if (other.scope.program.root == 0 || !other.scope.program.contains(scope.program.run))
+        if (other.scope.program.root == 0 || !belongsTo(scope.program.run, other.scope.program))
             return Text(fmt::format("another run on this cluster to end (process {})", pidOf(id)));
         if (scope.program.root != 0)
             return Error{{}, "this command belongs to a program that is already being tested on this cluster"};

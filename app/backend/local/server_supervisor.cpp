@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/backend/net/listen_address.h"
+#include "app/common/monotonic_clock.h"
 #include "app/common/plain_error.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/trusted_path.h"

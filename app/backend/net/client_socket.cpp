@@ -1,21 +1,12 @@
 #include "app/backend/net/client_socket.h"
 
-#include <QDateTime>
 #include <algorithm>
 #include <chrono>
 
+#include "app/common/monotonic_clock.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
-
-VirtualTime monotonicNow() {
-    const auto since = std::chrono::steady_clock::now().time_since_epoch();
-    return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()};
-}
-
-std::int64_t unixMsAt(VirtualTime monotonicTime) {
-    return QDateTime::currentMSecsSinceEpoch() - (monotonicNow() - monotonicTime).ms();
-}
 
 ClientSocket::ClientSocket(client::ClientConfig config, AddressLookup addressOf, const QHostAddress& from,
                            QObject* parent)

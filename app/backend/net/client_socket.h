@@ -16,11 +16,6 @@
 
 namespace qs::app {
 
-/// Returns the current time of the monotonic clock, which the servers also use for their records.
-VirtualTime monotonicNow();
-/// Returns the wall-clock time at a time of the monotonic clock, in milliseconds since 1970.
-std::int64_t unixMsAt(VirtualTime monotonicTime);
-
 class ClientSocket : public QObject {
     Q_OBJECT
 public:

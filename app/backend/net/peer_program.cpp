@@ -140,22 +140,24 @@ bool isCheckCommand(qint64 process) {
     return readProcFile(pidOf(process), "environ").split('\0').contains(QByteArray(CheckEnvVar) + "=1");
 }
 
-bool ProgramUnderTest::contains(qint64 process) const {
-    if (process == 0) return hasPrivatePorts;
-    const QByteArray marker = QByteArray(RunEnvVar) + '=' + QByteArray::number(run);
+bool belongsTo(qint64 process, const ProgramUnderTest& program) {
+    if (process == 0) return program.hasPrivatePorts;
+    const QByteArray marker = QByteArray(RunEnvVar) + '=' + QByteArray::number(program.run);
     // A process that is older than both the root and the run cannot descend from either.
-    const qint64 earliestStart = (root == 0 ? run : std::min(root, run)) >> IdBits;
+    const qint64 earliestStart = (program.root == 0 ? program.run : std::min(program.root, program.run)) >> IdBits;
     while (process != 0 && process >> IdBits >= earliestStart) {
-        if (process == root || readProcFile(pidOf(process), "environ").split('\0').contains(marker)) return true;
+        if (process == program.root || readProcFile(pidOf(process), "environ").split('\0').contains(marker))
+            return true;
         process = processKeyOf(statFieldsOf(pidOf(process)).value(ParentField).toLongLong());
     }
     return false;
 }
 
-std::vector<qint64> ProgramUnderTest::processes() const {
+std::vector<qint64> processesOf(const ProgramUnderTest& program) {
     std::vector<qint64> out;
     for (const qint64 pid : allPids())
-        if (const qint64 process = processKeyOf(pid); process != 0 && contains(process)) out.push_back(process);
+        if (const qint64 process = processKeyOf(pid); process != 0 && belongsTo(process, program))
+            out.push_back(process);
     return out;
 }
 

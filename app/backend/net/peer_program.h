@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "app/common/clients.h"
+
 namespace qs::app {
 
 /// findPeerProgram() is expensive, so it is skipped when the number of external connections exceeds this limit.
@@ -20,22 +22,10 @@ inline constexpr const char* CheckEnvVar = "QUORUMSCOPE_CHECK";
 /// `process` is a process key.
 bool isCheckCommand(qint64 process);
 
-/// The processes whose sessions are named `program`. Both numbers are process keys (PeerProgram::processKey).
-struct ProgramUnderTest {
-    qint64 root = 0;  ///< This process and its descendants belong to the program. 0 if there is no program.
-    qint64 run = 0;   ///< So do the processes that have this value in RunEnvVar, and their descendants.
-    /// Only the program knows the ports. It therefore also owns the connections whose process cannot be found, such as
-    /// those from a container.
-    bool hasPrivatePorts = false;
-    /// The clients of one process stand for different machines, so isolating one does not isolate the next.
-    bool isTestRunner = false;
-
-    /// `process` is a process key, or 0 if the process is unknown.
-    bool contains(qint64 process) const;
-    /// Returns the keys of the program's running processes.
-    std::vector<qint64> processes() const;
-    bool operator==(const ProgramUnderTest&) const = default;
-};
+/// `process` is a process key, or 0 if the process is unknown.
+bool belongsTo(qint64 process, const ProgramUnderTest& program);
+/// Returns the keys of the program's running processes.
+std::vector<qint64> processesOf(const ProgramUnderTest& program);
 
 struct PeerProgram {
     std::string name;  ///< the process name, sanitized for use as a client name; empty if unknown

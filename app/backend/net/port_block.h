@@ -4,11 +4,10 @@
 #include <QtGlobal>
 #include <set>
 
+#include "app/common/clients.h"
 #include "engine/base/text.h"
 
 namespace qs::app {
-
-constexpr int MaxPort = 65535;
 
 /// The result of opening or probing the ports of all replicas.
 struct PortBlockResult {

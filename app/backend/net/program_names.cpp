@@ -7,7 +7,7 @@
 namespace qs::app {
 
 std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
-    if (m_tested.root != 0 && m_tested.contains(program.processKey) && !isCheckCommand(program.processKey))
+    if (m_tested.root != 0 && belongsTo(program.processKey, m_tested) && !isCheckCommand(program.processKey))
         return m_testedProcesses.insert_or_assign(testedName(program.processKey, statusOf), program.processKey)
             .first->first;
     const std::string wanted = program.name.empty() ? "client" : program.name;

@@ -7,6 +7,10 @@
 #include "app/common/slow_motion.h"
 #include "engine/base/phrases.h"
 
+#if QS_LOCAL_CLUSTERS
+#include "app/backend/simulator/gateway_bridge_linux.h"
+#endif
+
 namespace qs::app {
 
 namespace {
@@ -127,8 +131,7 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
         m_options.busyPortPolicy = BusyPortPolicy::NextBlock;
         m_clock = SimulatorClock(m_options.scenario->config);
         m_unread = 0;
-        m_bridge.reset();
-        m_gateway.reset();
+        m_ports.reset();
         emit clientsChanged({});
         emit runSignals.runReplaced(*previous);
         createRun(end, m_checkpoints->rewind(end ? end->recordSeq : 0));
@@ -140,26 +143,16 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
 }
 
 bool SimulatorBackend::openPorts() {
-    const int nodes = simulator().membership().allMembers().size();
-    m_gateway = std::make_unique<Gateway>(nodes, m_options.listenAddress);
-    m_bridge.emplace(*m_gateway, *m_run, m_options.program);
-    connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
-    connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
-    connect(m_gateway.get(), &Gateway::messageLogged, this, &Backend::messageLogged);
-    connect(m_gateway.get(), &Gateway::commandsAvailable, this, &SimulatorBackend::onRequestsPending);
-    if (m_options.scenario) m_gateway->reserveConnectionIds(lastExternalConnection(*m_options.scenario));
-    if (m_options.clientPort == 0 || !traitsOf(simulator().config().protocol).hasZnodes) return true;
-    if (m_options.prefersFreePorts && m_gateway->listenOnFreePorts()) return true;
-    Text error = portRangeError(m_options.clientPort, nodes);
-    if (error.empty()) {
-        const PortBlockResult block = m_gateway->listen(m_options.clientPort, m_options.busyPortPolicy);
-        if (block.firstPort != 0 && block.busyPort != 0)
-            emit messageLogged(
-                qs::makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.firstPort, block.firstPort + nodes - 1));
-        m_options.clientPort = block.firstPort;  // Other branches use the same ports.
-        if (block.firstPort != 0) return true;
-        error = portInUseText(block, nodes);
-    }
+    Text error;
+#if QS_LOCAL_CLUSTERS
+    auto bridge = std::make_unique<GatewayBridge>(*m_run, m_options, *this);
+    connect(&bridge->gateway(), &Gateway::commandsAvailable, this, &SimulatorBackend::onRequestsPending);
+    error = bridge->listen(m_options);
+    m_ports = std::move(bridge);
+#else
+    m_ports = std::make_unique<ClientPorts>(*m_run);
+#endif
+    if (error.empty()) return true;
     m_stopped = m_options.busyPortPolicy == BusyPortPolicy::Fail;
     if (m_stopped) {
         emit startFailed(error);
@@ -172,8 +165,7 @@ bool SimulatorBackend::openPorts() {
 void SimulatorBackend::stop() {
     if (m_timer) m_timer->stop();
     if (!std::exchange(m_stopped, true) && m_run) flush();
-    m_bridge.reset();
-    m_gateway.reset();
+    m_ports.reset();
     m_timer.reset();
     setCheckHook(nullptr);
 }
@@ -182,13 +174,13 @@ void SimulatorBackend::fail(const Text& reason) {
     m_stopped = true;
     m_pumping = false;
     if (m_timer) m_timer->stop();
-    if (m_gateway) m_gateway->closeAll();
+    if (m_ports) m_ports->closeAll();
     emit failed(reason);
 }
 
 void SimulatorBackend::execute(const command::Command& command, trace::CommandSource source) {
     Result<Text> result = Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()};
-    if (const auto intercepted = m_bridge ? m_bridge->intercept(command, source) : std::nullopt) {
+    if (const auto intercepted = m_ports ? m_ports->intercept(command, source) : std::nullopt) {
         result = *intercepted;
     } else if (replaying() && !m_stopped) {
         result = Error{{}, qs::makeText<Phrase::ReplayingSavedRun>()};
@@ -302,7 +294,7 @@ void SimulatorBackend::stepMessage() {
             isDone = simulator().activity().deliveredCount > before ||
                      (wasActive && std::ranges::any_of(collect().records, isLocalStep));
             propagate();
-            if (m_gateway->nextPingAt() <= simulator().now()) m_gateway->tick(simulator().now());
+            if (m_ports->nextPingAt() <= simulator().now()) m_ports->tick(simulator().now());
             serveRequests(deadline);
         }
         if (!isDone) emit messageLogged(qs::makeText<Phrase::NoMessagesInFlight>());
@@ -343,7 +335,7 @@ void SimulatorBackend::runUntil(const StopCondition& goal) {
 void SimulatorBackend::tick() {
     guarded([this] {
         pump();
-        if (!replaying()) m_gateway->tick(simulator().now());
+        if (!replaying()) m_ports->tick(simulator().now());
         const qint64 now = elapsedUs(m_wall);
         if (isConsumerBehind()) return;
         collect();
@@ -359,7 +351,7 @@ void SimulatorBackend::tick() {
         m_reporter->reportSpeed(m_clock.speedReport(now - std::exchange(m_lastPublishUs, now)));
         m_reporter->reportRate(now);
         const bool slowMotion = !speed.paused && (speed.autoSlowMotion || speed.factor < 1);
-        m_reporter->reportClientWait(slowMotion, m_gateway->longestWaitMs(), now);
+        m_reporter->reportClientWait(slowMotion, m_ports->longestWaitMs(), now);
         m_reporter->publish();
         if (m_checkpoints) m_checkpoints->update(*m_run);
     });
@@ -375,7 +367,7 @@ void SimulatorBackend::onRequestsPending() {
             settle();
         });
     }
-    const int waiting = m_gateway->pendingConnectionCount();
+    const int waiting = m_ports->pendingConnectionCount();
     if (waiting <= m_loggedWaiting) return;
     m_loggedWaiting = waiting;
     emit messageLogged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
@@ -400,7 +392,7 @@ void SimulatorBackend::pump() {
     // requests wait for the next call.
     constexpr int MaxRounds = 8;
     for (int round = 0; round < MaxRounds; ++round) {
-        if (speed.paused || m_unread != 0 || replaying() || m_gateway->pendingConnectionCount() == 0) break;
+        if (speed.paused || m_unread != 0 || replaying() || m_ports->pendingConnectionCount() == 0) break;
         serveRequests(deadline);
         propagate();
     }
@@ -426,7 +418,7 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     const bool fullSpeed = m_goal && m_goal->runAtFullSpeed;
     VirtualTime until = fullSpeed ? now + Stride : m_clock.budgetEndTime(now);
     if (until == now) return false;
-    until = std::min({until, now + Stride, m_gateway->nextPingAt()});
+    until = std::min({until, now + Stride, m_ports->nextPingAt()});
     if (m_goal && m_goal->kind == StopCondition::Kind::Time) until = std::min(until, m_goal->time);
     const auto next = m_run->nextEventTime();
     // Slow motion advances from event to event, because each event can change the speed.
@@ -443,8 +435,8 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     propagate();
     // Collect the trace after every event, so that the clock can pause exactly at a commit.
     if (slowMotion && simulator().activity().isActive()) collect();
-    if (!speed.paused && m_gateway->nextPingAt() <= simulator().now()) {
-        m_gateway->tick(simulator().now());
+    if (!speed.paused && m_ports->nextPingAt() <= simulator().now()) {
+        m_ports->tick(simulator().now());
         serveRequests(deadline);
         propagate();
     }
@@ -460,7 +452,7 @@ void SimulatorBackend::workUntil(VirtualTime until, const QDeadlineTimer& deadli
 }
 
 void SimulatorBackend::serveRequests(const QDeadlineTimer& deadline) {
-    if (m_bridge->executeRequests()) workUntil(simulator().now(), deadline);
+    if (m_ports->executeRequests()) workUntil(simulator().now(), deadline);
 }
 
 bool SimulatorBackend::waitsForReader() {
@@ -486,7 +478,7 @@ void SimulatorBackend::settle() {
 }
 
 void SimulatorBackend::propagate() {
-    m_bridge->updateGateway();
+    m_ports->propagate();
     m_reporter->reportChanges();
     if (m_goal) return checkGoal();
     if (!m_clock.speed().pausesAtCaptions || m_clock.speed().paused) return;

@@ -11,7 +11,7 @@
 #include <optional>
 
 #include "app/backend/api/backend.h"
-#include "app/backend/simulator/gateway_bridge.h"
+#include "app/backend/simulator/client_ports.h"
 #include "app/backend/simulator/run_checkpoints.h"
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/backend/simulator/simulator_reporter.h"
@@ -32,7 +32,7 @@ struct SimulatorBackendOptions {
     /// Lesson page to start at, or 0 to play the scenario without pausing for a student.
     std::size_t lessonPage = 0;
     quint16 clientPort = 2181;                            ///< client port of replica 1; 0 disables external clients
-    QHostAddress listenAddress{QHostAddress::LocalHost};  ///< listen address for external clients
+    QString listenAddress = QStringLiteral("127.0.0.1");  ///< listen address for external clients
     BusyPortPolicy busyPortPolicy = BusyPortPolicy::NextBlock;
     /// The initial speed. For a saved run, the speed and manualDelivery settings take effect after the replay.
     SpeedSettings speed;
@@ -129,11 +129,10 @@ private:
     SimulatorClock m_clock;
     std::optional<StopCondition> m_goal;
     std::optional<RunCheckpoints> m_checkpoints;  ///< set by setTraceStore()
-    // start() creates the run, reporter, gateway, bridge and timer on the backend's thread.
+    // start() creates the run, reporter, ports and timer on the backend's thread.
     std::optional<SimulatorRun> m_run;
     std::optional<SimulatorReporter> m_reporter;
-    std::unique_ptr<Gateway> m_gateway;
-    std::optional<GatewayBridge> m_bridge;
+    std::unique_ptr<ClientPorts> m_ports;
     std::unique_ptr<QTimer> m_timer;
     QElapsedTimer m_wall;
     qint64 m_lastPumpUs = 0;

@@ -6,7 +6,7 @@
 #include <QPushButton>
 #include <QSpinBox>
 
-#include "app/backend/net/port_block.h"
+#include "app/common/clients.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"

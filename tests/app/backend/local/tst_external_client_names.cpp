@@ -4,6 +4,8 @@
 
 #include "app/backend/local/external_client_names.h"
 
+#include "app/backend/net/peer_program.h"
+
 namespace tst_external_client_names {
 
 using namespace qs;

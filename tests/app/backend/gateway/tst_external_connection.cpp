@@ -2,7 +2,7 @@
 // virtual time, and every way a connection can end.
 #include <QTest>
 
-#include "app/backend/simulator/external_connection.h"
+#include "app/backend/gateway/external_connection.h"
 #include "engine/zookeeper/tree/acl.h"
 
 namespace tst_external_connection {

@@ -1,4 +1,4 @@
-#include "app/backend/simulator/gateway.h"
+#include "app/backend/gateway/gateway.h"
 
 #include <sys/socket.h>
 #include <QTcpServer>

@@ -1,4 +1,4 @@
-#include "app/backend/simulator/gateway_bridge.h"
+#include "app/backend/simulator/gateway_bridge_linux.h"
 
 #include "engine/base/phrases.h"
 
@@ -15,6 +15,30 @@ ConnectionId connectionOf(const command::Command& command) {
 }
 
 }  // namespace
+
+GatewayBridge::GatewayBridge(SimulatorRun& run, const SimulatorBackendOptions& options, Backend& backend)
+    : ClientPorts(run),
+      m_gateway(run.simulator().membership().allMembers().size(), QHostAddress(options.listenAddress)) {
+    m_programs.setProgramUnderTest(options.program);
+    QObject::connect(&m_gateway, &Gateway::endpointsChanged, &backend, &Backend::endpointsChanged);
+    QObject::connect(&m_gateway, &Gateway::clientsChanged, &backend, &Backend::clientsChanged);
+    QObject::connect(&m_gateway, &Gateway::messageLogged, &backend, &Backend::messageLogged);
+    if (options.scenario) m_gateway.reserveConnectionIds(lastExternalConnection(*options.scenario));
+}
+
+Text GatewayBridge::listen(SimulatorBackendOptions& options) {
+    if (options.clientPort == 0 || !traitsOf(configOf(options).protocol).hasZnodes) return {};
+    if (options.prefersFreePorts && m_gateway.listenOnFreePorts()) return {};
+    const int nodes = m_gateway.replicaCount();
+    if (Text error = portRangeError(options.clientPort, nodes); !error.empty()) return error;
+    const PortBlockResult block = m_gateway.listen(options.clientPort, options.busyPortPolicy);
+    options.clientPort = block.firstPort;
+    if (block.firstPort == 0) return portInUseText(block, nodes);
+    if (block.busyPort != 0)
+        emit m_gateway.messageLogged(
+            makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.firstPort, block.firstPort + nodes - 1));
+    return {};
+}
 
 std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& command, trace::CommandSource source) {
     if (source == trace::CommandSource::User) {
@@ -57,7 +81,7 @@ void GatewayBridge::nameClient(const command::SendClientBytes& handshake) {
     (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::ExternalClient, false);
 }
 
-void GatewayBridge::updateGateway() {
+void GatewayBridge::propagate() {
     for (const command::NameClient& named : m_run.takeRenames()) {
         // Find the name that the process had before the rename. The lookup ignores faults, because they have already
         // been transferred to the new name.

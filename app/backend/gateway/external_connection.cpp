@@ -1,4 +1,4 @@
-#include "app/backend/simulator/external_connection.h"
+#include "app/backend/gateway/external_connection.h"
 
 #include <QtEndian>
 #include <algorithm>

@@ -6,6 +6,7 @@
 
 #include "app/backend/net/listen_address.h"
 #include "app/backend/simulator/simulator_backend.h"
+#include "app/backend/gateway/gateway.h"
 
 namespace tst_gateway {
 

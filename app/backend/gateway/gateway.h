@@ -14,18 +14,15 @@
 #include <vector>
 
 #include "app/backend/api/backend.h"
+#include "app/backend/gateway/external_connection.h"
 #include "app/backend/net/peer_program.h"
 #include "app/backend/net/port_block.h"
 #include "app/backend/net/port_reservation.h"
-#include "app/backend/simulator/external_connection.h"
 
 class QTcpServer;
 class QTcpSocket;
 
 namespace qs::app {
-
-/// The behavior of Gateway::listen() when a port is in use: use the next free block, or open no ports.
-enum class BusyPortPolicy : std::uint8_t { NextBlock, Fail };
 
 class Gateway : public QObject {
     Q_OBJECT

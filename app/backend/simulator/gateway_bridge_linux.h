@@ -1,0 +1,40 @@
+// Connects the gateway to a simulation. Requests of external clients become commands, and responses and node failures
+// are passed back to the sockets. The bridge also names each external client after its program.
+#pragma once
+
+#include <optional>
+
+#include "app/backend/gateway/gateway.h"
+#include "app/backend/net/program_names.h"
+#include "app/backend/simulator/simulator_backend.h"
+
+namespace qs::app {
+
+class GatewayBridge : public ClientPorts {
+public:
+    /// Forwards the gateway's status signals to `backend`.
+    GatewayBridge(SimulatorRun& run, const SimulatorBackendOptions& options, Backend& backend);
+
+    /// Opens the ports that `options` asks for, and stores the first port there for other branches. Returns an error
+    /// message, or an empty text on success.
+    Text listen(SimulatorBackendOptions& options);
+    const Gateway& gateway() const { return m_gateway; }
+
+    std::optional<Result<Text>> intercept(const command::Command& command, trace::CommandSource source) override;
+    bool executeRequests() override;
+    void propagate() override;
+    void tick(VirtualTime now) override { m_gateway.tick(now); }
+    VirtualTime nextPingAt() const override { return m_gateway.nextPingAt(); }
+    int pendingConnectionCount() const override { return m_gateway.pendingConnectionCount(); }
+    qint64 longestWaitMs() const override { return m_gateway.longestWaitMs(); }
+    void closeAll() override { m_gateway.closeAll(); }
+
+private:
+    PeerProgram programOf(ConnectionId connection) const;
+    void nameClient(const command::SendClientBytes& handshake);
+
+    Gateway m_gateway;
+    ProgramNames m_programs;
+};
+
+}  // namespace qs::app
