@@ -1,8 +1,11 @@
 # The desktop application. app/README.md describes the modules.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Svg Charts LinguistTools)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Svg Charts LinguistTools)
 find_package(GIF 5.1 REQUIRED GLOBAL)
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(libsasl2 REQUIRED IMPORTED_TARGET GLOBAL libsasl2)
+if(QS_LOCAL_CLUSTERS)
+  find_package(Qt6 REQUIRED COMPONENTS Network)
+  find_package(PkgConfig REQUIRED)
+  pkg_check_modules(libsasl2 REQUIRED IMPORTED_TARGET GLOBAL libsasl2)
+endif()
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends most of its time in Qt and in the engine. -O1 compiles much faster than -O2. With a
@@ -19,8 +22,13 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} <QAbstractItemVie
               <QComboBox> <QDialog> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPainterPath> <QPushButton>
               <QToolButton>)
 
+set(linux_only backend/net backend/gateway backend/local backend/cluster backend/data_directory backend/daemon
+               backend/remote remote fault_test cli workspaces/fault_test workspaces/debug workspaces/remote
+               workspaces/clusters workspaces/data_directory)
+
 set(precompiled qt_core)
 qs_module(common USES engine/base engine/base/io engine/trace/* LINKS Qt6::Core)
+set_source_files_properties(common/web_site.cpp PROPERTIES COMPILE_DEFINITIONS QS_WEB_URL="${QS_WEB_URL}")
 qs_module(common/theme LINKS Qt6::Gui fmt::fmt)
 
 set(precompiled qt_widgets)
@@ -84,7 +92,7 @@ qs_module(views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/
           ui/widgets model/* views/znodes/editor)
 qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
           views/znodes/actions)
-qs_module(views/clients USES common ui/widgets model/* views/common)
+qs_module(views/clients USES engine/base/platform common ui/widgets model/* views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/messages)
 qs_module(views/playback USES engine/base engine/trace/command common ui/* model/* views/common)
@@ -105,10 +113,6 @@ qs_module(cli USES engine/base engine/base/* engine/trace/* engine/client/sessio
           backend/local backend/cluster backend/daemon backend/recording backend/data_directory backend model/store
           model/state model/clients model/znodes engine/zookeeper/tree engine/zookeeper/codec remote fault_test)
 
-qt_add_executable(quorumscope cli/main.cpp)
-target_link_libraries(quorumscope PRIVATE app_cli qs_allocator)
-qs_use_precompiled(quorumscope qt_core)
-
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator engine/simulation/scenario
           common ui/* backend/net backend/cluster backend/simulator model/* views/topology)
@@ -118,14 +122,14 @@ qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_ch
           views/topology views/faults views/playback views/run/pane)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)
-qs_module(workspaces/recipes USES engine/trace/command common ui/* model/*)
+qs_module(workspaces/recipes USES engine/base/platform engine/trace/command common ui/* model/*)
 qs_module(workspaces/fault_test USES engine/base engine/base/io common ui/* backend/daemon fault_test)
 qs_module(workspaces/debug USES engine/base engine/trace/* common ui/* model/* views/common views/topology
           views/clients views/faults workspaces/fault_test)
 qs_module(workspaces/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common
           ui/* backend/net backend/remote model/* remote views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts views/topology)
-qs_module(workspaces/clusters USES engine/base/platform engine/server/control engine/simulation/simulator common ui/*
+qs_module(workspaces/clusters USES engine/server/control engine/simulation/simulator common ui/*
           backend/net backend/cluster backend/daemon backend/remote model/store views/common workspaces/remote)
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
           backend/data_directory model/store model/znodes views/znodes/editor views/znodes/browser)
@@ -133,7 +137,14 @@ qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
 qs_module(shell USES engine/base engine/base/platform engine/trace/command common ui/* backend backend/*
           model/* views/* cli workspaces/*)
 
-qt_add_executable(quorumscope-gui shell/main.cpp)
+if(QS_LOCAL_CLUSTERS)
+  qt_add_executable(quorumscope cli/main.cpp)
+  target_link_libraries(quorumscope PRIVATE app_cli qs_allocator)
+  qs_use_precompiled(quorumscope qt_core)
+  qt_add_executable(quorumscope-gui shell/main_linux.cpp)
+else()
+  qt_add_executable(quorumscope-gui shell/main_portable.cpp)
+endif()
 target_link_libraries(quorumscope-gui PRIVATE app_shell qs_allocator)
 qs_use_precompiled(quorumscope-gui qt_widgets)
 qt_add_resources(app_shell resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources

@@ -11,7 +11,6 @@
 #include "app/common/save_file.h"
 #include "engine/base/cli/command_line.h"
 #include "engine/base/enum_names.h"
-#include "engine/base/platform/platform.h"
 #include "engine/client/session/connect_string.h"
 #include "engine/server/control/apache_installation.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
@@ -734,18 +733,13 @@ void ArgumentParser::checkSubcommand() {
                      : name == "connect"    ? Subcommand::Connect
                      : name == "export"     ? Subcommand::Export
                                             : Subcommand::Compare;
-    const bool prefersServers = platform::HasLocalClusters && out.subcommand == Subcommand::Run &&
-                                !given("--cluster") &&
+    const bool prefersServers = out.subcommand == Subcommand::Run && !given("--cluster") &&
                                 (!out.program.isEmpty() || given("--owner") || given("--apache"));
     out.usesTemporaryCluster = m_backend.isEmpty() ? prefersServers : m_backend == u"local";
     if (out.subcommand == Subcommand::Connect) {
         if (const auto address = client::parseConnectString(out.connectString.toStdString()); !address)
             requireThat(false, u"'%1': %2"_s.arg(out.connectString, QString::fromStdString(address.error().message())));
     }
-    const bool needsServers = out.subcommand == Subcommand::FaultTest || out.subcommand == Subcommand::Cluster ||
-                              out.usesTemporaryCluster || given("--cluster");
-    requireThat(platform::HasLocalClusters || !needsServers,
-                u"this build has no local clusters, which require Linux"_s);
     if (out.subcommand != Subcommand::Cluster) return;
     requireThat(m_line.selected() != m_cluster, u"expected a subcommand; see 'quorumscope cluster --help'"_s);
     out.clusterAction = m_actions.at(m_line.selected());

@@ -149,7 +149,7 @@ void ProgramProcess::terminate() {
 }
 
 std::vector<qint64> ProgramProcess::descendants() const {
-    std::vector<qint64> out = m_tree.root == 0 ? std::vector<qint64>() : m_tree.processes();
+    std::vector<qint64> out = m_tree.root == 0 ? std::vector<qint64>() : processesOf(m_tree);
     std::erase(out, m_tree.root);
     return out;
 }

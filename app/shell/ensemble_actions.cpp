@@ -8,7 +8,10 @@
 #include "app/shell/presenter_mode.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/playback/fault_trigger.h"
+
+#if QS_LOCAL_CLUSTERS
 #include "app/workspaces/clusters/cluster_process.h"
+#endif
 
 namespace qs::app {
 
@@ -64,6 +67,7 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
 }
 
 void EnsembleActions::confirmStopServers() {
+#if QS_LOCAL_CLUSTERS
     auto* box =
         new QMessageBox(QMessageBox::Question, tr("Stop cluster"),
                         tr("The servers of %1 will stop and their clients will be disconnected. The data will be kept.")
@@ -75,6 +79,7 @@ void EnsembleActions::confirmStopServers() {
         });
     });
     openConfirmation(box);
+#endif
 }
 
 void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {

@@ -2,11 +2,14 @@
 
 #include <QCloseEvent>
 #include <QCoreApplication>
-#include <QProcess>
 #include <QSettings>
 #include <QVBoxLayout>
 
 #include "app/ui/widgets/window_placement.h"
+
+#if QS_LOCAL_CLUSTERS
+#include <QProcess>
+#endif
 
 namespace qs::app {
 
@@ -52,7 +55,9 @@ void HostWindow::openNewWindow() const {
     QSettings settings;
     settings.setValue(GeometryKey, other.saveGeometry());
     settings.sync();
+#if QS_LOCAL_CLUSTERS
     QProcess::startDetached(QCoreApplication::applicationFilePath(), {});
+#endif
 }
 
 /// Forwards the close event to the hosted main window, which decides whether to accept it.

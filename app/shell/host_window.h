@@ -6,9 +6,8 @@
 #include <QPointer>
 #include <QWidget>
 
+#include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"
-#include "app/workspaces/fault_test/fault_test_session.h"
-#include "app/workspaces/remote/remote_ensembles.h"
 
 class QVBoxLayout;
 
@@ -24,8 +23,7 @@ public:
     void setContent(QWidget& content);
     void saveGeometryToSettings() const;
     const std::shared_ptr<SharedComparison>& sharedComparison() const { return m_comparison; }
-    const std::shared_ptr<RemoteEnsembles>& remoteEnsembles() const { return m_remotes; }
-    const std::shared_ptr<FaultTestSession>& faultTest() const { return m_faultTest; }
+    const std::shared_ptr<DesktopState>& desktopState() const { return m_desktop; }
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
     bool restoresPresenterMode() const { return m_wasPresenting; }
     void setRestoresPresenterMode(bool restores) { m_wasPresenting = restores; }
@@ -44,8 +42,7 @@ private:
     bool m_wasPresenting = false;
     QString m_previousWorkspace;
     const std::shared_ptr<SharedComparison> m_comparison = std::make_shared<SharedComparison>();
-    const std::shared_ptr<RemoteEnsembles> m_remotes = std::make_shared<RemoteEnsembles>();
-    const std::shared_ptr<FaultTestSession> m_faultTest = std::make_shared<FaultTestSession>();
+    const std::shared_ptr<DesktopState> m_desktop = std::make_shared<DesktopState>();
 };
 
 }  // namespace qs::app

@@ -6,7 +6,6 @@
 
 #include "engine/base/phrases.h"
 
-#include "app/backend/net/listen_address.h"
 #include "app/model/store/text.h"
 #include "app/shell/host_window.h"
 #include "app/shell/main_window.h"
@@ -68,8 +67,7 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
       m_theme(theme),
       m_language(language) {
     m_info.comparison = hostWindow.sharedComparison();
-    m_info.faultTest = hostWindow.faultTest();
-    m_info.remotes = hostWindow.remoteEnsembles();
+    m_info.desktop = hostWindow.desktopState();
     connect(&m_feed, &HistoryFeed::updateReady, this, [this](const HistoryUpdate& update) {
         const bool opensFailedRun = update.extent.verdict && !m_run.index.extent().verdict;
         m_window->applyUpdate(update);
@@ -101,8 +99,7 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
     connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
     if (const auto* simulator = std::get_if<SimulatorBackendOptions>(&backendOptions)) startSimulator(*simulator);
     if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile, false);
-    if (const QString warning = exposureWarning(m_info.listenAddress); !warning.isEmpty())
-        emit m_live.noticePosted(warning);
+    if (!m_info.exposureWarning.isEmpty()) emit m_live.noticePosted(m_info.exposureWarning);
 }
 
 /// Restores presenter mode if the previous main window was using it. The new window must be shown first, because
@@ -243,7 +240,7 @@ void LiveSession::connectBackendSignals() {
         m_live.setSpeed(now);
     });
     connect(&backend.serverSignals, &ServerSignals::clusterRestarted, this, [this] {
-        m_window->runFiles().openCluster(m_info.clusterName, m_window->frame().currentWorkspace().name, false);
+        emit m_window->runFiles().clusterRequested(m_info.clusterName, m_window->frame().currentWorkspace().name);
     });
     connect(&backend.serverSignals, &ServerSignals::usageMeasured, &m_live, &LiveStatus::setReplicaUsage);
     connect(&backend.serverSignals, &ServerSignals::readTracingChanged, &m_live, &LiveStatus::setTracingReads);

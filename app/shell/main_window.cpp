@@ -1,12 +1,9 @@
 #include "app/shell/main_window.h"
 
 #include <QCloseEvent>
-#include <QFileInfo>
 #include <QScopedValueRollback>
 #include <QSettings>
 
-#include "app/backend/cluster/cluster.h"
-#include "app/backend/net/listen_address.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/shell/backend_button.h"
@@ -34,9 +31,7 @@
 #include "app/views/run/branches/branch_actions.h"
 #include "app/views/run/export/export_dialog.h"
 #include "app/views/znodes/browser/znode_panel.h"
-#include "app/workspaces/clusters/clusters_tab.h"
 #include "app/workspaces/compare/compare.h"
-#include "app/workspaces/debug/debug.h"
 #include "app/workspaces/explore/explore.h"
 #include "app/workspaces/learn/lesson_view.h"
 #include "app/workspaces/recipes/recipe_page.h"
@@ -203,29 +198,13 @@ void MainWindow::addWorkspaces() {
     // A lesson owns its run, so recipes need another one.
     const bool canRunRecipes = hasLeader && !m_info.lesson;
     m_frame->addWorkspace(canRunRecipes ? recipes : recipesPlaceholderWorkspace(startZab));
-    const DebugHooks debug{
-        advertisedHost(m_info.listenAddress), [this] { return m_frame->panelColumn().releasePanel(u"znodes"_s); },
-        [this](const std::string& path) { m_panels->znodePanel().revealZnode(path); },
-        [this](const std::string& path) { emit m_run.viewState.recipeRequested(command::Recipe::Lock, path); }};
     connect(&m_run.viewState, &ViewState::recipeRequested, this,
             [this, canRunRecipes](command::Recipe recipe, const std::string& path) {
                 if (!canRunRecipes) return emit m_live.noticePosted(tr("The Recipes tab cannot show this run."));
                 m_frame->open(u"recipes"_s);
                 qobject_cast<RecipePage*>(m_frame->currentView())->showPath(recipe, path);
             });
-    const FaultTestHooks faultTest{m_info.faultTest,
-                                   [this](const QString& file) { m_files->openScenarioFile(file, false); },
-                                   std::bind_front(&WindowFrame::setEnsembleShown, m_frame)};
-    m_frame->addWorkspace(hasLeader ? debugWorkspace(m_context, debug, faultTest)
-                                    : debugPlaceholderWorkspace(startZab, faultTest));
-    constexpr int ClustersTabNumber = 7;
-    m_frame->addWorkspace(
-        {u"clusters"_s, tr("Clusters"), ClustersTabNumber, [this] { return makeClustersTab(); }, {}, false, false});
-    connect(m_files, &RunFiles::connectDialogRequested, this, [this] { m_info.remotes->showConnectDialog(this); });
-    connect(m_info.remotes.get(), &RemoteEnsembles::showRequested, this, [this](const QString& address) {
-        m_frame->open(u"clusters"_s);
-        qobject_cast<ClustersTab*>(m_frame->currentView())->showConnection(address);
-    });
+    addDesktopFeatures(*this, *m_panels);
     connect(m_frame, &WindowFrame::workspaceOpened, this, [this, canRunRecipes, startZab](const Workspace& workspace) {
         if (workspace.name == u"recipes"_s && !canRunRecipes) startZab();
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
@@ -241,10 +220,6 @@ QWidget* MainWindow::makeStartTab() {
         m_frame->open(u"learn"_s);
         if (auto* lesson = qobject_cast<LessonView*>(m_frame->currentView())) lesson->showList();
     });
-    connect(page, &StartPage::faultTestRequested, this, [this] {
-        m_frame->open(u"debug"_s);
-        showFaultTestPage(*m_frame->currentView());
-    });
     const auto updateMotion = [this, page] { page->setReducedMotion(m_live.appearance().reducedMotion); };
     connect(&m_live, &LiveStatus::appearanceChanged, page, updateMotion);
     updateMotion();
@@ -253,20 +228,8 @@ QWidget* MainWindow::makeStartTab() {
 
 void MainWindow::exploreCluster(const QString& name) {
     if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
-        return m_files->openCluster(name, u"explore"_s, false);
+        return emit m_files->clusterRequested(name, u"explore"_s);
     m_frame->open(u"explore"_s);
-}
-
-QWidget* MainWindow::makeClustersTab() {
-    const auto explore = std::bind_front(&MainWindow::exploreCluster, this);
-    // A recording in the directory of a cluster belongs to that cluster.
-    const QFileInfo owner(QFileInfo(QFileInfo(m_info.recordingFile).path()).path());
-    const QString current = owner.path() == Cluster::rootDirectory() ? owner.fileName() : m_info.clusterName;
-    return new ClustersTab({current, [this] { m_files->promptForLocalCluster(u"clusters"_s); },
-                            [this](const QString& name) { m_files->openCluster(name, u"clusters"_s, true); }, explore,
-                            [this](const QString& file) { m_files->openScenarioFile(file, false); },
-                            [this] { return m_files->simulatorPorts(); }},
-                           m_info.remotes);
 }
 
 /// Starts the recipe's clients and fast-forwards to their first result.
@@ -349,12 +312,10 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     // window a second close event.
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
-    m_files->confirmQuit(m_info.clusterName, [this] {
-        m_info.remotes->closeAll([this] {
-            // Reset the flag afterward, because another window can still cancel the shutdown.
-            const QScopedValueRollback guard(m_isClosing, true);
-            emit closed();
-        });
+    emit closeRequested([this] {
+        // Reset the flag afterward, because another window can still cancel the shutdown.
+        const QScopedValueRollback guard(m_isClosing, true);
+        emit closed();
     });
 }
 

@@ -42,6 +42,7 @@ public:
     void appendBatch(const trace::Batch& batch);
     void applyUpdate(const HistoryUpdate& update);
 
+    void exploreCluster(const QString& name);
     void showSettings();
     bool isSettingsDialogOpen() const { return !m_settings.isNull(); }
 
@@ -49,6 +50,7 @@ public:
     /// Saves the window layout. Exits presenter mode first, so that the presenter layout is not saved.
     void saveLayout();
 
+    const WindowInfo& info() const { return m_info; }
     const ViewContext& context() const { return m_context; }
     /// Returns the lesson that is being played, or null.
     LessonState* lesson() const { return m_info.lesson.get(); }
@@ -59,7 +61,9 @@ public:
     RunFiles& runFiles() { return *m_files; }
 
 signals:
-    /// Emitted when the user closes the window and RunFiles has confirmed that the run can end.
+    /// Emitted when the user tries to close the window. The receiver calls `onConfirmed` if the run can end.
+    void closeRequested(const std::function<void()>& onConfirmed);
+    /// Emitted when closeRequested() has been confirmed.
     void closed();
 
 protected:
@@ -69,8 +73,6 @@ private:
     WindowFrame* makeFrame();
     void addWorkspaces();
     QWidget* makeStartTab();
-    QWidget* makeClustersTab();
-    void exploreCluster(const QString& name);
     void startRecipe(const command::RunRecipe& recipe);
     void showExportDialog();
     void updateAppearance();

@@ -25,7 +25,7 @@ struct ChallengeReplay {
 
 /// A named cluster to show.
 struct ClusterRequest {
-    DaemonBackendOptions backend;
+    AnyBackendOptions backend;
     QString workspace;  ///< The tab to open.
 };
 

@@ -4,29 +4,25 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
-#include <QMessageBox>
 #include <QProgressDialog>
-#include <QPushButton>
 #include <QSettings>
 #include <utility>
 
 #include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
-#include "app/common/language_manager.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/shell/branch_dialog.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
-#include "app/ui/widgets/second_click.h"
-#include "app/workspaces/clusters/cluster_process.h"
-#include "app/workspaces/clusters/new_cluster_dialog.h"
-#include "app/workspaces/data_directory/data_directory_window.h"
-#include "app/workspaces/start/config_export.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
+
+#if QS_LOCAL_CLUSTERS
+#include "app/workspaces/data_directory/data_directory_window.h"
+#endif
 
 namespace qs::app {
 
@@ -45,21 +41,20 @@ void RunFiles::createNewActions() {
     auto* servers = new QAction(tr("New &local cluster..."), this);
     servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
     servers->setToolTip(tr("Create a named cluster of server processes on this machine"));
-    if (!platform::HasLocalClusters) {
-        servers->setEnabled(false);
-        servers->setToolTip(tr("This build has no local clusters, which require Linux."));
-    }
-    connect(servers, &QAction::triggered, this, [this] { promptForLocalCluster(); });
+    connect(servers, &QAction::triggered, this, &RunFiles::newClusterRequested);
     auto* window = new QAction(tr("New &window"), this);
     window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
     connect(window, &QAction::triggered, this, &RunFiles::newWindowRequested);
-    m_newActions = {simulator, servers, window};
+    m_newActions = {simulator};
+    if (platform::HasLocalClusters) m_newActions << servers << window;
 }
 
 void RunFiles::addOpenActionsTo(QMenu& menu) {
     addNewActionsTo(menu);
     menu.addAction(tr("&Open..."), QKeySequence::Open, this, &RunFiles::promptForFile)
-        ->setToolTip(tr("Open a scenario, a saved run, a recording, or a snapshot or log of a ZooKeeper server"));
+        ->setToolTip(platform::HasLocalClusters
+                         ? tr("Open a scenario, a saved run, a recording, or a snapshot or log of a ZooKeeper server")
+                         : QString());
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
@@ -81,7 +76,9 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     });
     record->setObjectName(u"saveRecording"_s);
     record->setToolTip(tr("Save everything that has happened so far, to inspect it later"));
-    m_export = menu.addAction(tr("Export &zoo.cfg files..."), this, &RunFiles::exportConfigs);
+    m_export =
+        menu.addAction(tr("Export &zoo.cfg files..."), this, [this] { emit configExportRequested(*m_initialOptions); });
+    m_export->setVisible(platform::HasLocalClusters);
     m_export->setObjectName(u"exportConfigs"_s);
     m_export->setEnabled(false);
     m_export->setToolTip(tr("Write ZooKeeper-compatible configuration files to an empty folder"));
@@ -126,16 +123,6 @@ void RunFiles::fillRecent() {
 void RunFiles::setInitialOptions(const EnsembleOptions& ensemble) {
     m_initialOptions = ensemble;
     if (m_export) m_export->setEnabled(traitsOf(ensemble.simulatorConfig.protocol).hasLeader);
-}
-
-void RunFiles::exportConfigs() {
-    const FileRequest request{FileRequest::Directory, tr("Select an empty folder for the zoo.cfg files")};
-    chooseFile(&m_window, request, [this](const QString& folder) {
-        if (const auto error = exportServerConfigs(folder, *m_initialOptions).failure())
-            return showWarning(&m_window, tr("Export failed"), translated(*error));
-        emit noticePosted(
-            tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
-    });
 }
 
 // --- Files ---------------------------------------------------------------------------------------------------------
@@ -187,36 +174,6 @@ std::set<quint16> RunFiles::simulatorPorts() const {
     return out;
 }
 
-void RunFiles::promptForLocalCluster(const QString& workspace) {
-    if (m_local) return m_local->activateWindow();
-    auto* dialog = new NewClusterDialog(defaultPort(), simulatorPorts(), &m_window);
-    m_local = dialog;
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this,
-            [this, dialog, workspace] { openCluster(dialog->clusterName(), workspace, true); });
-    dialog->open();
-}
-
-void RunFiles::startDefaultCluster() {
-    const QString name = u"default"_s;
-    if (Cluster::names().contains(name)) return openCluster(name, {}, true);
-    const quint16 port = Cluster::suggestPort(ClusterPlan{}.voters, defaultPort(), simulatorPorts());
-    runClusterProcess({u"create"_s, name, u"--port"_s, QString::number(port), u"--skip-port-check"_s}, this,
-                      [this, name](bool ok, const QString& message) {
-                          if (ok) return openCluster(name, {}, true);
-                          emit noticePosted(message);
-                      });
-}
-
-void RunFiles::openCluster(const QString& name, const QString& workspace, bool starts) {
-    const auto cluster = Cluster::open(name);
-    const auto servers = cluster ? cluster->servers() : cluster.error();
-    if (!servers) return emit noticePosted(translated(servers.error()));
-    const QStringList command = starts ? clusterStartArguments(name) + languageArguments() : QStringList();
-    confirmEndRun(
-        [this, what = ClusterRequest{{*cluster, *servers, command}, workspace}] { emit openRequested(what); });
-}
-
 void RunFiles::startSimulator(int voters, Protocol protocol) {
     EnsembleOptions wanted;
     wanted.simulatorConfig.protocol = protocol;
@@ -262,7 +219,9 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
         promptForBranch(*scenario, m_window, open);
     };
     delete m_loader;
+#if QS_LOCAL_CLUSTERS
     if (isDataDirectoryPath(file)) return (new DataDirectoryWindow(file, Preferences().historyLimits()))->show();
+#endif
     if (isRecordedTrace(file)) return openRecording(file);
     const QFileInfo info(file);
     if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(readScenario(file));
@@ -306,55 +265,11 @@ void RunFiles::keepRun(const QString& text) {
     onKept();
 }
 
-QStringList RunFiles::connectedClients() const {
-    QStringList out;
-    for (const auto& [connection, client] : m_run.index.liveState().clients())
-        if (client.isExternal && client.session) out << shortSessionName(client.session, m_run.clients.requests);
-    out.sort();
-    return out;
-}
-
-void RunFiles::confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed) {
-    constexpr int MaxListed = 5;
-    QStringList owned = m_preferences.confirmBeforeStoppingCluster() ? Cluster::names() : QStringList();
-    owned.removeIf([](const QString& name) {
-        const Cluster cluster(Cluster::rootDirectory() + u'/' + name);
-        return cluster.owner() != QCoreApplication::applicationPid() || cluster.state() != Cluster::State::Running;
-    });
-    if (owned.isEmpty()) return confirmEndRun(onConfirmed);
-    QString text = tr("The servers of %1 will stop. Their data will be kept.").arg(owned.join(tr(", ")));
-    if (const QStringList clients = connectedClients(); owned.contains(shownCluster) && !clients.isEmpty()) {
-        const QString names =
-            clients.mid(0, MaxListed).join(tr(", ")) + (clients.size() > MaxListed ? u" ..."_s : QString());
-        text +=
-            u"\n\n"_s + tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(clients.size())).arg(names);
-    }
-    m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"),
-                      [this, onConfirmed] { confirmEndRun(onConfirmed); });
-}
-
 void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
     const QString unsaved = m_unsavedTexts();
     if (unsaved.isEmpty()) return onConfirmed();
     const QString text = tr("If you leave this ensemble, your unsaved edits will be lost: %1").arg(unsaved);
     m_confirmDiscard.ask(tr("Not saved"), text, tr("Discard"), std::move(onConfirmed));
-}
-
-void RunFiles::Confirmation::ask(const QString& title, const QString& text, const QString& button,
-                                 std::function<void()> onConfirmed) {
-    confirmed = std::move(onConfirmed);
-    if (dialog) return dialog->activateWindow();
-    auto* box = new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Cancel, &owner.m_window);
-    dialog = box;
-    box->setObjectName(objectName);
-    QPushButton* confirm = box->addButton(button, QMessageBox::DestructiveRole);
-    connect(box, &QDialog::finished, &owner, [this, box, confirm] {
-        dialog.clear();
-        ignoreSecondClick();
-        const auto action = std::exchange(confirmed, {});
-        if (box->clickedButton() == confirm) action();
-    });
-    openConfirmation(box);
 }
 
 QString RunFiles::defaultFileName() const {

@@ -11,6 +11,7 @@
 
 #include "app/backend/api/backend.h"
 #include "app/model/run/run.h"
+#include "app/shell/confirmation.h"
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"
 #include "app/shell/recent_files.h"
@@ -39,6 +40,7 @@ public:
     void setInitialOptions(const EnsembleOptions& ensemble);
     /// Sets the client port from the command line, which replaces the default port.
     void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
+    quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
     /// Sets the client ports of the running ensemble, which the next ensemble can reuse.
     void setEndpoints(const QList<ReplicaEndpoint>& endpoints) { m_endpoints = endpoints; }
     /// Returns the ports that the current run releases when it ends. A named cluster keeps its ports.
@@ -54,8 +56,6 @@ public:
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
     /// the recent files. The user is asked only before unsaved znode edits are discarded.
     void confirmEndRun(std::function<void()> onConfirmed);
-    /// Like confirmEndRun(), but also asks before the clusters that this window owns stop. `shownCluster` may be empty.
-    void confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed);
     /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
     /// to the folder of recent runs instead.
     void save(const QString& text);
@@ -68,12 +68,6 @@ public:
 
     /// The following functions replace the current run. Those whose names start with "promptFor" show a dialog first.
     void promptForNewEnsemble();
-    /// Creates and starts a cluster, and shows it in `workspace`, or in the default tab if that is empty.
-    void promptForLocalCluster(const QString& workspace = {});
-    /// Starts the cluster named "default", which is created with three servers if it does not exist.
-    void startDefaultCluster();
-    /// Shows a named cluster in `workspace`. With `starts`, starts the cluster if it is stopped.
-    void openCluster(const QString& name, const QString& workspace, bool starts);
     void promptForFile();
     /// Opens a scenario file, or a recording. The file is read before the current run ends, so an invalid file leaves
     /// the run intact. Large files are read in the background, and a later call cancels the read. `page` is the page on
@@ -101,36 +95,28 @@ public:
 signals:
     void recentFilesChanged();
     void openRequested(const qs::app::OpenRequest& request);
-    /// Emitted to open a new window with a separate run.
-    void newWindowRequested();
-    /// Emitted to ask the user for a remote ensemble to connect to.
-    void connectDialogRequested();
     /// Emitted to request the current run as scenario text. The receiver responds by calling save().
     void scenarioTextRequested();
     void recordingSaveRequested(const QString& file);
     void noticePosted(const QString& line);
 
-private:
-    /// A confirmation dialog for a destructive action. If another action needs confirmation while the dialog is open,
-    /// the user's answer applies to the newer action.
-    struct Confirmation {
-        RunFiles& owner;
-        QString objectName;
-        QPointer<QDialog> dialog = {};
-        std::function<void()> confirmed = {};
-        void ask(const QString& title, const QString& text, const QString& button, std::function<void()> onConfirmed);
-    };
+    // Requests for the features in desktop_features.h.
+    void newWindowRequested();
+    void connectDialogRequested();
+    void faultTestRequested();
+    void newClusterRequested();
+    void defaultClusterRequested();
+    /// Requests a new connection to a running cluster, which is then shown in `workspace`.
+    void clusterRequested(const QString& name, const QString& workspace);
+    void configExportRequested(const qs::app::EnsembleOptions& ensemble);
 
+private:
     void createNewActions();
     void openRecording(const QString& file);
     void fillRecent();
-    void exportConfigs();
-    quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
     bool hasRoles() const { return traitsOf(m_run.index.settings().protocol).hasRoles; }
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     QString defaultFileName() const;
-    /// Returns the names of the connected external clients.
-    QStringList connectedClients() const;
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
 
@@ -152,10 +138,8 @@ private:
     bool m_isAttempt = false;
     QPointer<BackgroundTask> m_loader;  ///< Set while a large file is loading.
     QAction* m_save = nullptr;
-    QPointer<QDialog> m_local;
-    Confirmation m_confirmLoseRun{*this, QStringLiteral("loseRun")};
-    Confirmation m_confirmStop{*this, QStringLiteral("endServers")};
-    Confirmation m_confirmDiscard{*this, QStringLiteral("discardText")};
+    Confirmation m_confirmLoseRun{m_window, QStringLiteral("loseRun")};
+    Confirmation m_confirmDiscard{m_window, QStringLiteral("discardText")};
 };
 
 }  // namespace qs::app

@@ -13,6 +13,7 @@
 #include "app/shell/theme_manager.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/disconnect_children.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -50,6 +51,8 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
                  makeLimitBox(&HistoryLimits::diskMiB, u"settingsDisk"_s,
                               tr("When the history of a run exceeds this quota, its oldest part is dropped.")));
     form->addRow(buttons);
+    form->setRowVisible(m_ask, platform::HasLocalClusters);
+    form->setRowVisible(m_port, platform::HasLocalClusters);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
     connect(m_motion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);

@@ -9,9 +9,12 @@
 #include "app/shell/guide_window.h"
 #include "app/shell/run_files.h"
 #include "app/ui/style/event_watcher.h"
-#include "app/workspaces/clusters/cluster_monitor.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/start/start_page.h"
+
+#if QS_LOCAL_CLUSTERS
+#include "app/workspaces/clusters/cluster_monitor.h"
+#endif
 
 namespace qs::app {
 
@@ -26,12 +29,14 @@ public:
         std::erase_if(m_lessons, [](const BuiltInScenario& each) { return each.pageCount == 0; });
         connect(&page, &StartPage::lessonRequested, this, [this] { openLesson(m_lessons.at(nextLesson())); });
         connect(&files, &RunFiles::recentFilesChanged, this, [this] { refresh(); });
+#if QS_LOCAL_CLUSTERS
         connect(new ClusterMonitor(page), &ClusterMonitor::clustersRead, this, [this](const QList<ClusterStatus>& all) {
             QStringList running;
             for (const ClusterStatus& each : all)
                 if (each.state == Cluster::State::Running) running << each.name;
             if (std::exchange(m_clusters, running) != running) refresh();
         });
+#endif
         onEvent(&page, QEvent::Show, [this] { refresh(); });
     }
 
@@ -121,7 +126,8 @@ StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString
         if (traitsOf(protocol).hasRoles) return files.startPaxos();
         files.startSimulator(simulator::SimulatorConfig().voterCount, protocol);
     });
-    QObject::connect(page, &StartPage::localClusterRequested, &files, &RunFiles::startDefaultCluster);
+    QObject::connect(page, &StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
+    QObject::connect(page, &StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);
     QObject::connect(page, &StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
     QObject::connect(page, &StartPage::openFileRequested, &files, &RunFiles::promptForFile);
     return page;

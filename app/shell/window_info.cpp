@@ -4,6 +4,10 @@
 
 #include "app/shell/main_window.h"
 
+#if QS_LOCAL_CLUSTERS
+#include "app/backend/net/listen_address.h"
+#endif
+
 namespace qs::app {
 
 namespace {
@@ -26,12 +30,16 @@ QString WindowInfo::backendSummary() const {
 WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     WindowInfo out;
     out.capabilities = capabilitiesOf(backendOptions);
-    out.listenAddress = QHostAddress(listenAddressOf(backendOptions));
+#if QS_LOCAL_CLUSTERS
+    const QHostAddress address(listenAddressOf(backendOptions));
+    out.clientHost = advertisedHost(address);
+    out.exposureWarning = exposureWarning(address);
     if (const auto* local = std::get_if<DaemonBackendOptions>(&backendOptions)) {
         out.clusterName = local->cluster.name();
         out.clusterDirectory = local->cluster.directory();
         return out;
     }
+#endif
     if (const auto* file = std::get_if<FileBackendOptions>(&backendOptions)) {
         out.recordingFile = file->path;
         out.title = {QFileInfo(file->path).fileName().toStdString()};

@@ -7,9 +7,8 @@
 
 #include "app/backend/any_backend_options.h"
 #include "app/common/lesson_state.h"
+#include "app/shell/desktop_features.h"
 #include "app/workspaces/compare/shared_comparison.h"
-#include "app/workspaces/fault_test/fault_test_session.h"
-#include "app/workspaces/remote/remote_ensembles.h"
 
 namespace qs::app {
 
@@ -19,17 +18,15 @@ struct WindowInfo {
     QString clusterName;       ///< The name of the local cluster, or empty for other backends.
     QString clusterDirectory;  ///< The directory of the local cluster, or empty.
     Capabilities capabilities = SimulatorCapabilities;
-    BilingualText question = {};                          ///< The question that the scenario answers. May be empty.
-    Challenge challenge = {};                             ///< The challenge being played, if any.
-    std::shared_ptr<LessonState> lesson = {};             ///< The lesson being played, or null.
-    QHostAddress listenAddress{QHostAddress::LocalHost};  ///< The listen address for external clients.
-    QString recordingFile = {};                           ///< The recording or trace file that is shown, if any.
+    BilingualText question = {};                       ///< The question that the scenario answers. May be empty.
+    Challenge challenge = {};                          ///< The challenge being played, if any.
+    std::shared_ptr<LessonState> lesson = {};          ///< The lesson being played, or null.
+    QString clientHost = QStringLiteral("127.0.0.1");  ///< The host to which external clients connect.
+    QString exposureWarning = {};                      ///< Set if other computers can connect.
+    QString recordingFile = {};                        ///< The recording or trace file that is shown, if any.
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
-    /// The connections to remote ensembles, which also outlive this ensemble.
-    std::shared_ptr<RemoteEnsembles> remotes = std::make_shared<RemoteEnsembles>();
-    /// The fault test on the Debug tab, which also outlives this ensemble.
-    std::shared_ptr<FaultTestSession> faultTest = std::make_shared<FaultTestSession>();
+    std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };

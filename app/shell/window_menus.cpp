@@ -30,6 +30,7 @@
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/worksheet.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -75,7 +76,8 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&File"));
     menu.setToolTipsVisible(true);
     m_targets.files.addOpenActionsTo(menu);
-    menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested);
+    menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested)
+        ->setVisible(platform::HasLocalClusters);
     menu.addSeparator();
     for (QAction* save : m_targets.files.addSaveActionsTo(menu))
         m_runActions.addAction(save);
@@ -87,7 +89,7 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
         ->setVisible(lesson != nullptr);
     menu.addSeparator();
-    menu.addAction(tr("&Quit"), QKeySequence::Quit, &m_window, &QWidget::close);
+    menu.addAction(tr("&Quit"), QKeySequence::Quit, &m_window, &QWidget::close)->setObjectName(u"quit"_s);
 }
 
 void WindowMenus::exportWorksheet(const Lesson& lesson) {

@@ -3,8 +3,6 @@
 #include <QSettings>
 #include <algorithm>
 
-#include "app/backend/cluster/cluster.h"
-#include "app/backend/net/listen_address.h"
 #include "app/views/clients/clients_panel.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/faults_panel.h"
@@ -17,13 +15,17 @@
 #include "app/views/messages/node_inbox_panel.h"
 #include "app/views/messages/paxos_inbox_panel.h"
 #include "app/views/znodes/browser/znode_panel.h"
-#include "app/workspaces/clusters/cluster_log_view.h"
 #include "app/workspaces/explore/challenge_panel.h"
+
+#if QS_LOCAL_CLUSTERS
+#include "app/workspaces/clusters/cluster_log_view.h"
+#endif
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
+#if QS_LOCAL_CLUSTERS
 namespace {
 
 QWidget* makeServerLogPanel(const WindowInfo& info, Run& run) {
@@ -38,6 +40,8 @@ QWidget* makeServerLogPanel(const WindowInfo& info, Run& run) {
 }
 
 }  // namespace
+
+#endif
 
 WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame)
     : QObject(&frame),
@@ -97,7 +101,7 @@ QWidget* WindowPanels::makeZnodes() {
 }
 
 QWidget* WindowPanels::makeClients() {
-    auto* panel = new ClientsPanel(m_context, advertisedHost(m_info.listenAddress));
+    auto* panel = new ClientsPanel(m_context, m_info.clientHost);
     connect(panel, &ClientsPanel::znodeSelected, this, [this](const std::string& path) {
         m_column.open(u"znodes"_s);
         znodePanel().revealZnode(path);
@@ -183,11 +187,13 @@ QList<Panel> WindowPanels::describePanels() {
     if (m_index.liveState().isLeaderless()) {
         findPanel(u"znodes"_s)->isAvailable = false;
     }
+#if QS_LOCAL_CLUSTERS
     if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
                        tr("The log output of each server process"),
                        [this] { return makeServerLogPanel(m_info, m_context.run); }});
     }
+#endif
     return panels;
 }
 

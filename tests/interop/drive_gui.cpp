@@ -20,7 +20,7 @@
 #include <QSocketNotifier>
 #include <QTest>
 
-#include "app/shell/live_window.h"
+#include "app/shell/live_window_linux.h"
 #include "app/shell/main_window.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/playback/playback_controller.h"

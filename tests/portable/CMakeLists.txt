@@ -6,3 +6,9 @@ add_test(NAME portable_programs COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/pr
 add_test(NAME portable_same_bytes COMMAND ${python} ${CMAKE_SOURCE_DIR}/tests/sim/determinism.py ${CMAKE_SOURCE_DIR}
          ${CMAKE_SOURCE_DIR}/build/release/bin/quorumscope-sim $<TARGET_FILE:quorumscope-sim>)
 add_test(NAME portable_mingw COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/mingw.py ${CMAKE_BINARY_DIR})
+
+find_package(Qt6 REQUIRED COMPONENTS Test Widgets)
+add_executable(portable_window portable_window.cpp)
+set_target_properties(portable_window PROPERTIES AUTOMOC ON)
+target_link_libraries(portable_window PRIVATE app_shell Qt6::Test)
+add_test(NAME portable_window COMMAND portable_window)

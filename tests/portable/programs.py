@@ -3,6 +3,7 @@
 usage: programs.py BIN_DIRECTORY"""
 
 import os
+import re
 import resource
 import subprocess
 import sys
@@ -22,17 +23,10 @@ class Portable(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def test_explains_that_local_clusters_are_unavailable(self):
-        self.assertFalse((BIN / "quorumscope-replica").exists())
-        done = run("quorumscope", "cluster", "create", "demo")
-        self.assertEqual(done.returncode, 2)
-        self.assertIn("no local clusters", done.stderr)
-
-    def test_gui_renders_a_built_in_scenario(self):
-        image = self.folder / "window.png"
-        done = run("quorumscope", "--scenario", ":/scenarios/zab_overview.scenario", "--at", "3s", "--screenshot", image)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertGreater(image.stat().st_size, 50_000)
+    def test_gui_uses_no_processes_or_sockets(self):
+        symbols = subprocess.check_output(["nm", "-DC", BIN / "quorumscope-gui"], text=True)
+        self.assertIn("QWidget::show", symbols)
+        self.assertEqual(re.findall(r"Q(?:Process|Tcp|LocalS|Host|Ssl)\w*| (?:fork|socket)@", symbols), [])
 
     def test_save_keeps_permissions_and_can_be_read_back(self):
         trace = self.folder / "trace"

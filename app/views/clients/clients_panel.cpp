@@ -3,9 +3,11 @@
 #include <QSettings>
 #include <algorithm>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 #include "app/views/clients/external_client_panel.h"
 #include "app/views/clients/session_view.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -32,7 +34,15 @@ ClientsPanel::ClientsPanel(const ViewContext& context, const QString& host, QWid
     auto* scroll = new StableScrollArea(this);
     scroll->setWidget(m_connectionPanel);
     addTab(m_sessions, tr("&Sessions"));
-    addTab(scroll, tr("Connect a &client"));
+    QWidget* page = scroll;
+    if (!platform::HasLocalClusters) {
+        scroll->hide();
+        page = new QWidget;
+        vbox(page,
+             {wrappingLabel(tr("In the desktop application, any ZooKeeper client can connect to this ensemble."), page),
+              Spacer{1}});
+    }
+    addTab(page, tr("Connect a &client"));
     const auto refreshLater = [this] {
         if (isVisible()) m_timer.startIfIdle(RefreshMs);
     };
@@ -43,8 +53,8 @@ ClientsPanel::ClientsPanel(const ViewContext& context, const QString& host, QWid
     connect(m_sessions, &SessionView::znodeSelected, this, &ClientsPanel::znodeSelected);
     refreshNow();
     const bool hasSessions = !context.run.index.node(m_replica).tree.sessions().empty();
-    setCurrentIndex(QSettings().value(CurrentTabKey, hasSessions ? 0 : 1).toInt());
-    const auto saveCurrentTab = [](int page) { QSettings().setValue(CurrentTabKey, page); };
+    setCurrentIndex(QSettings().value(CurrentTabKey, hasSessions || !platform::HasLocalClusters ? 0 : 1).toInt());
+    const auto saveCurrentTab = [](int tab) { QSettings().setValue(CurrentTabKey, tab); };
     if (hasSessions) saveCurrentTab(currentIndex());
     connect(this, &QTabWidget::currentChanged, this, saveCurrentTab);
 }

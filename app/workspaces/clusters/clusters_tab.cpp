@@ -12,7 +12,6 @@
 #include "app/workspaces/clusters/cluster_page.h"
 #include "app/workspaces/clusters/cluster_process.h"
 #include "app/workspaces/remote/remote_ensembles.h"
-#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -90,7 +89,6 @@ void ClustersTab::showConnectionPage() {
 
 QWidget* ClustersTab::createSidebar() {
     auto* create = named(new QPushButton(tr("New cluster...")), u"newCluster"_s);
-    create->setEnabled(platform::HasLocalClusters);
     connect(create, &QPushButton::clicked, this, m_hooks.promptForNewCluster);
     auto* remote = named(new QPushButton(tr("Connect...")), u"newConnection"_s);
     connect(remote, &QPushButton::clicked, this, [this] { m_remotes->showConnectDialog(window()); });
@@ -103,11 +101,6 @@ QWidget* ClustersTab::createSidebar() {
 }
 
 QWidget* ClustersTab::createEmptyPage() {
-    if (!platform::HasLocalClusters) {
-        auto* out = new Label(tr("This build has no local clusters, which require Linux."));
-        out->setAlignment(Qt::AlignCenter);
-        return out;
-    }
     return makeUnavailablePage({tr("No clusters yet"),
                                 tr("A local cluster is a set of server processes on this computer. It keeps its data, "
                                    "and any ZooKeeper client can connect to it."),

@@ -14,6 +14,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_snippet_box.h"
 #include "app/ui/widgets/wrapped_label.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -53,6 +54,8 @@ CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
     auto* head = hbox({m_library, Spacer{1}, copy});
     auto* column = vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});
     column->setSpacing(12);
+    if (!platform::HasLocalClusters)
+        m_noPorts->setText(tr("In the desktop application, this code can connect to the simulated ensemble."));
     connect(copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
     connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::loadCode);

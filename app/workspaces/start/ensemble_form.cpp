@@ -11,6 +11,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/stable_scroll_area.h"
+#include "engine/base/platform/platform.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
 namespace qs::app {
@@ -64,7 +65,7 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
       m_port(m_page->addOptionalNumberField(
           Left,
           {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port"),
-           &ProtocolTraits::hasZnodes},
+           [](const ProtocolTraits& traits) { return traits.hasZnodes && platform::HasLocalClusters; }},
           {tr("First client port"), u"newPort"_s,
            tr("The client port of node 1. The other nodes use consecutive ports. You can also change this port in "
               "Settings.")},

@@ -128,6 +128,14 @@ QLayout* StartPage::createProtocolRow() {
 }
 
 QLayout* StartPage::createProgramRow() {
+    if (!platform::HasLocalClusters) {
+        auto* card = new StartCard(Icon::Servers);
+        const QString text =
+            tr("The desktop application for Linux also runs real servers, accepts any ZooKeeper client, and tests how "
+               "your program handles faults.");
+        hbox(card, {56, 6, 14, 6}, {withTextSize(wrappingLabel(text, card), 14)});
+        return hbox({card});
+    }
     QWidget* local = programCard(Icon::Servers, tr("Local cluster"), tr("Three servers on this computer"),
                                  createButton(u"startServers"_s, tr("Start"), &StartPage::localClusterRequested));
     QWidget* test = programCard(Icon::Simulator, tr("Fault test"), tr("Find bugs in your error handling"),
@@ -136,10 +144,6 @@ QLayout* StartPage::createProgramRow() {
                                   createButton(u"startConnect"_s, tr("Connect..."), &StartPage::connectRequested));
     QLayout* row = hbox({{local, 1}, {test, 1}, {remote, 1}});
     row->setSpacing(StartGap);
-    if (!platform::HasLocalClusters) {
-        local->hide();
-        test->hide();
-    }
     return row;
 }
 

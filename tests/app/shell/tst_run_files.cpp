@@ -22,6 +22,7 @@
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
+#include "app/shell/cluster_launcher_linux.h"
 #include "app/shell/run_files.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
@@ -145,10 +146,10 @@ private slots:
         startUnsavedRun();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
-        m_files->openCluster(u"a"_s, {}, true);
+        emit m_files->clusterRequested(u"a"_s, {});
         QCOMPARE(asked.count(), 0);  // The cluster does not exist.
         QVERIFY(Cluster::create(u"a"_s, {}).ok());
-        m_files->openCluster(u"a"_s, {}, true);
+        emit m_files->clusterRequested(u"a"_s, {});
         QCOMPARE(asked.count(), 1);
         QCOMPARE(opened.count(), 0);
         m_files->save(u"kill 1\n"_s);
@@ -401,6 +402,7 @@ private:
         m_window = std::make_unique<QWidget>();
         m_menu = new QMenu(m_window.get());
         m_files = new RunFiles(*m_run, *m_preferences, *m_window);
+        new ClusterLauncher(*m_files, *m_run, *m_window);
         m_files->addOpenActionsTo(*m_menu);
         m_files->addSaveActionsTo(*m_menu);
         m_window->show();

@@ -10,6 +10,7 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/language_manager.h"
+#include "app/shell/cluster_launcher_linux.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_controller.h"
 #include "app/ui/style/fonts.h"
@@ -36,6 +37,7 @@ private slots:
         m_preferences.emplace();
         m_window = std::make_unique<QWidget>();
         m_files = new RunFiles(*m_run, *m_preferences, *m_window);
+        new ClusterLauncher(*m_files, *m_run, *m_window);
         m_menu = std::make_unique<QMenu>();
         m_files->addOpenActionsTo(*m_menu);
     }
@@ -149,7 +151,8 @@ private slots:
         button(u"startServers"_s)->click();
         QCOMPARE(opened.count(), 1);
         const auto options = std::get<ClusterRequest>(opened.first().first().value<OpenRequest>()).backend;
-        QCOMPARE(options.startCommand.mid(0, 3), u"start default --owner"_s.split(u' '));
+        QCOMPARE(std::get<DaemonBackendOptions>(options).startCommand.mid(0, 3),
+                 u"start default --owner"_s.split(u' '));
     }
 
     void recentFilesShowTypeAndDuration() {

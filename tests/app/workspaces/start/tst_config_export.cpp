@@ -5,7 +5,7 @@
 #include <QTest>
 
 #include "app/backend/local/server_set.h"
-#include "app/workspaces/start/config_export.h"
+#include "app/workspaces/start/config_export_linux.h"
 
 namespace tst_config_export {
 

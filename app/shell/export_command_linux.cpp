@@ -1,4 +1,4 @@
-#include "app/shell/export_command.h"
+#include "app/shell/export_command_linux.h"
 
 #include <unistd.h>
 

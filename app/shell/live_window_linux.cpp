@@ -1,9 +1,7 @@
-#include "app/shell/live_window.h"
+#include "app/shell/live_window_linux.h"
 
 #include <QApplication>
-#include <QIcon>
 #include <QSettings>
-#include <QTimer>
 #include <memory>
 
 #include "app/backend/daemon/daemon_connection.h"
@@ -13,14 +11,14 @@
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
 #include "app/common/language_manager.h"
-#include "app/shell/host_window.h"
-#include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"
+#include "app/shell/session_switcher.h"
 #include "app/shell/theme_manager.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/workspaces/data_directory/data_directory_window.h"
+#include "app/workspaces/remote/remote_ensembles.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
@@ -37,26 +35,10 @@ void saveStartupMode(const AnyBackendOptions& backendOptions) {
     QSettings().setValue(u"window/started"_s, capabilitiesOf(backendOptions).isInMemory);
 }
 
-/// The theme and language. Changes made in the GUI are saved, while command-line values apply only to this launch.
-struct UiSettings {
-    explicit UiSettings(const CommandLineOptions& options)
-        : language(options.language.isEmpty() ? QSettings().value(u"window/language"_s).toString() : options.language) {
-        QApplication::setWindowIcon(QIcon(u":/quorumscope.svg"_s));
-        theme.setTheme(options.theme.isEmpty() ? QSettings().value(u"window/theme"_s).toString() : options.theme);
-        QObject::connect(&theme, &ThemeManager::themeChanged, &theme,
-                         [this] { QSettings().setValue(u"window/theme"_s, theme.themeName()); });
-        QObject::connect(&language, &LanguageManager::languageChanged, &language,
-                         [this] { QSettings().setValue(u"window/language"_s, language.languageName()); });
-    }
-
-    LanguageManager language;
-    ThemeManager theme;
-};
-
 }  // namespace
 
 int runGuiApplication(const CommandLineOptions& options) {
-    UiSettings ui(options);
+    UiSettings ui(options.language, options.theme);
     if (isDataDirectoryPath(options.scenarioPath)) {
         (new DataDirectoryWindow(options.scenarioPath, Preferences().historyLimits()))->show();
         return QApplication::exec();
@@ -86,32 +68,16 @@ int runGuiApplication(const CommandLineOptions& options) {
             return failWith(error->message(), ExitRefused);
         backendOptions = DaemonBackendOptions{*cluster, *servers};
     }
-    // The port from the command line applies until the user selects another one.
-    std::optional<quint16> port = options.clientPort;
-    HostWindow screen;
-    std::unique_ptr<LiveSession> session;
-    const LiveSession::ReopenCallback reopen = [&](const OpenRequest& what) {
-        const auto* wanted = std::get_if<EnsembleOptions>(&what);
-        if (wanted && wanted->clientPort != 0 && wanted->clientPort != port) port.reset();
-        backendOptions = backendOptionsFor(what, simulator);
-        saveStartupMode(backendOptions);
-        const auto* cluster = std::get_if<ClusterRequest>(&what);
-        QTimer::singleShot(0, qApp, [&, workspace = cluster ? cluster->workspace : QString()] {
-            session->saveLayout();
-            session->stopEnsemble();  // frees its ports for the next session
-            session = std::make_unique<LiveSession>(backendOptions, screen, ui.theme, ui.language, reopen,
-                                                    LiveSession::StartMode::Immediately, port);
-            if (!workspace.isEmpty()) session->window().frame().open(workspace);
-        });
-    };
+    SessionSwitcher sessions(ui, simulator, options.clientPort);
+    QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
     const bool isRemote = !options.connectString.isEmpty();
     const bool startsImmediately = !isRemote && QSettings().value(u"window/started"_s).toBool();
     if (!isRemote) saveStartupMode(backendOptions);
     const bool chosen = options.hasEnsembleOptions || simulator.scenario || !capabilitiesOf(backendOptions).isInMemory;
-    session = std::make_unique<LiveSession>(
-        backendOptions, screen, ui.theme, ui.language, reopen,
-        startsImmediately || chosen ? LiveSession::StartMode::Immediately : LiveSession::StartMode::OnDemand, port);
-    if (isRemote) screen.remoteEnsembles()->connectTo(options.connectString, &screen);
+    sessions.start(backendOptions, startsImmediately || chosen ? LiveSession::StartMode::Immediately
+                                                               : LiveSession::StartMode::OnDemand);
+    HostWindow& window = sessions.hostWindow();
+    if (isRemote) window.desktopState()->remotes->connectTo(options.connectString, &window);
     return QApplication::exec();
 }
 

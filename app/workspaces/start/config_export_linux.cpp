@@ -1,4 +1,4 @@
-#include "app/workspaces/start/config_export.h"
+#include "app/workspaces/start/config_export_linux.h"
 
 #include <QDir>
 #include <algorithm>

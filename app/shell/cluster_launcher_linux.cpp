@@ -1,0 +1,93 @@
+#include "app/shell/cluster_launcher_linux.h"
+
+#include "app/common/language_manager.h"
+#include "app/model/clients/client_info.h"
+#include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/workspaces/clusters/cluster_process.h"
+#include "app/workspaces/clusters/new_cluster_dialog.h"
+#include "app/workspaces/start/config_export_linux.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+ClusterLauncher::ClusterLauncher(RunFiles& files, const Run& run, QWidget& window)
+    : QObject(&window), m_files(files), m_run(run), m_window(window) {
+    connect(&files, &RunFiles::newClusterRequested, this, [this] { promptForLocalCluster(); });
+    connect(&files, &RunFiles::defaultClusterRequested, this, &ClusterLauncher::startDefaultCluster);
+    connect(&files, &RunFiles::clusterRequested, this,
+            [this](const QString& name, const QString& workspace) { openCluster(name, workspace, false); });
+    connect(&files, &RunFiles::configExportRequested, this, &ClusterLauncher::exportConfigs);
+}
+
+void ClusterLauncher::promptForLocalCluster(const QString& workspace) {
+    if (m_dialog) return m_dialog->activateWindow();
+    auto* dialog = new NewClusterDialog(m_files.defaultPort(), m_files.simulatorPorts(), &m_window);
+    m_dialog = dialog;
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog, workspace] { openCluster(dialog->clusterName(), workspace, true); });
+    dialog->open();
+}
+
+void ClusterLauncher::startDefaultCluster() {
+    const QString name = u"default"_s;
+    if (Cluster::names().contains(name)) return openCluster(name, {}, true);
+    const quint16 port = Cluster::suggestPort(ClusterPlan{}.voters, m_files.defaultPort(), m_files.simulatorPorts());
+    runClusterProcess({u"create"_s, name, u"--port"_s, QString::number(port), u"--skip-port-check"_s}, this,
+                      [this, name](bool ok, const QString& message) {
+                          if (ok) return openCluster(name, {}, true);
+                          emit m_files.noticePosted(message);
+                      });
+}
+
+void ClusterLauncher::openCluster(const QString& name, const QString& workspace, bool starts) {
+    const auto cluster = Cluster::open(name);
+    const auto servers = cluster ? cluster->servers() : cluster.error();
+    if (!servers) return emit m_files.noticePosted(translated(servers.error()));
+    const QStringList command = starts ? clusterStartArguments(name) + languageArguments() : QStringList();
+    m_files.confirmEndRun([this, what = ClusterRequest{DaemonBackendOptions{*cluster, *servers, command}, workspace}] {
+        emit m_files.openRequested(what);
+    });
+}
+
+void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed) {
+    constexpr int MaxListed = 5;
+    QStringList owned = Preferences().confirmBeforeStoppingCluster() ? Cluster::names() : QStringList();
+    owned.removeIf([](const QString& name) {
+        const Cluster cluster(Cluster::rootDirectory() + u'/' + name);
+        return cluster.owner() != QCoreApplication::applicationPid() || cluster.state() != Cluster::State::Running;
+    });
+    if (owned.isEmpty()) return m_files.confirmEndRun(onConfirmed);
+    QString text = tr("The servers of %1 will stop. Their data will be kept.").arg(owned.join(tr(", ")));
+    if (const QStringList clients = connectedClients(); owned.contains(shownCluster) && !clients.isEmpty()) {
+        const QString names =
+            clients.mid(0, MaxListed).join(tr(", ")) + (clients.size() > MaxListed ? u" ..."_s : QString());
+        text +=
+            u"\n\n"_s + tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(clients.size())).arg(names);
+    }
+    m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"),
+                      [this, onConfirmed] { m_files.confirmEndRun(onConfirmed); });
+}
+
+void ClusterLauncher::exportConfigs(const EnsembleOptions& ensemble) {
+    const FileRequest request{FileRequest::Directory, tr("Select an empty folder for the zoo.cfg files")};
+    chooseFile(&m_window, request, [this, ensemble](const QString& folder) {
+        if (const auto error = exportServerConfigs(folder, ensemble).failure())
+            return showWarning(&m_window, tr("Export failed"), translated(*error));
+        emit m_files.noticePosted(
+            tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
+    });
+}
+
+QStringList ClusterLauncher::connectedClients() const {
+    QStringList out;
+    for (const auto& [connection, client] : m_run.index.liveState().clients())
+        if (client.isExternal && client.session) out << shortSessionName(client.session, m_run.clients.requests);
+    out.sort();
+    return out;
+}
+
+}  // namespace qs::app

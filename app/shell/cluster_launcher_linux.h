@@ -1,0 +1,36 @@
+// Creates and starts named clusters for the main window, and asks before it stops them.
+#pragma once
+
+#include "app/shell/run_files.h"
+
+namespace qs::app {
+
+class ClusterLauncher : public QObject {
+    Q_DECLARE_TR_FUNCTIONS(ClusterLauncher)
+public:
+    /// Handles the requests of `files` for clusters. `window` owns this object and its dialogs.
+    ClusterLauncher(RunFiles& files, const Run& run, QWidget& window);
+
+    /// Creates and starts a cluster, and shows it in `workspace`, or in the default tab if that is empty.
+    void promptForLocalCluster(const QString& workspace = {});
+    /// Shows a named cluster in `workspace`. With `starts`, starts the cluster if it is stopped.
+    void openCluster(const QString& name, const QString& workspace, bool starts);
+    /// Like RunFiles::confirmEndRun(), but also asks before the clusters that this window owns stop. `shownCluster` may
+    /// be empty.
+    void confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed);
+
+private:
+    /// Starts the cluster named "default", which is created with three servers if it does not exist.
+    void startDefaultCluster();
+    void exportConfigs(const EnsembleOptions& ensemble);
+    /// Returns the names of the connected external clients.
+    QStringList connectedClients() const;
+
+    RunFiles& m_files;
+    const Run& m_run;
+    QWidget& m_window;
+    QPointer<QDialog> m_dialog;
+    Confirmation m_confirmStop{m_window, QStringLiteral("endServers")};
+};
+
+}  // namespace qs::app

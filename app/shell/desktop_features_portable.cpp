@@ -1,0 +1,36 @@
+#include "app/shell/desktop_features.h"
+
+#include <QDesktopServices>
+#include <QUrl>
+
+#include "app/common/web_site.h"
+#include "app/shell/main_window.h"
+#include "app/shell/run_files.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/ui/widgets/unavailable_page.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+void addDesktopFeatures(MainWindow& window, WindowPanels&) {
+    const auto addTab = [&frame = window.frame()](const QString& name, const QString& title, const QString& sentence) {
+        const auto createPage = [sentence] {
+            return makeUnavailablePage(
+                {MainWindow::tr("In the desktop application"), sentence, MainWindow::tr("Get the desktop application"),
+                 u"getDesktop"_s},
+                [] { QDesktopServices::openUrl(QUrl(webSiteUrl()).resolved(QUrl(u"about.html"_s))); });
+        };
+        frame.addWorkspace(
+            {name, title, static_cast<int>(frame.workspaces().size()) + 1, createPage, {}, false, false});
+    };
+    addTab(u"debug"_s, MainWindow::tr("Debug"),
+           MainWindow::tr("The desktop application for Linux shows how your own program uses ZooKeeper, and tests how "
+                          "it handles faults."));
+    addTab(u"clusters"_s, MainWindow::tr("Clusters"),
+           MainWindow::tr("The desktop application for Linux runs real servers on your computer, and connects to "
+                          "existing ZooKeeper ensembles."));
+    QObject::connect(&window, &MainWindow::closeRequested, &window.runFiles(), &RunFiles::confirmEndRun);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,21 @@
+// The entry point of quorumscope-gui in a desktop build without local clusters. Its only argument is a file to open.
+#include <QApplication>
+
+#include "app/shell/main_window.h"
+#include "app/shell/run_files.h"
+#include "app/shell/session_switcher.h"
+#include "app/shell/settings_file.h"
+
+int main(int argc, char** argv) {
+    using namespace qs::app;
+    const QApplication application(argc, argv);
+    QApplication::setApplicationName(QStringLiteral("quorumscope"));
+    QApplication::setOrganizationName(QStringLiteral("Quorumscope"));
+    useJsonSettings();
+    UiSettings ui;
+    SessionSwitcher sessions(ui);
+    sessions.start(SimulatorBackendOptions(), LiveSession::StartMode::OnDemand);
+    if (const QString file = QApplication::arguments().value(1); !file.isEmpty())
+        sessions.session().window().runFiles().openScenarioFile(file, false);
+    return QApplication::exec();
+}

@@ -1,0 +1,31 @@
+// Runs the main window of a build without local clusters.
+#include <QTest>
+
+#include "app/shell/main_window.h"
+#include "app/shell/session_switcher.h"
+#include "app/ui/frame/window_frame.h"
+#include "tests/support/temporary_settings.h"
+
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TestPortableWindow : public QObject {
+    Q_OBJECT
+private slots:
+    void electsLeaderAndExplainsMissingTabs() {
+        const qs::test::TemporarySettings settings;
+        UiSettings ui;
+        SessionSwitcher sessions(ui);
+        sessions.start(SimulatorBackendOptions(), LiveSession::StartMode::Immediately);
+        WindowFrame& frame = sessions.session().window().frame();
+        QTRY_VERIFY_WITH_TIMEOUT(frame.findChild<QWidget*>(u"largeCrash"_s)->isEnabled(), 60'000);
+        for (const QString& tab : {u"debug"_s, u"clusters"_s}) {
+            frame.open(tab);
+            QVERIFY(frame.currentView()->findChild<QWidget*>(u"getDesktop"_s));
+        }
+    }
+};
+
+QTEST_MAIN(TestPortableWindow)
+
+#include "portable_window.moc"
