@@ -38,7 +38,7 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     const Protocol protocol = m_context.run.index.settings().protocol;
     const ProtocolTraits& traits = traitsOf(protocol);
     menu.addAction(traits.hasZnodes ? tr("&Write next value") : tr("&Propose next value"),
-                   QKeySequence(u"Ctrl+Shift+W"_s), this, m_writeNext);
+                   QKeySequence(u"Ctrl+Shift+Return"_s), this, m_writeNext);
     if (traits.hasZnodes)
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
     if (traits.hasLeader) {
@@ -51,7 +51,7 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     }
     if (traits.hasZnodes)
         addCommand(tr("F&reeze leader"), {}, command::inject(FaultKind::Frozen, {NodeSelector::leader()}));
-    addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
+    addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+A"_s),
                command::Restart{{NodeSelector::all()}});
     addCommand(tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});
     if (traits.hasReconfiguration) {

@@ -35,7 +35,7 @@ RunFiles::RunFiles(Run& run, Preferences& preferences, QWidget& window)
 
 void RunFiles::createNewActions() {
     auto* simulator = new QAction(tr("&New ensemble..."), this);
-    simulator->setShortcut(QKeySequence(u"Ctrl+Shift+N"_s));
+    simulator->setShortcut(QKeySequence(u"Ctrl+Shift+E"_s));
     simulator->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
     connect(simulator, &QAction::triggered, this, &RunFiles::promptForNewEnsemble);
     auto* servers = new QAction(tr("New &local cluster..."), this);

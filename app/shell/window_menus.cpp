@@ -131,7 +131,7 @@ void WindowMenus::addViewMenu() {
     QMenu* panels = menu.addMenu(tr("P&anels"));
     addPanelsTo(*panels);
     QAction* sequence =
-        menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+T"_s), this, &WindowMenus::toggleSequenceDiagram);
+        menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+D"_s), this, &WindowMenus::toggleSequenceDiagram);
     sequence->setCheckable(true);
     const auto updateCheck = [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); };
     updateCheck();
@@ -153,7 +153,7 @@ void WindowMenus::addViewMenu() {
         m_panelActions.addAction(each);
     menu.addSeparator();
     QAction* present = menu.addAction(tr("&Presenter mode"), this, &WindowMenus::togglePresenterMode);
-    present->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(u"Shift+F5"_s), QKeySequence(u"Ctrl+Shift+P"_s)});
+    present->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(u"Shift+F5"_s)});
     menu.addAction(tr("&Zoom in"), this, [this] { zoom(1); })
         ->setShortcuts({QKeySequence(u"Ctrl++"_s), QKeySequence(u"Ctrl+="_s)});
     menu.addAction(tr("Zoom o&ut"), QKeySequence(u"Ctrl+-"_s), this, [this] { zoom(-1); });

@@ -6643,16 +6643,16 @@ Select one of the last two items in the Partition menu.</source>
         <translation>拓扑</translation>
     </message>
     <message>
-        <source>Show the nodes and the messages in flight (Ctrl+T)</source>
-        <translation>显示节点和传输中的消息（Ctrl+T）</translation>
+        <source>Show the nodes and the messages in flight (Ctrl+D)</source>
+        <translation>显示节点和传输中的消息（Ctrl+D）</translation>
     </message>
     <message>
         <source>Sequence diagram</source>
         <translation>时序图</translation>
     </message>
     <message>
-        <source>Show all messages in order (Ctrl+T)</source>
-        <translation>按顺序显示所有消息（Ctrl+T）</translation>
+        <source>Show all messages in order (Ctrl+D)</source>
+        <translation>按顺序显示所有消息（Ctrl+D）</translation>
     </message>
     <message>
         <source>Show pings</source>
@@ -13125,8 +13125,8 @@ token (czxid) %4</source>
         <translation>从此处回放至最新状态（空格键）</translation>
     </message>
     <message>
-        <source>Pause, or run to the next request, message, fsync or response if already paused (F11)</source>
-        <translation>暂停；如已暂停，则运行到下一个请求、消息、落盘或响应（F11）</translation>
+        <source>Pause, or run to the next request, message, fsync or response if already paused (F9)</source>
+        <translation>暂停；如已暂停，则运行到下一个请求、消息、落盘或响应（F9）</translation>
     </message>
     <message>
         <source>A new &amp;leader takes over</source>
@@ -19587,8 +19587,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>取消 Watch(&amp;S)</translation>
     </message>
     <message>
-        <source>New child (Ctrl+N): %1</source>
-        <translation>新建子节点（Ctrl+N）：%1</translation>
+        <source>New child (Ctrl+I): %1</source>
+        <translation>新建子节点（Ctrl+I）：%1</translation>
     </message>
     <message>
         <source>Save (Ctrl+S): %1</source>

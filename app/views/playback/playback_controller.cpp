@@ -64,9 +64,9 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
     m_stepEvent->setShortcut(Qt::Key_F10);
     m_stepEvent->setToolTip(tr("Pause, or process the next event if already paused (F10)"));
     m_stepMessage->setIconText(tr("Step"));
-    m_stepMessage->setShortcut(Qt::Key_F11);
+    m_stepMessage->setShortcut(Qt::Key_F9);
     m_stepMessage->setToolTip(
-        tr("Pause, or run to the next request, message, fsync or response if already paused (F11)"));
+        tr("Pause, or run to the next request, message, fsync or response if already paused (F9)"));
     m_latestCaptionSeq = latestCaptionSeq();
     makeUntilMenu();
     makeSpeedMenu();

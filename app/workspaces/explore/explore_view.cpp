@@ -44,9 +44,9 @@ TopologyCanvas& ExploreView::topology() const {
 
 QWidget* ExploreView::createToolBar() {
     m_modes = new SegmentedControl;
-    m_modes->addSegment(u"showTopology"_s, tr("Topology"), tr("Show the nodes and the messages in flight (Ctrl+T)"))
+    m_modes->addSegment(u"showTopology"_s, tr("Topology"), tr("Show the nodes and the messages in flight (Ctrl+D)"))
         ->setIcon(lineIcon(Icon::Topology));
-    m_modes->addSegment(u"showSequence"_s, tr("Sequence diagram"), tr("Show all messages in order (Ctrl+T)"))
+    m_modes->addSegment(u"showSequence"_s, tr("Sequence diagram"), tr("Show all messages in order (Ctrl+D)"))
         ->setIcon(lineIcon(Icon::SequenceDiagram));
     for (QWidget* segment : m_modes->findChildren<QPushButton*>())
         segment->setFixedHeight(scaled(ToolBarHeight));

@@ -421,7 +421,7 @@ private slots:
         QTest::mouseDClick(band, Qt::LeftButton, {}, {20, 20});
         QTRY_VERIFY(sequence->isVisible() && !topology->isVisible());
         QTRY_VERIFY(sequence->sequenceGeometry().rowsPerPage() >= 18);
-        trigger(u"Ctrl+T"_s);
+        trigger(u"Ctrl+D"_s);
         QTRY_VERIFY(!sequence->isVisible() && log->isVisible());
         m_window->findChild<QAbstractButton*>(u"logTitle"_s)->click();
         QTRY_VERIFY(!log->isVisible() && topology->height() >= 420);
@@ -792,7 +792,7 @@ private slots:
         QVERIFY(m_window->findChild<QWidget*>(u"sentencePresent"_s)->isVisible());
         QCOMPARE(m_run->index.now().ms(), 300);
         for (const QAction* entry : m_window->actions()) {
-            if (entry->shortcut() == QKeySequence(u"Ctrl+N"_s)) QVERIFY(!entry->isEnabled());
+            if (entry->shortcut() == QKeySequence(u"Ctrl+I"_s)) QVERIFY(!entry->isEnabled());
         }
     }
 
@@ -805,7 +805,7 @@ private slots:
             ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
-        for (const QString& keys : {u"Space"_s, u"F10"_s, u"F11"_s, u"F7"_s, u"Ctrl+Up"_s})
+        for (const QString& keys : {u"Space"_s, u"F10"_s, u"F9"_s, u"F7"_s, u"Ctrl+Up"_s})
             QVERIFY2(!entryOf(keys), qPrintable(keys));
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());

@@ -106,8 +106,8 @@ private slots:
     /// effect.
     void shortcutsAffectOnlyVisibleRun_data() {
         QTest::addColumn<QString>("keys");
-        for (const char* keys : {"Space", "F6", "F10", "F11", "Ctrl+T", "Ctrl+Up", "Ctrl+Shift+W", "Ctrl+Shift+L",
-                                 "Ctrl+Shift+R", "Ctrl+Shift+H", "Alt+Left"})
+        for (const char* keys : {"Space", "F6", "F10", "F9", "Ctrl+D", "Ctrl+Up", "Ctrl+Shift+Return", "Ctrl+Shift+L",
+                                 "Ctrl+Shift+A", "Ctrl+Shift+H", "Alt+Left"})
             QTest::newRow(keys) << QString::fromLatin1(keys);
     }
     void shortcutsAffectOnlyVisibleRun() {

@@ -30,7 +30,7 @@ ZnodeActions::ZnodeActions(GuiClient& client, const RequestTracker& requests, Wr
 
 void ZnodeActions::makeActions() {
     const QList<QAction*> subtreeActions = std::exchange(m_all, {});
-    m_create = add(tr("&New child..."), u"znodeCreate"_s, QKeySequence::New, [this] { createChild(); });
+    m_create = add(tr("&New child..."), u"znodeCreate"_s, Qt::CTRL | Qt::Key_I, [this] { createChild(); });
     m_create->setIconText(tr("New"));  // The tool button label.
     m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveRequested(); });
     m_all += subtreeActions;
@@ -98,7 +98,7 @@ void ZnodeActions::refresh() {
     const std::string child = childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;
     updateWriteAction(m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
-                      tr("New child (Ctrl+N): %1")
+                      tr("New child (Ctrl+I): %1")
                           .arg(GuiClient::requestPreviewText(createRequest(child, "DATA", CreateMode::Persistent))));
     updateWriteAction(m_save, m_savable,
                       tr("Save (Ctrl+S): %1").arg(GuiClient::requestPreviewText(setRequest(path, "DATA", version))));
