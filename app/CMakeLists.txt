@@ -135,7 +135,7 @@ qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
           backend/data_directory model/store model/znodes views/znodes/editor views/znodes/browser)
 
 qs_module(shell USES engine/base engine/base/platform engine/trace/command common ui/* backend backend/*
-          model/* views/* cli workspaces/*)
+          model/* views/* cli workspaces/* LINKS PkgConfig::libdeflate)
 
 if(QS_LOCAL_CLUSTERS)
   qt_add_executable(quorumscope cli/main.cpp)

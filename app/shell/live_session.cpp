@@ -308,8 +308,8 @@ void LiveSession::stopAt(quint64 record) {
     const bool needsNoClientHint =
         m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
     emit m_live.noticePosted(needsNoClientHint
-                                 ? MainWindow::tr("The run is paused where you left it. Press Space to continue.")
-                                 : MainWindow::tr("The run is paused where you left it. Press Space to continue. From "
+                                 ? MainWindow::tr("The run is paused where it was saved. Press Space to continue.")
+                                 : MainWindow::tr("The run is paused where it was saved. Press Space to continue. From "
                                                   "now on, clients send only the requests that you issue."));
     m_awaitsPresentation = true;
     startPresentation();

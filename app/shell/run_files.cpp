@@ -68,6 +68,10 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     if (hasRoles()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
+    QAction* link = named(menu.addAction(tr("Copy l&ink"), this, &RunFiles::linkRequested), u"copyLink"_s);
+    link->setToolTip(tr("Copy an address that opens this moment in a browser. Nothing is uploaded."));
+    link->setEnabled(m_save->isEnabled());
+    connect(m_save, &QAction::enabledChanged, link, &QAction::setEnabled);
     QAction* record = menu.addAction(tr("Save recor&ding..."), this, [this] {
         chooseFile(
             &m_window,

@@ -97,6 +97,7 @@ signals:
     void openRequested(const qs::app::OpenRequest& request);
     /// Emitted to request the current run as scenario text. The receiver responds by calling save().
     void scenarioTextRequested();
+    void linkRequested();
     void recordingSaveRequested(const QString& file);
     void noticePosted(const QString& line);
 

@@ -1,15 +1,19 @@
 #include "app/shell/run_saver.h"
 
+#include <QClipboard>
 #include <QFileInfo>
+#include <QGuiApplication>
 #include <QProgressDialog>
 #include <future>
 
 #include "app/backend/recording/recording_files.h"
 #include "app/common/plain_text.h"
+#include "app/common/web_site.h"
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
+#include "app/shell/run_link.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/widgets/background_task.h"
 #include "app/ui/widgets/builders.h"
@@ -20,25 +24,44 @@ RunSaver::RunSaver(BackendHandle& handle, HistoryFeed& feed, const BranchControl
                    LiveStatus& live, BilingualText title)
     : m_handle(handle), m_feed(feed), m_branches(branches), m_run(run), m_live(live), m_title(std::move(title)) {
     connect(&handle.backend().runSignals, &RunSignals::runScenarioReady, this, [this](const QString& text) {
-        if (m_pendingSaves == 0) return;  // A challenge has asked for the text.
-        --m_pendingSaves;
-        m_window->runFiles().save(text);
+        if (m_pending.empty()) return;  // A challenge has asked for the text.
+        const TextCallback onReady = std::move(m_pending.front());
+        m_pending.pop_front();
+        onReady(text);
     });
 }
 
 void RunSaver::setWindow(MainWindow& window) {
     m_window = &window;
     connect(&window.runFiles(), &RunFiles::recordingSaveRequested, this, &RunSaver::saveRecordingAs);
-    connect(&window.runFiles(), &RunFiles::scenarioTextRequested, this, &RunSaver::requestSavedRun);
+    connect(&window.runFiles(), &RunFiles::scenarioTextRequested, this,
+            [this] { requestSavedRun([this](const QString& text) { m_window->runFiles().save(text); }); });
+    connect(&window.runFiles(), &RunFiles::linkRequested, this, &RunSaver::copyLink);
 }
 
-void RunSaver::requestSavedRun() {
+void RunSaver::requestLink(const std::function<void(const Result<QString>&)>& onReady) {
+    const LessonState* lesson = m_window->lesson();
+    if (lesson && lesson->position().stage != LessonPosition::Stage::Finished)
+        return onReady(encodeLessonLink(lesson->lesson().file, lesson->position().pageNumber));
+    requestSavedRun([onReady](const QString& text) { onReady(encodeLink(text)); });
+}
+
+void RunSaver::copyLink() {
+    requestLink([this](const Result<QString>& fragment) {
+        if (!fragment) return showWarning(m_window, RunFiles::tr("Link not copied"), translated(fragment.error()));
+        QGuiApplication::clipboard()->setText(webSiteUrl() + u'#' + *fragment);
+        emit m_live.noticePosted(RunFiles::tr("Copied a link that opens this moment at %1").arg(webSiteUrl()));
+    });
+}
+
+void RunSaver::requestSavedRun(const TextCallback& onReady) {
     const BranchState& branches = m_live.branches();
     if (branches.mode() == BranchState::Mode::Replaying) {
-        connect(&branches, &BranchState::replayFinished, this, &RunSaver::requestSavedRun, Qt::SingleShotConnection);
+        const auto retry = [this, onReady] { requestSavedRun(onReady); };
+        connect(&branches, &BranchState::replayFinished, this, retry, Qt::SingleShotConnection);
         return;
     }
-    ++m_pendingSaves;
+    m_pending.push_back(onReady);
     m_handle.call(&RunRecorder::requestRunScenario, {m_title, m_branches.tree(), currentView()});
 }
 

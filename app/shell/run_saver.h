@@ -1,5 +1,8 @@
-// Saves the run of a window as a scenario or as a recording, and restores the view of a saved run.
+// Saves the run of a window as a scenario, a link or a recording, and restores the view of a saved run.
 #pragma once
+
+#include <deque>
+#include <functional>
 
 #include "app/shell/branch_controller.h"
 #include "app/shell/history_feed.h"
@@ -18,10 +21,16 @@ public:
     /// Handles the save commands of `window`, which replaces the previous one.
     void setWindow(MainWindow& window);
     void restoreView(const scenario::SavedView& view);
+    /// Passes the fragment of a link to the displayed moment (run_link.h) to `onReady`. Requires: a simulator is
+    /// running.
+    void requestLink(const std::function<void(const Result<QString>&)>& onReady);
 
 private:
+    using TextCallback = std::function<void(const QString&)>;
+
     /// Asks the backend for the scenario text of all branches, as soon as no branch is being replayed.
-    void requestSavedRun();
+    void requestSavedRun(const TextCallback& onReady);
+    void copyLink();
     void saveRecordingAs(const QString& file);
     scenario::SavedView currentView() const;
 
@@ -32,7 +41,7 @@ private:
     LiveStatus& m_live;
     const BilingualText m_title;
     MainWindow* m_window = nullptr;
-    int m_pendingSaves = 0;  ///< The number of scenario texts that the backend has yet to return.
+    std::deque<TextCallback> m_pending;  ///< One for each scenario text that the backend has yet to return.
 };
 
 }  // namespace qs::app
