@@ -6,16 +6,15 @@
 #include <QFileInfo>
 #include <cstdio>
 
+#include "app/backend/api/branch_tree.h"
 #include "app/backend/recording/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/quit_signals.h"
 #include "app/common/language_manager.h"
-#include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
-#include "app/shell/branch_controller.h"
+#include "app/shell/exported_run.h"
 #include "app/shell/theme_manager.h"
-#include "app/views/run/export/export_job.h"
 
 namespace qs::app {
 
@@ -87,27 +86,6 @@ int runToEnd(ExportJob& job) {
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), failureCode);
 }
 
-/// The run that is exported, and the state of its views.
-struct Subject {
-    Subject(const trace::EnsembleSettings& settings, const ThemeManager& theme) : run(settings) {
-        live.setAppearance({theme.theme(), false});
-        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [this] { run.seekToCursor(); });
-    }
-
-    /// Requires: the run has the records of the span.
-    int exportTo(const QString& path, const ExportRequest& request, const Cursor& cursor) {
-        const ViewContext context{run, sink, live};
-        Slide slide(context);
-        run.viewState.setCursor(cursor);
-        ExportJob job(context, slide, request, path);
-        return runToEnd(job);
-    }
-
-    Run run;
-    LiveStatus live;
-    ReadOnlySink sink;
-};
-
 /// Reads the segments from `from` to `to`, and the one before them for context.
 Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, VirtualTime to) {
     constexpr std::size_t MaxBytes = std::size_t{1} << 30U;
@@ -149,10 +127,10 @@ int exportRecording(const CommandLineOptions& options, ExportRequest request, co
     const auto span = readSpan(recording, showsOneMoment(request) ? request.to : request.from, request.to);
     if (!span) return failWith(path + ": " + span.error().message());
     request.title = QFileInfo(options.scenarioPath).completeBaseName();
-    Subject subject(recording.header().settings, theme);
-    subject.run.viewState.setSequenceDiagramShown(options.exportsSequenceDiagram);
-    subject.run.apply(*span);
-    return subject.exportTo(options.exportPath, request, fixedCursorAt(subject.run.index, request.to));
+    const auto subject = std::make_shared<ExportedRun>(recording.header().settings, theme.theme());
+    subject->run().viewState.setSequenceDiagramShown(options.exportsSequenceDiagram);
+    subject->run().apply(*span);
+    return runToEnd(*subject->exportTo(options.exportPath, request, fixedCursorAt(subject->run().index, request.to)));
 }
 
 }  // namespace
@@ -166,6 +144,12 @@ int runExport(const CommandLineOptions& options) {
     const auto file = wanted ? readScenario(options.scenarioPath, io::PipePolicy::Allow) : wanted.error();
     const auto view = file ? viewFor(options, *file) : file.error();
     if (!view) return failWith(view.error().message());
+    const bool selectsPart = options.exportFrom || options.exportTo || options.exportsSequenceDiagram ||
+                             !options.branch.isEmpty() || !options.besideBranch.isEmpty();
+    if (wanted->format == ExportFormat::Html && isLesson(*file) && !selectsPart) {
+        const auto job = exportLessonPage(*file, theme.theme(), options.exportPath);
+        return job ? runToEnd(**job) : failWith(job.error().message(), ExitRefused);
+    }
     const BranchTree tree(*file, view->branch);
     const VirtualTime until = options.exportTime.value_or(wanted->to);
     const auto played = playScenario(tree.runOf(view->branch), until);
@@ -178,31 +162,18 @@ int runExport(const CommandLineOptions& options) {
     if (until.isNever() && request.to < std::max(request.from, view->time.value_or(VirtualTime())))
         return failWith(file->file + ": the requested time is after the end of the run, at " + toString(request.to));
 
-    Subject subject(played->settings, theme);
-    Run& run = subject.run;
-    LiveStatus& live = subject.live;
-    live.branches().setBranches(namedHeadersOf(tree), tree.current(), false);
-    run.viewState.setSequenceDiagramShown(view->showsSequenceDiagram);
-    run.viewState.displayZnode(toQString(view->znode));
-    run.append(played->batch);
-    std::optional<BranchComparison> comparison;
+    const auto subject = std::make_shared<ExportedRun>(played->settings, theme.theme());
+    subject->show(*file, *view, played->batch);
     if (view->besideBranch) {
         const auto other = playScenario(tree.runOf(*view->besideBranch), request.to);
         if (!other) return failWith(other.error().message());
         if (other->failure) return failWith(other->failure->message(), ExitRefused);
-        comparison.emplace(run, live, *view->besideBranch).context().run.append(other->batch);
-    } else if (view->rival) {
-        const simulator::SimulatorConfig config = scenario::withProtocol(file->config, *view->rival);
-        live.branches().setProtocols({{file->config.protocol, file->config.variant}});
-        BranchComparison& rival =
-            comparison.emplace(run, live, *view->rival, simulator::Simulator(config).ensembleSettings());
-        rival.context().run.append(repeatCommands(played->batch, run.index.tables(), config,
-                                                  std::bind_front(&BranchComparison::noteRefusal, &rival)));
+        subject->showBeside(*view->besideBranch, other->batch);
     }
-    if (comparison) live.branches().setComparison(&*comparison);
     const VirtualTime time = view->time.value_or(request.to);
-    return subject.exportTo(options.exportPath, request,
-                            view->recordSeq != 0 ? Cursor{time, view->recordSeq} : fixedCursorAt(run.index, time));
+    const Cursor cursor =
+        view->recordSeq != 0 ? Cursor{time, view->recordSeq} : fixedCursorAt(subject->run().index, time);
+    return runToEnd(*subject->exportTo(options.exportPath, request, cursor));
 }
 
 }  // namespace qs::app

@@ -8,6 +8,7 @@
 #include "app/model/store/text.h"
 #include "app/shell/backend_button.h"
 #include "app/shell/ensemble_actions.h"
+#include "app/shell/exported_run.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
@@ -246,7 +247,13 @@ void MainWindow::showExportDialog() {
     const auto* panes = view->findChild<BranchPanes*>();
     const bool showsRun = panes && panes->isVisibleTo(view);
     const QString title = translated(m_info.title);
-    (new ExportDialog(m_context, showsRun ? nullptr : view, title, this))->open();
+    auto* dialog = new ExportDialog(m_context, showsRun ? nullptr : view, title, this);
+    const auto exportLesson = [this](const QString& file) {
+        const auto scenario = readScenario(lesson()->lesson().file);
+        return scenario ? exportLessonPage(*scenario, m_theme.theme(), file) : scenario.error();
+    };
+    if (lesson()) dialog->offerLessonPage(exportLesson, lesson()->position().stage != LessonPosition::Stage::Finished);
+    dialog->open();
 }
 
 void MainWindow::writeNext() {

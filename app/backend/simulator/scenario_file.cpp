@@ -95,6 +95,8 @@ std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
 
 namespace {
 
+constexpr std::uint64_t MaxLessonRecords = 200'000;  ///< The GUI thread waits for a lesson that is exported.
+
 /// Acts as the student until the lesson reaches `stage` or ends.
 void advanceLesson(scenario::ScenarioRunner& runner, LessonPosition::Stage stage) {
     while (runner.lessonPosition().stage != stage && !runner.finished()) {
@@ -157,11 +159,30 @@ Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page,
     return out;
 }
 
+Result<ScenarioPlaybackResult> playWholeLesson(const scenario::Scenario& lesson) {
+    if (!isLesson(lesson)) return Error{lesson.file, "the scenario has no questions"};
+    scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
+    runner.setTraceLimit(MaxLessonRecords, "for a lesson page");
+    runner.startLesson(1);
+    ScenarioPlaybackResult out = resultOf(runner);
+    out.pages = lessonPages(lesson);
+    out.recap = lesson.recap;
+    for (std::size_t page = 0; page < out.pages.size(); ++page, runner.continueLesson()) {
+        for (const auto stage : {LessonPosition::Stage::Question, LessonPosition::Stage::Explanation}) {
+            advanceLesson(runner, stage);
+            if (runner.failure()) return *runner.failure();
+            append(out.batch, runner.takeBatch());
+            out.lessonStops.push_back(
+                {out.batch.endTime, out.batch.records.empty() ? 0 : out.batch.records.back().seq});
+        }
+    }
+    return out;
+}
+
 Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t lastPage,
                                  const std::function<void(const trace::Batch&)>& onQuestion) {
-    constexpr std::uint64_t MaxRecords = 200'000;  // The GUI thread waits for the result.
     scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
-    runner.setTraceLimit(MaxRecords, "for a worksheet");
+    runner.setTraceLimit(MaxLessonRecords, "for a worksheet");
     for (runner.startLesson(1); !runner.finished(); runner.continueLesson()) {
         onQuestion(runner.takeBatch());
         if (runner.lessonPosition().pageNumber >= lastPage) break;

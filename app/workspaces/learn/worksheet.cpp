@@ -50,16 +50,6 @@ QString diagramUrl(int number) {
     return u"diagram:%1"_s.arg(number);
 }
 
-QString recapHtml(const LessonRecap& recap) {
-    if (recap == LessonRecap()) return {};
-    QString out = u"<h3>%1</h3><p>%2</p>"_s.arg(LessonPanel::tr("Recap"), toHtml(recap.summary));
-    for (const LessonTerm& term : recap.terms)
-        out += u"<p><b>%1</b><br>%2</p>"_s.arg(toHtml(term.name), toHtml(term.definition));
-    if (!recap.source.text.empty())
-        out += u"<p><b>%1</b><br>%2</p>"_s.arg(LessonPanel::tr("Further reading"), toHtml(recap.source));
-    return out;
-}
-
 QString questionHtml(const LessonPage& page, int number, bool hasDiagram) {
     QString out = u"<p style='margin-top:24px; page-break-before:%1'><b>%2. %3</b></p>"_s.arg(
         number > 1 ? u"always"_s : u"auto"_s, QString::number(number), toHtml(page.question));
@@ -87,6 +77,30 @@ QString answerHtml(const LessonPage& page, int number) {
 }
 
 }  // namespace
+
+QString recapHtml(const LessonRecap& recap) {
+    if (recap == LessonRecap()) return {};
+    QString out = u"<h3>%1</h3><p>%2</p>"_s.arg(LessonPanel::tr("Recap"), toHtml(recap.summary));
+    for (const LessonTerm& term : recap.terms)
+        out += u"<p><b>%1</b><br>%2</p>"_s.arg(toHtml(term.name), toHtml(term.definition));
+    if (!recap.source.text.empty())
+        out += u"<p><b>%1</b><br>%2</p>"_s.arg(LessonPanel::tr("Further reading"), toHtml(recap.source));
+    return out;
+}
+
+QString quizHtml(const LessonPage& page) {
+    QString out = u"<h2>%1</h2>"_s.arg(toHtml(page.question));
+    for (const LessonChoice& each : page.choices)
+        out += u"<details%1><summary>%2</summary><p><b>%3</b> %4</p></details>"_s.arg(
+            each.isCorrect() ? u" class='correct'"_s : QString(), toHtml(each.label),
+            each.isCorrect() ? LessonPanel::tr("Correct.") : LessonPanel::tr("Not quite."), toHtml(each.feedback));
+    return out +
+           u"<p class='note'>%1</p>"_s.arg(LessonPanel::tr("Select an answer. The next steps show what happens."));
+}
+
+QString explanationHtml(const LessonPage& page) {
+    return u"<h2>%1</h2><p>%2</p>"_s.arg(LessonPanel::tr("What happened?"), toHtml(page.explanation));
+}
 
 Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& document) {
     const QString name = toHtml(lesson.name);

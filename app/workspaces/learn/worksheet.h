@@ -15,4 +15,10 @@ Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& doc
 /// Writes the worksheet as an A4 PDF.
 Result<void> saveWorksheet(const scenario::Scenario& lesson, const QString& file);
 
+/// Returns the question of a page for a browser. Each choice unfolds its feedback, without a script.
+QString quizHtml(const LessonPage& page);
+QString explanationHtml(const LessonPage& page);
+/// Returns an empty string if the lesson has no recap.
+QString recapHtml(const LessonRecap& recap);
+
 }  // namespace qs::app

@@ -85,6 +85,7 @@ ExportDialog::ExportDialog(const ViewContext& context, QWidget* view, const QStr
     m_options = createOptions();
     vbox(this, {hbox({{m_options, 1}, m_preview}), hbox({{m_message, 1}, {m_progress, 1}, buttons})});
     m_save->setDefault(true);
+    m_save->setFocus();
     // The timeline of the window is not up to date while it is hidden.
     TimeBandIndex timeline(index.records(), index.intervals(), index.settings().membership);
     timeline.readNewRecords();
@@ -113,16 +114,24 @@ ExportDialog::~ExportDialog() {
     disconnectChildren(*this);
 }
 
+void ExportDialog::offerLessonPage(JobFactory startJob, bool isInProgress) {
+    m_startLessonJob = std::move(startJob);
+    m_contents->button(static_cast<int>(Content::LessonPage))->show();
+    m_contents->button(static_cast<int>(Content::WebPage))->setHidden(isInProgress);
+}
+
 QWidget* ExportDialog::createOptions() {
     auto* options = new QWidget;
     auto* form = new QFormLayout(options);
     form->setContentsMargins(0, 0, 12, 0);
-    for (const QString& text : {tr("Current &view with its caption"), tr("Se&quence diagram"), tr("&Animation"),
-                                tr("&Web page that steps through the events")}) {
+    for (const QString& text :
+         {tr("Current &view with its caption"), tr("Se&quence diagram"), tr("&Animation"),
+          tr("&Web page that steps through the events"), tr("Web page with the whole &lesson and its questions")}) {
         auto* button = new QRadioButton(text);
         m_contents->addButton(button, static_cast<int>(m_contents->buttons().size()));
         form->addRow(button);
     }
+    m_contents->button(static_cast<int>(Content::LessonPage))->hide();
     const TraceIndex& index = m_context.run.index;
     for (QDoubleSpinBox* end : {m_from, m_to}) {
         end->setDecimals(3);
@@ -181,13 +190,13 @@ void ExportDialog::showContent() {
         m_format->addItem(name, static_cast<int>(format));
     };
     if (content() == Content::Animation) add(u"GIF"_s, Gif);
-    if (content() == Content::WebPage) add(u"HTML"_s, Html);
+    if (content() == Content::WebPage || content() == Content::LessonPage) add(u"HTML"_s, Html);
     if (m_format->count() == 0)
         for (const ExportFormat format : {Png, Svg, Pdf})
             add(extensionOf(format).toUpper(), format);
     if (content() == Content::SequenceDiagram) add(u"Mermaid"_s, Mermaid);
     for (QWidget* field : std::initializer_list<QWidget*>{m_spanBox, m_from, m_to})
-        field->setEnabled(content() != Content::View);
+        field->setEnabled(content() != Content::View && content() != Content::LessonPage);
     // A web page is a handout of the whole run. A diagram or an animation of it would be too long.
     if (!m_hasChosenSpan) m_spanBox->setCurrentIndex(content() == Content::WebPage ? 0 : m_lastElection);
     showBusy(false);
@@ -240,7 +249,10 @@ void ExportDialog::start(const QString& file) {
     const bool isText = wanted.format == ExportFormat::Mermaid;
     if (file.isEmpty() && !isText) wanted.format = ExportFormat::Png;
     m_previewJob.reset();
-    m_job = std::make_unique<ExportJob>(m_context, m_slide, wanted, file);
+    const auto job = content() == Content::LessonPage ? m_startLessonJob(file)
+                                                      : std::make_shared<ExportJob>(m_context, m_slide, wanted, file);
+    if (!job) return m_message->setText(tr("Export failed: %1").arg(translated(job.error())));
+    m_job = *job;
     showBusy(true);
     connect(m_job.get(), &ExportJob::progressed, m_progress, &QProgressBar::setValue);
     connect(m_job.get(), &ExportJob::finished, this, [this, file, isText](const QString& error) {

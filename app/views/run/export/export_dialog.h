@@ -24,12 +24,17 @@ public:
     ExportDialog(const ViewContext& context, QWidget* view, const QString& title, QWidget* parent);
     ~ExportDialog() override;
 
+    using JobFactory = std::function<Result<std::shared_ptr<ExportJob>>(const QString& file)>;
+    /// Offers the whole lesson as a web page. While the lesson is in progress, that replaces the page of the run so
+    /// far.
+    void offerLessonPage(JobFactory startJob, bool isInProgress);
+
     /// Cancels a running export, or else closes the dialog.
     void reject() override;
     void done(int result) override;
 
 private:
-    enum class Content { View, SequenceDiagram, Animation, WebPage };
+    enum class Content { View, SequenceDiagram, Animation, WebPage, LessonPage };
     struct Span {
         VirtualTime from;
         VirtualTime to;
@@ -66,7 +71,8 @@ private:
     QPushButton* m_copy = nullptr;
     QPushButton* m_save = nullptr;
     std::unique_ptr<ExportJob> m_previewJob;
-    std::unique_ptr<ExportJob> m_job;
+    std::shared_ptr<ExportJob> m_job;
+    JobFactory m_startLessonJob;
 };
 
 }  // namespace qs::app

@@ -206,7 +206,9 @@ private:
 class WebPageExporter : public SpanExporter {
 public:
     WebPageExporter(const ViewContext& context, Slide& slide, const ExportRequest& request)
-        : SpanExporter(context, slide, request), m_theme(context.live.appearance().theme) {}
+        : SpanExporter(context, slide, request), m_theme(context.live.appearance().theme) {
+        if (!request.stops.empty()) enterNextStop();
+    }
 
     Result<QByteArray> next() override {
         constexpr int MaxSteps = 500;
@@ -218,14 +220,26 @@ public:
         std::optional<Cursor> cursor = m_index.captions().nextCaptionCursor(seq);
         if (!cursor || cursor->recordSeq <= seq || cursor->recordSeq > m_lastSeq)
             cursor = seq < m_lastSeq ? std::optional(fixedCursorAt(m_index, m_request.to)) : std::nullopt;
-        m_isDone = !cursor;
+        const std::vector<PageStop>& stops = m_request.stops;
+        m_isDone = stops.empty() ? !cursor : m_nextStop == stops.size();
         if (m_isDone) return out + templatePart(1);
-        m_state.setCursor(cursor);
+        m_stopHtml.clear();
+        const bool hasCaptionFirst =
+            cursor &&
+            (stops.empty() || (cursor->recordSeq != 0 && cursor->recordSeq <= stops[m_nextStop].cursor.recordSeq));
+        hasCaptionFirst ? m_state.setCursor(cursor) : enterNextStop();
         updateProgress();
         return out;
     }
 
 private:
+    void enterNextStop() {
+        const PageStop& stop = m_request.stops[m_nextStop++];
+        if (stop.prepare) stop.prepare();
+        m_stopHtml = stop.html;
+        m_state.setCursor(stop.cursor);
+    }
+
     /// Returns the part of the page before the steps (0) or after them (1).
     QByteArray templatePart(qsizetype part) const {
         QFile file(u":/export/steps.html"_s);
@@ -243,16 +257,18 @@ private:
         const CaptionContent caption = m_slide.caption();
         const QByteArray png =
             paintDocument({}, m_slide.size(false), 1, [this](QPainter& p, int) { m_slide.paint(p, false); });
-        return uR"(<figure><img alt="" src="data:image/png;base64,%1">)"
-               u"<figcaption><time>%2</time> <b>%3</b> %4<p>%5</p></figcaption></figure>\n"_s
-                   .arg(QString::fromLatin1(png.toBase64()), timeText(m_index.now(), m_index.extent().startUnixMs),
-                        caption.title.toHtmlEscaped(), caption.description.toHtmlEscaped(),
-                        caption.explanation.toHtmlEscaped())
-                   .toUtf8();
+        const QString text = u"<time>%1</time> <b>%2</b> %3<p class=\"note\">%4</p>"_s.arg(
+            timeText(m_index.now(), m_index.extent().startUnixMs), caption.title.toHtmlEscaped(),
+            caption.description.toHtmlEscaped(), caption.explanation.toHtmlEscaped());
+        return u"<figure><img alt=\"\" src=\"data:image/png;base64,%1\"><figcaption>%2</figcaption></figure>\n"_s
+            .arg(QString::fromLatin1(png.toBase64()), m_stopHtml.isEmpty() ? text : m_stopHtml)
+            .toUtf8();
     }
 
     const Theme m_theme;
     int m_stepCount = 0;
+    std::size_t m_nextStop = 0;
+    QString m_stopHtml;  ///< Empty unless the cursor is at a stop.
 };
 
 }  // namespace

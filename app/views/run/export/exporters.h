@@ -3,7 +3,9 @@
 #pragma once
 
 #include <QByteArray>
+#include <functional>
 #include <memory>
+#include <vector>
 
 #include "app/views/run/export/slide.h"
 #include "engine/base/result.h"
@@ -17,6 +19,13 @@ QString extensionOf(ExportFormat format);
 /// Returns the format that a file's extension names, or nullopt if there is none.
 std::optional<ExportFormat> exportFormatOf(const QString& file);
 
+/// A step of a web page that has its own text instead of a caption.
+struct PageStop {
+    Cursor cursor;
+    QString html;
+    std::function<void()> prepare = {};  ///< If set, changes the view for this step.
+};
+
 struct ExportRequest {
     ExportFormat format = ExportFormat::Png;
     /// For PNG, SVG and PDF: exports the sequence diagram of the span instead of the slide at the cursor.
@@ -24,6 +33,8 @@ struct ExportRequest {
     VirtualTime from = {};  ///< The span includes both ends.
     VirtualTime to = {};
     QString title = {};  ///< The title of the document.
+    /// If there are stops, a web page runs from the first to the last of them. They must be in chronological order.
+    std::vector<PageStop> stops = {};
 };
 
 class Exporter {

@@ -1,0 +1,36 @@
+// A run that is played only to be exported, and the state of its views.
+#pragma once
+
+#include "app/backend/simulator/scenario_file.h"
+#include "app/model/run/branch_comparison.h"
+#include "app/views/run/export/export_job.h"
+
+namespace qs::app {
+
+class ExportedRun : public std::enable_shared_from_this<ExportedRun> {
+public:
+    /// Requires: the object is owned by a std::shared_ptr.
+    ExportedRun(const trace::EnsembleSettings& settings, const Theme& theme);
+
+    Run& run() { return m_run; }
+    /// Shows `trace`, which is that of the view's branch of `file`, and the protocol that the view compares it with.
+    void show(const scenario::Scenario& file, const scenario::SavedView& view, const trace::Batch& trace);
+    void showBeside(std::size_t branch, const trace::Batch& trace);
+    /// Starts the export. The result keeps this object alive. Requires: the run has the records of the span.
+    std::shared_ptr<ExportJob> exportTo(const QString& path, const ExportRequest& request, const Cursor& cursor);
+
+private:
+    Run m_run;
+    LiveStatus m_live;
+    ReadOnlySink m_sink;
+    std::optional<BranchComparison> m_comparison;
+    std::optional<Slide> m_slide;
+    std::optional<ExportJob> m_job;
+};
+
+/// Starts to export a whole lesson as a web page with its questions, feedback, explanations and recap. Fails if the
+/// lesson does.
+Result<std::shared_ptr<ExportJob>> exportLessonPage(const scenario::Scenario& lesson, const Theme& theme,
+                                                    const QString& path);
+
+}  // namespace qs::app
