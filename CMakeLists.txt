@@ -35,7 +35,9 @@ if(MOLD AND LINUX)
 endif()
 
 # Hardening, as in goal G14 of engine/invariants/verification.md. _FORTIFY_SOURCE requires optimization.
-add_compile_options(-fstack-protector-strong $<$<NOT:$<CONFIG:Debug>>:-D_FORTIFY_SOURCE=2>)
+if(NOT EMSCRIPTEN)
+  add_compile_options(-fstack-protector-strong $<$<NOT:$<CONFIG:Debug>>:-D_FORTIFY_SOURCE=2>)
+endif()
 if(LINUX)
   add_compile_options(-fPIE)
   add_link_options(-pie LINKER:-z,relro,-z,now)
@@ -110,7 +112,7 @@ endfunction()
 # libraries. The `precompiled` variable selects the precompiled headers.
 #
 # If QS_LOCAL_CLUSTERS is off, the modules in the `linux_only` variable are left out, and the sources named
-# *_portable.cpp are used instead of *_linux.cpp.
+# *_portable.cpp are used instead of *_linux.cpp. The modules in the `unused_modules` variable are always left out.
 function(qs_module directory)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "USES;LINKS")
   cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME side)
@@ -137,7 +139,7 @@ function(qs_module directory)
   list(REMOVE_ITEM libraries ${target})
   set_property(GLOBAL APPEND PROPERTY QS_MODULES "${side}/${directory}")
 
-  if(NOT QS_LOCAL_CLUSTERS AND directory IN_LIST linux_only)
+  if((NOT QS_LOCAL_CLUSTERS AND directory IN_LIST linux_only) OR directory IN_LIST unused_modules)
     return()
   endif()
   if(NOT TARGET ${target})
@@ -171,7 +173,7 @@ if(QS_BUILD_APP)
   if(QS_LOCAL_CLUSTERS)
     add_subdirectory(installer/package)
     add_subdirectory(tests)
-  else()
+  elseif(NOT EMSCRIPTEN)
     add_subdirectory(tests/portable)
   endif()
 else()

@@ -25,6 +25,9 @@ qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} <QAbstractItemVie
 set(linux_only backend/net backend/gateway backend/local backend/cluster backend/data_directory backend/daemon
                backend/remote remote fault_test cli workspaces/fault_test workspaces/debug workspaces/remote
                workspaces/clusters workspaces/data_directory)
+if(NOT EMSCRIPTEN)
+  set(unused_modules web)
+endif()
 
 set(precompiled qt_core)
 qs_module(common USES engine/base engine/base/io engine/trace/* LINKS Qt6::Core)
@@ -43,7 +46,7 @@ qs_module(backend/api USES engine/base engine/trace/* engine/server/control engi
           engine/simulation/scenario common)
 qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command backend/api
           backend/net)
-qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/codec engine/trace/*
+qs_module(backend/simulator USES engine/base engine/base/io engine/trace/*
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
@@ -137,16 +140,21 @@ qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
 qs_module(shell USES engine/base engine/base/platform engine/trace/command common ui/* backend backend/*
           model/* views/* cli workspaces/* LINKS PkgConfig::libdeflate)
 
+qs_module(web USES common ui/* backend/simulator model/store shell)
+
+if(EMSCRIPTEN)
+  include(web/program.cmake)
+else()
+  qt_add_executable(quorumscope-gui shell/main_$<IF:$<BOOL:${QS_LOCAL_CLUSTERS}>,linux,portable>.cpp)
+  target_link_libraries(quorumscope-gui PRIVATE app_shell qs_allocator)
+  qs_use_precompiled(quorumscope-gui qt_widgets)
+endif()
 if(QS_LOCAL_CLUSTERS)
   qt_add_executable(quorumscope cli/main.cpp)
   target_link_libraries(quorumscope PRIVATE app_cli qs_allocator)
   qs_use_precompiled(quorumscope qt_core)
-  qt_add_executable(quorumscope-gui shell/main_linux.cpp)
-else()
-  qt_add_executable(quorumscope-gui shell/main_portable.cpp)
 endif()
-target_link_libraries(quorumscope-gui PRIVATE app_shell qs_allocator)
-qs_use_precompiled(quorumscope-gui qt_widgets)
+
 qt_add_resources(app_shell resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 

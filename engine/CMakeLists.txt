@@ -1,6 +1,10 @@
 # The engine: protocols, server and simulator, without Qt. engine/README.md describes the modules.
-find_package(CLI11 REQUIRED)
-find_package(nlohmann_json REQUIRED)
+if(EMSCRIPTEN)
+  set(unused_modules base/cli simulation/cli)  # A browser has no command line.
+else()
+  find_package(CLI11 REQUIRED)
+  find_package(nlohmann_json REQUIRED)
+endif()
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libdeflate REQUIRED IMPORTED_TARGET GLOBAL libdeflate)
@@ -46,7 +50,6 @@ qs_module(base LINKS fmt::fmt)
 qs_module(base/io USES base)
 qs_module(base/platform USES base)
 qs_module(base/cli USES base)
-target_link_libraries(engine_base_cli PRIVATE CLI11::CLI11)
 
 qs_module(zookeeper/tree USES base LINKS PkgConfig::libdeflate PkgConfig::nettle)
 qs_module(zookeeper/codec USES base zookeeper/tree LINKS PkgConfig::libdeflate PkgConfig::nettle)
@@ -105,6 +108,11 @@ qs_module(simulation/cli USES base base/cli base/io base/platform trace/record t
           invariants simulation/scenario simulation/compare simulation/model_check simulation/fuzz
           LINKS nlohmann_json::nlohmann_json)
 
+if(EMSCRIPTEN)
+  return()
+endif()
+
+target_link_libraries(engine_base_cli PRIVATE CLI11::CLI11)
 add_executable(quorumscope-sim simulation/cli/main.cpp)
 target_link_libraries(quorumscope-sim PRIVATE engine_simulation_cli)
 if(QS_MUTANTS)

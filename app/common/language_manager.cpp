@@ -35,8 +35,10 @@ void LanguageManager::install() {
         QCoreApplication::installTranslator(&m_appTranslator);
         break;
     }
-    if (m_qtTranslator.load(locale, u"qtbase"_s, u"_"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
+    for (const QString& folder : {u":/translations"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath)}) {
+        if (!m_qtTranslator.load(locale, u"qtbase"_s, u"_"_s, folder)) continue;
         QCoreApplication::installTranslator(&m_qtTranslator);
+        break;
     }
 }
 

@@ -56,6 +56,7 @@ public:
 
     MainWindow& window() { return *m_window; }
     const Run& run() const { return m_run; }
+    RunSaver& saver() { return m_saver; }
     void saveLayout();
     /// Stops the ensemble and releases its ports. The window stays open but inactive.
     void stopEnsemble();

@@ -53,6 +53,7 @@ public:
     /// none.
     void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
 
+    bool hasUnsavedEdits() const { return !m_unsavedTexts().isEmpty(); }
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
     /// the recent files. The user is asked only before unsaved znode edits are discarded.
     void confirmEndRun(std::function<void()> onConfirmed);

@@ -276,6 +276,23 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>ClusterLauncher</name>
+    <message numerus="yes">
+        <source>%n client(s) still connected: %1.</source>
+        <translation>
+            <numerusform>%n client still connected: %1.</numerusform>
+            <numerusform>%n clients still connected: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %n zoo.cfg file(s) to %1</source>
+        <translation>
+            <numerusform>Exported %n zoo.cfg file to %1</numerusform>
+            <numerusform>Exported %n zoo.cfg files to %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ClusterList</name>
     <message numerus="yes">
         <source>%1, %n server(s)</source>
@@ -845,23 +862,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n znode differs between the two nodes</numerusform>
             <numerusform>%n znodes differ between the two nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>RunFiles</name>
-    <message numerus="yes">
-        <source>Exported %n zoo.cfg file(s) to %1</source>
-        <translation>
-            <numerusform>Exported %n zoo.cfg file to %1</numerusform>
-            <numerusform>Exported %n zoo.cfg files to %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n client(s) still connected: %1.</source>
-        <translation>
-            <numerusform>%n client still connected: %1.</numerusform>
-            <numerusform>%n clients still connected: %1.</numerusform>
         </translation>
     </message>
 </context>

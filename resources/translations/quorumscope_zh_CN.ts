@@ -849,6 +849,13 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
+    <name>BrowserWindow</name>
+    <message>
+        <source>Cannot open link</source>
+        <translation>无法打开链接</translation>
+    </message>
+</context>
+<context>
     <name>CallStrings</name>
     <message>
         <source>created</source>
@@ -3398,6 +3405,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Connect a &amp;client</source>
         <translation>连接客户端(&amp;C)</translation>
     </message>
+    <message>
+        <source>In the desktop application, any ZooKeeper client can connect to this ensemble.</source>
+        <translation>在桌面版中，任意 ZooKeeper 客户端都可以连接到此集群。</translation>
+    </message>
 </context>
 <context>
     <name>Cluster</name>
@@ -3599,6 +3610,45 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>To change this setting, edit the zoo.cfg files.</source>
         <translation>要更改此配置项，请编辑 zoo.cfg 文件。</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterLauncher</name>
+    <message>
+        <source>The servers of %1 will stop. Their data will be kept.</source>
+        <translation>%1 的服务器将停止。数据会保留。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) still connected: %1.</source>
+        <translation>
+            <numerusform>仍有 %n 个客户端保持连接：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop the cluster?</source>
+        <translation>停止集群？</translation>
+    </message>
+    <message>
+        <source>&amp;Stop cluster</source>
+        <translation>停止集群(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Select an empty folder for the zoo.cfg files</source>
+        <translation>选择用于存放 zoo.cfg 文件的空文件夹</translation>
+    </message>
+    <message>
+        <source>Export failed</source>
+        <translation>导出失败</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %n zoo.cfg file(s) to %1</source>
+        <translation>
+            <numerusform>已将 %n 个 zoo.cfg 文件导出到 %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4065,10 +4115,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>连接...</translation>
     </message>
     <message>
-        <source>This build has no local clusters, which require Linux.</source>
-        <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
-    </message>
-    <message>
         <source>No clusters yet</source>
         <translation>还没有集群</translation>
     </message>
@@ -4110,6 +4156,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Copy</source>
         <translation>复制</translation>
+    </message>
+    <message>
+        <source>In the desktop application, this code can connect to the simulated ensemble.</source>
+        <translation>在桌面版中，这段代码可以连接到模拟的集群。</translation>
     </message>
 </context>
 <context>
@@ -5497,10 +5547,6 @@ is running</source>
         <source>Browse...</source>
         <translation>浏览...</translation>
     </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>所有文件 (*)</translation>
-    </message>
 </context>
 <context>
     <name>ConnectStringBar</name>
@@ -6760,6 +6806,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>The export was canceled.</source>
         <translation>导出已取消。</translation>
+    </message>
+    <message>
+        <source>Web page with the whole &amp;lesson and its questions</source>
+        <translation>包含整节课程及其问题的网页(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -8825,6 +8875,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>The simulation is paused. Press Page Down or Space to see the answer.</source>
         <translation>模拟已暂停。按 Page Down 或空格查看答案。</translation>
     </message>
+    <message>
+        <source>Select an answer. The next steps show what happens.</source>
+        <translation>请选择一个答案。后面的步骤会展示实际结果。</translation>
+    </message>
 </context>
 <context>
     <name>ListenAddress</name>
@@ -9331,14 +9385,6 @@ token (czxid) %4</source>
         <translation>没有可撤销的操作。</translation>
     </message>
     <message>
-        <source>The run is paused where you left it. Press Space to continue.</source>
-        <translation>已恢复到上次保存的位置。按空格键继续。</translation>
-    </message>
-    <message>
-        <source>The run is paused where you left it. Press Space to continue. From now on, clients send only the requests that you issue.</source>
-        <translation>已恢复到上次保存的位置。按空格键继续，此后客户端只发送你指定的请求。</translation>
-    </message>
-    <message>
         <source>Quorumscope</source>
         <translation>Quorumscope</translation>
     </message>
@@ -9389,6 +9435,34 @@ token (czxid) %4</source>
     <message>
         <source>Page Down steps. Space or the period key plays to your next caption.</source>
         <translation>按 Page Down 逐步前进。按空格或句点键播放到你的下一条解说。</translation>
+    </message>
+    <message>
+        <source>In the desktop application</source>
+        <translation>桌面版功能</translation>
+    </message>
+    <message>
+        <source>Get the desktop application</source>
+        <translation>获取桌面版</translation>
+    </message>
+    <message>
+        <source>Debug</source>
+        <translation>调试</translation>
+    </message>
+    <message>
+        <source>The desktop application for Linux shows how your own program uses ZooKeeper, and tests how it handles faults.</source>
+        <translation>Linux 桌面版可以显示你的程序如何使用 ZooKeeper，并测试它如何处理故障。</translation>
+    </message>
+    <message>
+        <source>The desktop application for Linux runs real servers on your computer, and connects to existing ZooKeeper ensembles.</source>
+        <translation>Linux 桌面版可以在你的计算机上运行真实的服务器，也可以连接现有的 ZooKeeper 集群。</translation>
+    </message>
+    <message>
+        <source>The run is paused where it was saved. Press Space to continue.</source>
+        <translation>运行已暂停在保存时的位置。按空格键继续。</translation>
+    </message>
+    <message>
+        <source>The run is paused where it was saved. Press Space to continue. From now on, clients send only the requests that you issue.</source>
+        <translation>运行已暂停在保存时的位置。按空格键继续。此后，客户端只发送你发出的请求。</translation>
     </message>
 </context>
 <context>
@@ -14712,20 +14786,6 @@ token (czxid) %4</source>
         <translation>未保存</translation>
     </message>
     <message>
-        <source>Select an empty folder for the zoo.cfg files</source>
-        <translation>选择用于存放 zoo.cfg 文件的空文件夹</translation>
-    </message>
-    <message>
-        <source>Export failed</source>
-        <translation>导出失败</translation>
-    </message>
-    <message numerus="yes">
-        <source>Exported %n zoo.cfg file(s) to %1</source>
-        <translation>
-            <numerusform>已将 %n 个 zoo.cfg 文件导出到 %1</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>File not found</source>
         <translation>找不到文件</translation>
     </message>
@@ -14736,24 +14796,6 @@ token (czxid) %4</source>
     <message>
         <source>Cannot play file</source>
         <translation>无法播放文件</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n client(s) still connected: %1.</source>
-        <translation>
-            <numerusform>仍有 %n 个客户端保持连接：%1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stop the cluster?</source>
-        <translation>停止集群？</translation>
-    </message>
-    <message>
-        <source>&amp;Stop cluster</source>
-        <translation>停止集群(&amp;S)</translation>
     </message>
     <message>
         <source>If you leave this ensemble, your unsaved edits will be lost: %1</source>
@@ -14778,10 +14820,6 @@ token (czxid) %4</source>
     <message>
         <source>Saved: %1</source>
         <translation>已保存：%1</translation>
-    </message>
-    <message>
-        <source>This build has no local clusters, which require Linux.</source>
-        <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
     </message>
     <message>
         <source>The current run could not be added to the recent files: %1</source>
@@ -14824,10 +14862,6 @@ token (czxid) %4</source>
         <translation>在本机上创建由服务器进程组成的命名集群</translation>
     </message>
     <message>
-        <source>The servers of %1 will stop. Their data will be kept.</source>
-        <translation>%1 的服务器将停止。数据会保留。</translation>
-    </message>
-    <message>
         <source>&amp;Open...</source>
         <translation>打开(&amp;O)...</translation>
     </message>
@@ -14838,6 +14872,53 @@ token (czxid) %4</source>
     <message>
         <source>Scenarios, recordings and server data (*.scenario *.qsrec *.trace snapshot.* log.*);;All files (*)</source>
         <translation>场景、录制和服务器数据 (*.scenario *.qsrec *.trace snapshot.* log.*);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Copy l&amp;ink</source>
+        <translation>复制链接(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Copy an address that opens this moment in a browser. Nothing is uploaded.</source>
+        <translation>复制一个可在浏览器中打开此刻的地址。不会上传任何内容。</translation>
+    </message>
+    <message>
+        <source>Link not copied</source>
+        <translation>未复制链接</translation>
+    </message>
+    <message>
+        <source>Copied a link that opens this moment at %1</source>
+        <translation>已复制链接，可在 %1 打开此刻</translation>
+    </message>
+</context>
+<context>
+    <name>RunLink</name>
+    <message>
+        <source>This link is too large. Ask its author to send the run as a file.</source>
+        <translation>此链接过大。请让作者以文件形式发送这次运行。</translation>
+    </message>
+    <message>
+        <source>This link is damaged or incomplete. Check that you have copied all of it.</source>
+        <translation>此链接已损坏或不完整。请检查是否复制了完整的链接。</translation>
+    </message>
+    <message>
+        <source>This link needs Quorumscope %1, but this is version %2. Reload the page while you are online, or ask the owner of this site to update it.</source>
+        <translation>此链接需要 Quorumscope %1，而当前版本是 %2。请联网后刷新页面，或请网站所有者更新。</translation>
+    </message>
+    <message>
+        <source>The scenario in this link is invalid: %1</source>
+        <translation>此链接中的场景无效：%1</translation>
+    </message>
+    <message>
+        <source>There is no lesson or demo named &quot;%1&quot;. The Learn tab lists them all.</source>
+        <translation>没有名为“%1”的课程或演示。“学习”标签页列出了全部课程和演示。</translation>
+    </message>
+    <message>
+        <source>This run is too long for a link. Use File &gt; Save run, and send the file instead.</source>
+        <translation>这次运行太长，无法放入链接。请使用“文件 &gt; 保存运行”，改为发送文件。</translation>
+    </message>
+    <message>
+        <source>This lesson has no step &quot;%1&quot;.</source>
+        <translation>此课程没有第“%1”步。</translation>
     </message>
 </context>
 <context>
@@ -16307,6 +16388,10 @@ token (czxid) %4</source>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
     </message>
+    <message>
+        <source>The desktop application for Linux also runs real servers, accepts any ZooKeeper client, and tests how your program handles faults.</source>
+        <translation>Linux 桌面版还能运行真实的服务器、接受任意 ZooKeeper 客户端，并测试你的程序如何处理故障。</translation>
+    </message>
 </context>
 <context>
     <name>StartSimulation</name>
@@ -16472,10 +16557,6 @@ token (czxid) %4</source>
     <message>
         <source>Reading znodes...</source>
         <translation>正在读取 znode...</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>%1 no longer exists.</source>

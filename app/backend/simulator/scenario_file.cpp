@@ -1,5 +1,6 @@
 #include "app/backend/simulator/scenario_file.h"
 
+#include <fmt/format.h>
 #include <QDir>
 #include <QFile>
 
@@ -9,6 +10,7 @@
 #include "engine/base/io/output_file.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/scenario_runner.h"
+#include "engine/trace/stream/stream_hash.h"
 
 namespace qs::app {
 
@@ -128,6 +130,20 @@ Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, 
 Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until) {
     const auto scenario = readScenario(file, io::PipePolicy::Allow);
     return scenario ? playScenario(*scenario, until) : scenario.error();
+}
+
+std::string traceHashesOf(const QString& file) {
+    const auto branches = readBranches(file);
+    if (!branches) return branches.error().message();
+    std::string out;
+    for (const scenario::Scenario& each : *branches) {
+        const auto played = playScenario(each, VirtualTime::never());
+        if (!played || played->failure) return (played ? *played->failure : played.error()).message();
+        trace::StreamHash hash(played->settings);
+        hash.add(played->batch);
+        out += fmt::format("{:016x} {}\n", hash.value(), played->batch.records.size());
+    }
+    return out;
 }
 
 trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables,

@@ -61,6 +61,9 @@ struct ScenarioPlaybackResult {
 /// exports. The simulation continues after the last step unless `until` is never(), but a failed step ends the run.
 /// Returns an error if the run exceeds a limit.
 Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, VirtualTime until);
+/// Plays each branch of the file, and returns one line for each with its trace::StreamHash and its number of records,
+/// or with an error. Every build must return the same text.
+std::string traceHashesOf(const QString& file);
 /// Executes the commands of the trace `run` in another ensemble, at the same virtual times. Calls `onRefusal` for each
 /// command that the ensemble refuses.
 trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables,

@@ -3,6 +3,7 @@
 #include <QPainter>
 #include <QTimer>
 
+#include "app/common/async.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/flat_style.h"
@@ -29,11 +30,12 @@ ScenarioThumbnail::ScenarioThumbnail(const QString& name, VirtualTime time, int 
 
 void ScenarioThumbnail::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
-    if (!m_playback.valid())
-        m_playback = std::async(std::launch::async, [this] { return playScenario(m_file, m_time); });
-    if (m_playback.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
+    if (!m_playback)
+        m_playback = runAsync(
+            [file = m_file, time = m_time] { return std::make_shared<const Playback>(playScenario(file, time)); });
+    if (!m_playback->isFinished()) {
         QTimer::singleShot(ThumbnailPollMs, this, [this] { update(); });
-    } else if (const auto& played = m_playback.get(); played && m_image.isNull()) {
+    } else if (const Playback& played = *m_playback->result(); played && m_image.isNull()) {
         RunPicture picture(played->settings);
         picture.canvas.setRequestTracker(picture.run.clients.requests);
         picture.run.append(played->batch);

@@ -2,8 +2,8 @@
 // painted.
 #pragma once
 
+#include <QFuture>
 #include <QWidget>
-#include <future>
 
 #include "app/backend/simulator/scenario_file.h"
 
@@ -18,9 +18,11 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    using Playback = Result<ScenarioPlaybackResult>;
+
     const QString m_file;
     const VirtualTime m_time;
-    std::shared_future<Result<ScenarioPlaybackResult>> m_playback;
+    std::optional<QFuture<std::shared_ptr<const Playback>>> m_playback;
     QImage m_image;  ///< Null until the scenario has played, and after the theme has changed.
 };
 

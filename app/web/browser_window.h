@@ -1,0 +1,40 @@
+// Shows the application in a browser tab. It opens the tab's address, and keeps the address, the title and the
+// history entry up to date, so that reloading and the Back button work. page.js is the other half.
+#pragma once
+
+#include <QPointer>
+#include <QTimer>
+
+#include "app/shell/main_window.h"
+#include "app/shell/session_switcher.h"
+
+namespace qs::app {
+
+class BrowserWindow : public QObject {
+    Q_DECLARE_TR_FUNCTIONS(BrowserWindow)
+public:
+    /// `address` is the fragment that the user sees: a link (run_link.h), the name of a tab, or empty for the Start
+    /// tab. `resume` is a link to where the user has got since then, or empty. `language` may be empty.
+    BrowserWindow(const QString& address, const QString& resume, const QString& language);
+
+    /// Opens another history entry. An invalid link leaves the current run intact.
+    void navigate(const QString& address, const QString& resume);
+    MainWindow& window() { return m_sessions.session().window(); }
+
+private:
+    void open(const QString& address, const std::optional<ScenarioFile>& file);
+    void addHistoryEntry(const AnyBackendOptions& options);
+    void updatePage();
+    void saveResumeLink();
+
+    UiSettings m_ui;
+    SessionSwitcher m_sessions{m_ui};
+    QString m_link;             ///< The link that opens the current session from its start, or empty if there is none.
+    bool m_isSavedRun = false;  ///< Whether the session began with a saved run, which a reload must not lose.
+    QPointer<MainWindow> m_adaptedWindow;
+    QTimer m_pageTimer;
+    QTimer m_resumeTimer;
+    bool m_isTooLong = false;  ///< Whether the run no longer fits in a link.
+};
+
+}  // namespace qs::app
