@@ -1,5 +1,5 @@
 # Automated checks of the coding rules, and a test that verifies that each check can fail.
-foreach(check layers protocols core classes files cited formatted terms translations)
+foreach(check layers portable protocols core classes files cited formatted terms translations)
   add_test(NAME tidy_${check}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${check}.py ${CMAKE_SOURCE_DIR})
   list(APPEND tidy_tests tidy_${check})

@@ -10,6 +10,7 @@ import core
 import files
 import formatted
 import layers
+import portable
 import protocols
 import terms
 import translations
@@ -57,6 +58,24 @@ class Protocols(Tree):
 
     def test_the_list_must_shrink(self):
         self.assert_one_finding(self.findings("app/model/a.cpp", "", ["app/model/a.cpp"]), "no longer tests")
+
+
+class Portable(Tree):
+    def findings(self, text, path="app/model/a.cpp"):
+        return portable.check(self.tree(**{"app/CMakeLists.txt": "set(linux_only cli\n  backend/net)\n", path: text}))
+
+    def test_each_rule_is_enforced(self):
+        for text in ("dialog.exec();", "QEventLoop loop;", "QMessageBox::warning(this)", "QInputDialog::getText()",
+                     "new QFileDialog", "button->setPopupMode(mode)", "#ifdef __EMSCRIPTEN__", 'u"Ctrl+Shift+W"_s'):
+            self.assert_one_finding(self.findings("\n" + text), "app/model/a.cpp:2: ")
+        self.assertEqual(self.findings("return QApplication::exec();  // not dialog.exec()"), [])
+
+    def test_processes_and_sockets_need_local_clusters(self):
+        for header in ("<QProcess>", "<QTcpSocket>", '"app/backend/net/a.h"', '"app/model/b_linux.h"'):
+            line = "#include %s\n" % header
+            self.assert_one_finding(self.findings(line), "not available")
+            self.assert_one_finding(self.findings("#if QS_LOCAL_CLUSTERS\n%s#else\n%s#endif" % (line, line)))
+            self.assertEqual(self.findings(line, "app/model/a_linux.cpp") + self.findings(line, "app/cli/a.cpp"), [])
 
 
 class Layers(Tree):
