@@ -85,7 +85,7 @@ set(test_app_views_uses app_backend)
 
 # The unit tests that use threads. A build with ThreadSanitizer contains no others.
 string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/(daemon|gateway|remote)/"
-       "app/backend/simulator/tst_(simulator_backend|gateway)" app/shell/
+       "app/backend/simulator/tst_simulator_backend" app/shell/
        "app/views/(playback|znodes)/" "app/workspaces/(compare|data_directory|explore|remote)/")
 # These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.
 set(sweeps "tst_(captions_fit|clipped_labels|compare_report|external_text|frames|long_runs|membership_views|moments|narrator|window_layout)")
@@ -145,7 +145,7 @@ qs_add_test(saved_runs_long "app;slow" test_app_backend tst_saved_runs ENVIRONME
 qs_add_test(unsaved_edits_long "app;slow" test_app_views tst_unsaved_edits
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
 
-foreach(directory tidy sim scenarios interop gallery)
+foreach(directory tidy sim scenarios interop gallery web)
   add_subdirectory(${directory})
 endforeach()
 add_subdirectory(fuzz)

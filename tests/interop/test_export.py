@@ -3,6 +3,7 @@ Chromium."""
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 import tempfile
@@ -137,6 +138,17 @@ class Export(unittest.TestCase):
                          [1, count, "</title><script>f()</script>"])
         self.assertTrue(page.evaluate("[...document.images].every(each => each.naturalWidth == 1920)"))
         self.assertEqual(page.evaluate("performance.getEntriesByType('resource').length"), 0)
+
+    def test_web_page_of_a_lesson_keeps_its_questions(self):
+        lesson = os.path.join(os.path.dirname(__file__), "../../resources/scenarios/two_of_three.scenario")
+        shutil.copy(lesson, self.path("run.scenario"))
+        page = Chromium(self, "file://" + self.export("a.html"))
+        self.assertIn("What does only the leader do?", page.caption())
+        self.assertNotIn("Every node has its own copy", page.caption())
+        page.evaluate("document.querySelector('summary').click()")
+        self.assertIn("Not quite. Every node has its own copy", page.caption())
+        self.assertEqual(page.evaluate("document.querySelectorAll('details.correct').length"), 5)
+        self.assertEqual(page.evaluate("document.body.textContent").count("What happened?"), 5)
 
     def test_failed_expectation_is_reported(self):
         with open(self.path("run.scenario"), "w", encoding="ascii") as file:

@@ -1,0 +1,189 @@
+// Uses the site as a student would, from a plain static server.
+//
+// usage: tests/web/run [--test-name-pattern=PATTERN] site_test.js BROWSER
+import assert from "node:assert/strict";
+import {execFileSync} from "node:child_process";
+import fs from "node:fs";
+import {afterEach, beforeEach, test} from "node:test";
+import {PNG} from "pngjs";
+import {Tab, differenceOf, serveStatically, shareOf, startServer, waitFor} from "./browser.js";
+
+const root = process.env.QS_ROOT;
+const site = `${root}/build/site`;
+const program = process.argv[2];
+let server;
+let tab;
+
+beforeEach(async () => {
+  server = await serveStatically(site);
+  tab = await Tab.launch(program);
+});
+
+afterEach(async context => {
+  if (!context.passed) await tab.page.screenshot({path: `${program} ${context.name}.png`}).catch(console.warn);
+  await tab.close();
+  await server.stop();
+  assert.deepEqual(tab.errors, []);
+});
+
+// Colors of the light theme.
+const isLeaderOrange = (red, green, blue) => red > 150 && green > 60 && green < 130 && blue < 30;
+const isCorrectGreen = (red, green, blue) => green > red + 60 && green > blue + 15;
+
+/** Returns the horizontal center of the leader's color as a share of the width, or null if there is no leader. */
+function leaderPositionIn(image) {
+  const share = shareOf(image, isLeaderOrange);
+  return share < 0.001 ? null : shareOf(image, (r, g, b, i) => isLeaderOrange(r, g, b) * (i / 4 % image.width)) / share / image.width;
+}
+
+const findLeader = () => waitFor("a leader", async () => leaderPositionIn(await tab.pixelsOf("picture")));
+const waitForStatus = text => tab.waitUntil(`document.getElementById("status").textContent.includes("${text}")`);
+
+async function answerStep(step, count) {
+  await tab.find(new RegExp(`step ${step} of ${count}`));
+  assert.equal(shareOf(await tab.pixelsOf("lessonChoice2"), isCorrectGreen), 0);
+  await tab.click("lessonChoice2");
+  await tab.click(/^(Do it for me|Next)$/);
+  await tab.find(/^(Correct\.|Not quite\.)/);
+  await waitFor("the mark of the correct answer", async () => shareOf(await tab.pixelsOf("lessonColumn"), isCorrectGreen) > 0.001);
+  await tab.click("lessonNext");
+}
+
+test("the download is at most 12 MB", async () => {
+  const build = fs.readdirSync(site).find(name => name.startsWith("app-"));
+  const bytes = fs.readdirSync(`${site}/${build}`).reduce((sum, name) => sum + fs.statSync(`${site}/${build}/${name}`).size, 0);
+  assert.ok(bytes <= 12e6, `${bytes} bytes`);
+});
+
+test("every scenario has the same trace as on the desktop", async () => {
+  await tab.open(server.url + "#clusters");
+  const names = fs.readdirSync(`${root}/resources/scenarios`).filter(name => name.endsWith(".scenario"));
+  const hashes = new Set();
+  for (const name of names) {
+    const expected = execFileSync(`${root}/build/release/tests/trace_hashes`, [`${root}/resources/scenarios/${name}`]).toString();
+    assert.match(expected, /^([0-9a-f]{16} \d{2,}\n)+$/, name);
+    assert.equal(await tab.page.evaluate(`application.traceHashes(":/scenarios/${name}")`), expected, name);
+    hashes.add(expected);
+  }
+  assert.ok(hashes.size === names.length && hashes.size > 50);
+});
+
+test("a lesson can be finished by mouse, across a reload", async () => {
+  await tab.open(server.url);
+  await tab.click("startLesson");
+  await tab.waitUntil("location.hash === '#two_of_three'");
+  await answerStep(1, 5);
+  await tab.waitUntil("page.resumeLink === 'two_of_three/2'");
+  await tab.reload();
+  for (let step = 2; step <= 5; ++step) await answerStep(step, 5);
+  await tab.find(/You answered \d of 5 correctly/);
+  await tab.page.evaluate("history.back()");
+  await tab.find(/Start lesson 2/);
+  await tab.open(server.url);
+  await tab.find(/Start lesson 2/);
+});
+
+test("a run with a crash and a branch can be exported, reloaded and shared", async () => {
+  await tab.open(server.url);
+  await tab.click("start-zab");
+  await tab.find("largeCrash");
+  const first = await findLeader();
+  await tab.click("largeCrash");
+  await waitFor("another leader", async () => Math.abs(await findLeader() - first) > 0.15);
+  await tab.find("largeCrash");
+  await tab.click("timeBranch", /^Branch from here/);
+  await tab.find(/^Branch B/);
+  const end = await tab.pixelsOf("picture");
+  await tab.click(...Array(3).fill("sentenceBack"));
+  const time = (await tab.find("timeShown")).text;
+
+  await tab.click(/^File$/, "exportView", "exportSave");
+  const slide = PNG.sync.read(fs.readFileSync(await tab.download(".png")));
+  assert.deepEqual([slide.width, slide.height], [1920, 1080]);
+  assert.ok(shareOf(slide, (red, green) => green < 128) > 0.005);
+
+  await tab.click(/^File$/, "copyLink");
+  const link = await tab.waitUntil("navigator.clipboard.readText()");
+  assert.ok(link.startsWith(server.url + "#run/"), link);
+  const moment = await tab.pixelsOf("picture");
+  assert.ok(differenceOf(moment, end) > 0.005);
+  const expectSameMoment = async () => {
+    await tab.find(/^Branch B/);
+    await waitFor("the same time", async () => (await tab.find("timeShown")).text === time);
+    await waitFor("the same picture", async () => differenceOf(await tab.pixelsOf("picture"), moment) === 0);
+  };
+  await tab.waitUntil(`page.resumeLink === "${new URL(link).hash.slice(1)}"`);
+  await tab.reload();
+  await expectSameMoment();
+
+  assert.deepEqual(tab.errors, []);
+  await tab.close();
+  tab = await Tab.launch(program);
+  await tab.open(link);
+  await expectSameMoment();
+});
+
+test("a saved run can be opened again", async () => {
+  await tab.open(server.url);
+  await tab.click("start-multipaxos", "largeCrash", /^File$/, /^Save run/);
+  const file = await tab.download(".scenario");
+  await tab.open(server.url);
+  const chooser = tab.page.waitForFileChooser();
+  await tab.click("startOpen");
+  await (await chooser).accept([file]);
+  await tab.find(/Simulator: Multi-Paxos/);
+  await tab.find("largeHeal");
+});
+
+test("an exported lesson gives feedback from a file", async () => {
+  await tab.open(server.url + "#two_of_three");
+  await tab.click(/^File$/, "exportView", /whole lesson/, "exportSave");
+  await tab.visit("file://" + await tab.download(".html"));
+  await tab.waitUntil("document.querySelector('output').textContent.startsWith('1 /')");
+  assert.doesNotMatch(await tab.page.evaluate("document.body.innerText"), /Not quite|Recap/);
+  await tab.page.click("summary");
+  await tab.waitUntil("document.body.innerText.includes('Not quite. Every node has its own copy.')");
+  await tab.page.keyboard.press("End");
+  await tab.waitUntil("document.body.innerText.includes('Recap')");
+});
+
+test("Compare and Recipes work offline, in Chinese and in the dark theme", async () => {
+  await tab.open(server.url);
+  await tab.click(/^Edit$/, /^Settings/, "settingsTheme");
+  for (const key of ["End", "Enter"]) await tab.page.keyboard.press(key);
+  await tab.waitUntil("caches.match(page.siteUrl).then(Boolean)");
+  await server.stop();
+  await tab.open(server.url + "?lang=zh#compare");
+  await tab.find(/^文件/);
+  const before = await tab.pixelsOf("metrics");
+  assert.ok(shareOf(before, (red, green) => green < 80) > 0.8);
+  await tab.click("compareStart");
+  await waitFor("the metrics", async () => differenceOf(await tab.pixelsOf("metrics"), before) > 0.005);
+  await tab.open(server.url + "#recipes");
+  await waitFor("a lock holder", async () => shareOf(await tab.pixelsOf("recipeCanvas"), isCorrectGreen) > 0.001);
+});
+
+test("a bad link is explained", async () => {
+  await tab.open(server.url + "#run/0.0.1/eJwrzs");
+  await tab.find(/link is damaged/);
+  await tab.click(/^OK$/, "start-zab");
+  await findLeader();
+  await tab.page.evaluate("location.hash = 'run/999.0/AAAA'");
+  await tab.find(/needs Quorumscope 999\.0/);
+  await tab.click(/^OK$/);
+  await findLeader();
+});
+
+test("a frame and plain HTTP are explained, and a trainer's HTTPS server works", async () => {
+  await tab.page.goto(server.url + "licenses/");
+  await tab.page.evaluate("document.body.innerHTML = '<iframe src=..></iframe>'");
+  await tab.waitUntil("frames[0].document.body.innerText.includes('Open it in a new tab')");
+  await tab.visit(server.url.replace("localhost", "classroom.test"));
+  await waitForStatus("https://");
+
+  await Promise.all([tab.close(), server.stop()]);
+  server = await startServer(`${site}/serve.py`, "--lan", "--port", "0");
+  tab = await Tab.launch(program, {acceptInsecureCerts: true});
+  await tab.open(`https://classroom.test:${server.port}/#explore`);
+  await findLeader();
+});
