@@ -7,6 +7,9 @@ on:
 permissions:
   contents: read
 
+env:
+  QS_WEB_URL: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
+
 jobs:
   bundle:
     runs-on: ubuntu-latest
