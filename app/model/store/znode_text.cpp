@@ -3,7 +3,6 @@
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
-#include <QTimeZone>
 #include <algorithm>
 #include <array>
 
@@ -47,7 +46,7 @@ QString longZxidText(Zxid zxid) {
 QString timestampText(std::int64_t ms, bool asEpoch) {
     if (ms == 0) return ZnodeText::tr("before the first transaction");
     if (asEpoch) return ZnodeText::tr("%1 ms since 1970").arg(ms);
-    return QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()).toString(u"yyyy-MM-dd HH:mm:ss.zzz 'UTC'"_s);
+    return QDateTime::fromMSecsSinceEpoch(ms).toUTC().toString(u"yyyy-MM-dd HH:mm:ss.zzz 'UTC'"_s);
 }
 
 bool isPlainText(std::string_view bytes) {
