@@ -22,6 +22,7 @@ RULES = {
     r"\bQMessageBox::(about|critical|information|question|warning)\b|\bQ\w+Dialog::get\w+":
         ("showWarning(), openConfirmation() or openDialog()", ()),
     r"\b(setPopupMode|showMenu)\(": ("openMenuOnPress()", ("app/ui/widgets/builders.cpp",)),
+    r"\bActionsContextMenu\b": ("showActionsInContextMenu()", ()),
     r"\bQFileDialog\b": ("chooseFile()", ("app/ui/widgets/file_dialog.cpp",)),
     r"emscripten|EMSCRIPTEN|Q_OS_WASM": ("a function of app/web", ("app/web/",)),
     r"Ctrl\+(Shift\+)?[NRTW]\b|CTRL \| (Qt::SHIFT \| )?Qt::Key_[NRTW]\b|Key_F1[12]\b|QKeySequence::(New|AddTab)\b":

@@ -87,7 +87,7 @@ void PanelFrame::setFloating(bool on, QWidget* owner) {
     resize(WindowSize.boundedTo(available));
     const QSize border(2 * WindowBorder, screen.height() - available.height() + WindowBorder);
     move(positionBeside(size() + border, beside, screen));
-    show();
+    showNormal();  // In a browser, show() would fill the page.
     m_content->setFocus(Qt::OtherFocusReason);
 }
 

@@ -75,6 +75,17 @@ void openMenuOnPress(QToolButton& button) {
     });
 }
 
+void showActionsInContextMenu(QAbstractScrollArea& view) {
+    view.setContextMenuPolicy(Qt::CustomContextMenu);
+    QObject::connect(&view, &QWidget::customContextMenuRequested, &view, [&view](QPoint position) {
+        if (view.actions().isEmpty()) return;
+        auto* menu = new QMenu(&view);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->addActions(view.actions());
+        menu->popup(view.viewport()->mapToGlobal(position));
+    });
+}
+
 QDialogButtonBox* makeDialogButtons(QDialog* dialog) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QAbstractItemView>
+#include <QAbstractScrollArea>
 #include <QBoxLayout>
 #include <functional>
 #include <initializer_list>
@@ -38,6 +39,8 @@ Label* wrappingLabel(QWidget* parent);
 QToolButton* makeToolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
 /// Makes the button open its menu when it is pressed, without the nested event loop that QToolButton would run.
 void openMenuOnPress(QToolButton& button);
+/// Shows the widget's actions as its context menu, without the nested event loop of Qt::ActionsContextMenu.
+void showActionsInContextMenu(QAbstractScrollArea& view);
 
 /// Creates a button box with a Cancel button, connected to the accept() and reject() slots of `dialog`.
 QDialogButtonBox* makeDialogButtons(QDialog* dialog);

@@ -97,7 +97,7 @@ void RemoteZnodePanel::setUpActions() {
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
     addAction(m_search);
-    m_view->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(*m_view);
     m_view->addActions(QList{m_create} + m_actions->allActions() + QList{m_delete});
     connect(m_actions, &SubtreeActions::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
     connect(m_actions, &SubtreeActions::subtreeMoved, m_editor, &ZnodeEditor::moveDrafts);

@@ -724,7 +724,7 @@ private slots:
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         for (const bool on : {true, false}) {
-            QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
+            QTest::keyClick(m_window.get(), Qt::Key_F5, Qt::ShiftModifier);
             QCOMPARE(m_window->presenterMode().isPresenting(), on);
         }
     }

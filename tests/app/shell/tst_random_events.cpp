@@ -158,8 +158,8 @@ public:
 private:
     static constexpr std::uint64_t MaxPresenterModeEvents = 250;
 
-    /// Sends the next key to an open menu or dialog, or closes it after five keys. m_closer calls this repeatedly while
-    /// play() is blocked in the popup's event loop.
+    /// Sends the next key to an open menu or dialog, or closes it after five keys. m_closer calls this repeatedly until
+    /// the popup has closed.
     void playInPopup() {
         QWidget* popup = QApplication::activePopupWidget();
         if (!popup) popup = QApplication::activeModalWidget();
@@ -378,7 +378,12 @@ private slots:
             monkey.stayIn(workspace, number);
             const double startMs = test::cpuMs();
             monkey.play(number);
-            QApplication::processEvents();
+            // A user cannot reach the window while a menu or a modal dialog is open.
+            do {
+                QApplication::processEvents();
+            } while ((QApplication::activePopupWidget() || QApplication::activeModalWidget()) &&
+                     test::cpuMs() - startMs < MaxEventCpuMs);
+            QApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
             simulator.generateLoad(number);
             window.appendBatch(simulator.step(VirtualTime::ofMs(20)));
             live.setDisplayTime(run.index.liveState().now());

@@ -66,7 +66,7 @@ TreePage::TreePage(QWidget* parent)
     m_view->header()->resizeSection(TraceZnodeSource::NameColumn, NameWidth);
     m_view->setColumnHidden(TraceZnodeSource::DifferenceColumn, true);
     for (QTreeView* view : {m_view, m_results}) {
-        view->setContextMenuPolicy(Qt::ActionsContextMenu);
+        showActionsInContextMenu(*view);
         view->setSelectionMode(QAbstractItemView::ExtendedSelection);
         connect(view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::currentPathChanged);
         connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::currentPathChanged);

@@ -4,9 +4,9 @@
 #include <QTcpSocket>
 #include <QTest>
 
+#include "app/backend/gateway/gateway.h"
 #include "app/backend/net/listen_address.h"
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/backend/gateway/gateway.h"
 
 namespace tst_gateway {
 
