@@ -137,6 +137,9 @@ QWidget* ZnodePanel::makeTree() {
     addPanes(*m_splitter, {{m_tree, 2}, {makeDetails(), 3}});
     m_splitter->setHandleWidth(8);
     m_splitter->setSizes({2000, 2000});
+    // The panel's scroll area would otherwise insist on the preferred height, and push the editor out of sight.
+    m_splitter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    m_splitter->setMinimumHeight(m_splitter->minimumSizeHint().height());
     return m_splitter;
 }
 
