@@ -36,6 +36,11 @@ QString nextStepText(const Run& run, std::size_t branch, std::uint64_t seq, Virt
     for (; seq <= records.lastSeq() && records.at(seq).at <= time + Lookahead; ++seq) {
         const trace::Record& record = records.at(seq);
         if (const std::string* command = issuedCommandAt(records, seq)) {
+            // The GUI starts a client on its own before that client's first request.
+            const auto parsed = command::parse(*command);
+            const bool startsClient = parsed && std::holds_alternative<command::StartClient>(*parsed);
+            for (std::uint64_t next = records.lastSeqAt(record.at); startsClient && next > seq; --next)
+                if (const std::string* request = issuedCommandAt(records, next)) command = request;
             const QString pattern = record.at == time ? BranchComparison::tr("%1 runs \"%2\"")
                                                       : BranchComparison::tr("%1 runs \"%2\" later");
             return pattern.arg(letter, abbreviated(toQString(*command), MaxLength));
