@@ -53,6 +53,8 @@ public:
     /// none.
     void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
 
+    /// Returns whether the run would be kept if it ended now.
+    bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     bool hasUnsavedEdits() const { return !m_unsavedTexts().isEmpty(); }
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
     /// the recent files. The user is asked only before unsaved znode edits are discarded.
@@ -117,7 +119,6 @@ private:
     void openRecording(const QString& file);
     void fillRecent();
     bool hasRoles() const { return traitsOf(m_run.index.settings().protocol).hasRoles; }
-    bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     QString defaultFileName() const;
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);

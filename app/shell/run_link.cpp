@@ -92,7 +92,7 @@ Result<QString> encodeLessonLink(const QString& file, std::size_t page) {
         out = lesson ? encodeLink(toQString(scenario::format(*lesson))) : lesson.error();
     }
     QS_TRY(out);
-    return u"%1/%2"_s.arg(*out).arg(std::max<std::size_t>(page, 1));
+    return u"%1/%2"_s.arg(*out).arg(page);
 }
 
 Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFolder) {
@@ -105,7 +105,7 @@ Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFo
     const auto pageCount = static_cast<int>(scenario::lessonPages(*file).size());
     const QString step = parts.value(isEmbedded ? 3 : 1);
     const int page = step.isEmpty() ? pageToResume(toQString(file->file), pageCount) : step.toInt();
-    if (page < 1 || page > pageCount)
+    if (page < 1 || page > pageCount + 1)
         return plainError(RunLink::tr("This lesson has no step \"%1\".").arg(abbreviated(step)));
     return ScenarioFile{*file, false, static_cast<std::size_t>(page)};
 }

@@ -2,7 +2,7 @@
 // server:
 //
 //     #NAME               a built-in demo, or a lesson at the student's first unfinished page
-//     #NAME/PAGE          a built-in lesson at that page
+//     #NAME/PAGE          a built-in lesson at that page; the page after the last one is the recap
 //     #run/VERSION/DATA   scenario text, compressed with zlib and encoded as base64url. /PAGE may follow.
 //
 // VERSION is that of the program that wrote the link.

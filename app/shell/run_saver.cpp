@@ -39,10 +39,16 @@ void RunSaver::setWindow(MainWindow& window) {
     connect(&window.runFiles(), &RunFiles::linkRequested, this, &RunSaver::copyLink);
 }
 
-void RunSaver::requestLink(const std::function<void(const Result<QString>&)>& onReady) {
+std::size_t RunSaver::shownLessonPage() const {
     const LessonState* lesson = m_window->lesson();
-    if (lesson && lesson->position().stage != LessonPosition::Stage::Finished)
-        return onReady(encodeLessonLink(lesson->lesson().file, lesson->position().pageNumber));
+    if (!lesson || m_window->frame().currentWorkspace().name != u"learn") return 0;
+    if (lesson->position().stage != LessonPosition::Stage::Finished) return lesson->position().pageNumber;
+    return m_run.hasUnsavedChanges() || !m_run.index.isLive() ? 0 : lesson->lesson().pages.size() + 1;
+}
+
+void RunSaver::requestLink(const std::function<void(const Result<QString>&)>& onReady) {
+    if (const std::size_t page = shownLessonPage())
+        return onReady(encodeLessonLink(m_window->lesson()->lesson().file, page));
     requestSavedRun([onReady](const QString& text) { onReady(encodeLink(text)); });
 }
 
@@ -50,7 +56,9 @@ void RunSaver::copyLink() {
     requestLink([this](const Result<QString>& fragment) {
         if (!fragment) return showWarning(m_window, RunFiles::tr("Link not copied"), translated(fragment.error()));
         QGuiApplication::clipboard()->setText(webSiteUrl() + u'#' + *fragment);
-        emit m_live.noticePosted(RunFiles::tr("Copied a link that opens this moment at %1").arg(webSiteUrl()));
+        const QString notice = shownLessonPage() != 0 ? RunFiles::tr("Copied a link that opens this step at %1")
+                                                      : RunFiles::tr("Copied a link that opens this moment at %1");
+        emit m_live.noticePosted(notice.arg(webSiteUrl()));
     });
 }
 

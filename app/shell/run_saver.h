@@ -31,6 +31,8 @@ private:
     /// Asks the backend for the scenario text of all branches, as soon as no branch is being replayed.
     void requestSavedRun(const TextCallback& onReady);
     void copyLink();
+    /// Returns the page that a link should open, or 0 if the window shows the user's own run instead of a lesson.
+    std::size_t shownLessonPage() const;
     void saveRecordingAs(const QString& file);
     scenario::SavedView currentView() const;
 

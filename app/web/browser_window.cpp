@@ -3,6 +3,7 @@
 #include <emscripten/val.h>
 #include <QAction>
 #include <QDir>
+#include <QMap>
 
 #include "app/model/store/text.h"
 #include "app/shell/presenter_mode.h"
@@ -20,20 +21,25 @@ using emscripten::val;
 namespace {
 
 constexpr int PageIntervalMs = 250;
-constexpr int ResumeIntervalMs = 1000;
+constexpr int ResumeIntervalMs = 500;
+
+const QMap<Challenge::Kind, QString> ChallengeNames{{Challenge::Kind::BreakSafety, u"break_safety"_s},
+                                                    {Challenge::Kind::PreventProgress, u"prevent_progress"_s}};
 
 bool isTabName(const QString& address) {
     return address.isEmpty() || u"learn explore compare recipes debug clusters"_s.split(u' ').contains(address);
 }
 
 /// Returns nullopt for a tab.
-Result<std::optional<ScenarioFile>> fileAt(const QString& address, const QString& resume) {
-    // A resume link can have been written by an earlier version of the site, and then the address still applies.
-    if (const auto resumed = decodeLink(resume, QDir::tempPath())) return std::optional(*resumed);
-    if (isTabName(address)) return std::optional<ScenarioFile>();
+Result<std::optional<OpenRequest>> requestAt(const QString& address, const QString& resume) {
+    using Request = std::optional<OpenRequest>;
+    // A resume link can have been written by another version of the site, and then the address still applies.
+    if (const auto resumed = decodeLink(resume, QDir::tempPath())) return Request(*resumed);
+    if (isTabName(address)) return Request();
+    if (const auto kind = ChallengeNames.key(address); kind != Challenge::Kind::None) return Request(Challenge{kind});
     const auto file = decodeLink(address, QDir::tempPath());
     QS_TRY(file);
-    return std::optional(*file);
+    return Request(*file);
 }
 
 /// Removes the minimum size, Quit, and the shortcuts that page.js leaves to the browser.
@@ -54,77 +60,80 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
     // The window fills the page, and must not cover the dialogs that are not modal.
     m_sessions.hostWindow().setWindowFlags(Qt::FramelessWindowHint | Qt::WindowStaysOnBottomHint);
     m_sessions.hostWindow().showFullScreen();
-    const auto file = fileAt(address, resume);
-    file ? open(address, *file) : open({}, {});
-    if (!file) showWarning(&window(), tr("Cannot open link"), translated(file.error()));
+    const auto request = requestAt(address, resume);
+    request ? open(address, *request) : open({}, {});
+    if (!request) showWarning(&window(), tr("Cannot open link"), translated(request.error()));
     connect(&m_sessions, &SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
     connect(&m_pageTimer, &QTimer::timeout, this, &BrowserWindow::updatePage);
-    connect(&m_resumeTimer, &QTimer::timeout, this, &BrowserWindow::saveResumeLink);
+    connect(&m_resumeTimer, &QTimer::timeout, this, &BrowserWindow::requestLatestLink);
     m_pageTimer.start(PageIntervalMs);
     m_resumeTimer.start(ResumeIntervalMs);
 }
 
 void BrowserWindow::navigate(const QString& address, const QString& resume) {
-    const auto file = fileAt(address, resume);
-    if (!file) return showWarning(&window(), tr("Cannot open link"), translated(file.error()));
-    window().runFiles().confirmEndRun(
-        [this, address, file] { QTimer::singleShot(0, this, [this, address, file] { open(address, *file); }); });
+    const auto request = requestAt(address, resume);
+    if (!request) return showWarning(&window(), tr("Cannot open link"), translated(request.error()));
+    window().runFiles().confirmEndRun([this, address, request] {
+        QTimer::singleShot(0, this, [this, address, request] { open(address, *request); });
+    });
 }
 
-void BrowserWindow::open(const QString& address, const std::optional<ScenarioFile>& file) {
-    m_link = isTabName(address) ? QString() : address;
-    m_isSavedRun = file && file->shouldReplay;
-    m_isTooLong = false;
-    if (file) {
-        m_sessions.start(withScenario({}, *file), LiveSession::StartMode::Immediately);
+void BrowserWindow::open(const QString& address, const std::optional<OpenRequest>& request) {
+    SimulatorBackendOptions simulator;
+    if (request) {
+        m_sessions.start(backendOptionsFor(*request, simulator), LiveSession::StartMode::Immediately);
     } else {
-        m_sessions.start(SimulatorBackendOptions(), LiveSession::StartMode::OnDemand);
+        m_sessions.start(simulator, LiveSession::StartMode::OnDemand);
         if (!address.isEmpty()) window().frame().open(address);
     }
+    m_link = isTabName(address) ? QString() : address;
+    m_isSavedRun = simulator.isReplay;
+    m_latestLink = QString::fromEcmaString(val::global("page")["resumeLink"]);
+    val::global("page").call<void>("useHistoryEntry", false);
 }
 
 void BrowserWindow::addHistoryEntry(const AnyBackendOptions& options) {
     const auto* simulator = std::get_if<SimulatorBackendOptions>(&options);
-    const QString link =
-        simulator && simulator->scenario ? builtInNameOf(toQString(simulator->scenario->file)) : QString();
+    QString link = ChallengeNames.value(window().info().challenge.kind);
+    if (link.isEmpty() && simulator && simulator->scenario) link = builtInNameOf(toQString(simulator->scenario->file));
     // Going back in a lesson or a challenge replaces the session, but the user stays in the same place.
-    const bool isSamePlace = (!link.isEmpty() && link == m_link) ||
-                             (window().info().challenge.kind != Challenge::Kind::None && simulator->isReplay);
-    if (!isSamePlace) val::global("page").call<void>("addHistoryEntry");
+    val::global("page").call<void>("useHistoryEntry", link.isEmpty() || link != m_link);
     m_link = link;
     m_isSavedRun = simulator && simulator->isReplay;
-    m_isTooLong = false;
+    m_latestLink = QString();
 }
 
 void BrowserWindow::updatePage() {
     if (std::exchange(m_adaptedWindow, &window()) != &window()) adaptToPage(window());
     const Workspace& tab = window().frame().currentWorkspace();
     const QString address = tab.name == u"start" ? QString() : tab.hasTimeBar && !m_link.isEmpty() ? m_link : tab.name;
-    const bool isRunAtRisk = m_isTooLong && window().context().run.hasUnsavedChanges();
+    const bool hasUnsavedRun = window().runFiles().hasUnsaved();
+    // A demo starts again, because a saved run would end where the demo has got to.
+    const bool isUntouchedDemo = !m_link.isEmpty() && !window().lesson() && !m_isSavedRun && !hasUnsavedRun;
     val state = val::object();
     state.set("address", address.toStdString());
+    state.set("resumeLink", m_latestLink && tab.hasTimeBar && !isUntouchedDemo ? m_latestLink->toStdString() : "");
     state.set("title", window().windowTitle().toStdString());
     state.set("language", QLocale().bcp47Name().toStdString());
     state.set("isDark", m_ui.theme.theme().isDark());
     state.set("isPresenting", window().presenterMode().isPresenting());
-    state.set("hasUnsavedWork", isRunAtRisk || window().runFiles().hasUnsavedEdits());
+    state.set("hasUnsavedWork", (hasUnsavedRun && !m_latestLink) || window().runFiles().hasUnsavedEdits());
     val::global("page").call<void>("update", state);
 }
 
-void BrowserWindow::saveResumeLink() {
-    const auto save = [this](const Result<QString>& link) {
-        m_isTooLong = !link;
-        if (link) val::global("page").call<void>("setResumeLink", link->toStdString());
-    };
+void BrowserWindow::requestLatestLink() {
     const ViewContext& context = window().context();
-    const bool isDemo = !m_link.isEmpty() && !window().lesson();
-    const bool hasUserWork = !window().lesson() && (m_isSavedRun || context.run.hasUnsavedChanges());
-    if (!hasUserWork && (isDemo || !window().frame().currentWorkspace().hasTimeBar)) return save(QString());
-    // Branches are not ready in a recording or a challenge, during a replay, and after a failure.
-    const bool isSettled =
-        context.live.branches().mode() == BranchState::Mode::Ready || (window().lesson() && window().lesson()->page());
-    if (isSettled && !m_isTooLong && context.live.failureReason().isEmpty())
-        m_sessions.session().saver().requestLink(save);
+    const bool isRunning = context.run.newestSeq() > 0 && context.live.failureReason().isEmpty();
+    // Branches are not ready in a recording, a challenge or a lesson, and during a replay.
+    const bool isSettled = context.live.branches().mode() == BranchState::Mode::Ready || window().lesson();
+    if (isRunning && isSettled && m_latestLink)
+        m_sessions.session().saver().requestLink([this](const Result<QString>& link) { m_latestLink = link; });
+}
+
+void BrowserWindow::keepRun() {
+    if (!m_latestLink || !window().runFiles().hasUnsaved()) return;
+    if (const auto file = decodeLink(*m_latestLink, QDir::tempPath()); file && file->shouldReplay)
+        window().runFiles().keepRun(toQString(scenario::format(file->scenario)));
 }
 
 }  // namespace qs::app

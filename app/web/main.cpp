@@ -51,6 +51,10 @@ void navigate(const val& address, const val& resume) {
     post(std::bind_front(&BrowserWindow::navigate, browserWindow, textOf(address), textOf(resume)));
 }
 
+void keepRun() {
+    browserWindow->keepRun();
+}
+
 void leavePresenterMode() {
     post([] { browserWindow->window().presenterMode().setPresenting(false); });
 }
@@ -87,6 +91,7 @@ val visibleControls() {
 
 EMSCRIPTEN_BINDINGS(quorumscope) {
     emscripten::function("finishUpload", &finishUpload);
+    emscripten::function("keepRun", &keepRun);
     emscripten::function("navigate", &navigate);
     emscripten::function("leavePresenterMode", &leavePresenterMode);
     emscripten::function("traceHashes", &traceHashes);

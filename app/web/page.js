@@ -23,7 +23,9 @@ const Texts = {
   restart: ["Start again", "重新开始"],
 };
 const MaxUploadBytes = 128 << 20;
-const MaxStoredRunChars = 100_000;  // Up to 20 runs are kept, and localStorage holds about five million characters.
+const MaxLessonBytes = 1 << 20;
+const MaxStoredChars = 2_000_000;  // This leaves room for the settings in localStorage.
+const NoSpaceErrno = 51;
 
 const buildUrl = new URL(".", document.currentScript.src).href;
 const wantedLanguage = new URLSearchParams(location.search).get("lang");
@@ -31,6 +33,7 @@ const cover = document.getElementById("cover");
 const progress = document.querySelector("progress");
 let application;  // The Emscripten module.
 let shown = {};   // The last argument of page.update().
+let isEntryOpen = false;  // False if the user has gone to a history entry that the application has not opened.
 
 document.documentElement.lang = (wantedLanguage ?? navigator.language).startsWith("zh") ? "zh" : "en";
 
@@ -58,6 +61,13 @@ function withStorage(work) {
   }
 }
 
+// Returns false if there is no room.
+function store(key, text) {
+  if (Object.values(localStorage).join("").length + text.length > MaxStoredChars) return false;
+  localStorage.setItem(key, text);
+  return true;
+}
+
 function download(name, bytes) {
   const href = URL.createObjectURL(new Blob([bytes], {type: "application/octet-stream"}));
   Object.assign(document.createElement("a"), {href, download: name}).click();
@@ -76,13 +86,20 @@ globalThis.page = {
       cover.hidden = true;
       performance.mark("first frame");
     });
-    addEventListener("popstate", () => application.navigate(page.address, page.resumeLink));
+    addEventListener("popstate", () => {
+      isEntryOpen = false;
+      application.navigate(page.address, page.resumeLink);
+    });
+    addEventListener("pagehide", () => application.keepRun());
   },
 
   update(state) {
     // The address of a link that could not be opened stays until the user moves on, so that a reload tries it again.
-    if (state.address !== (shown.address ?? state.address))
+    if (state.address !== (shown.address ?? state.address)) {
+      page.useHistoryEntry(!isEntryOpen);
       history.replaceState(history.state, "", location.pathname + location.search + (state.address && "#" + state.address));
+    }
+    if (isEntryOpen && state.resumeLink !== page.resumeLink) history.replaceState({resumeLink: state.resumeLink}, "");
     if (state.isPresenting && !shown.isPresenting) document.documentElement.requestFullscreen?.().catch(console.warn);
     if (!state.isPresenting && document.fullscreenElement) document.exitFullscreen();
     if (state.title !== shown.title) document.title = state.title;
@@ -91,10 +108,9 @@ globalThis.page = {
     shown = state;
   },
 
-  addHistoryEntry() { history.pushState(null, ""); },
-
-  setResumeLink(resumeLink) {
-    if (resumeLink !== page.resumeLink) history.replaceState({resumeLink}, "");
+  useHistoryEntry(isNew) {
+    if (isNew) history.pushState(null, "");
+    isEntryOpen = true;
   },
 
   // The application's files are in memory. It completes every save by renaming a temporary file. A file that appears
@@ -102,20 +118,26 @@ globalThis.page = {
   connectFiles(files, keptFolder) {
     for (const folder of ["/downloads", "/uploads", keptFolder]) files.mkdirTree(folder);
     files.chdir("/downloads");
-    for (const [path, text] of withStorage(() => Object.entries(localStorage)) ?? [])
-      if (path.startsWith(keptFolder)) files.writeFile(path, text);
-    const {rename, unlink} = files;
+    const restore = (path, text) => text && path.startsWith(keptFolder) && files.writeFile(path, text);
+    withStorage(() => Object.entries(localStorage).forEach(entry => restore(...entry)));
+    addEventListener("storage", event => restore(event.key, event.newValue));  // Another tab has kept a run.
+
+    const {rename, stat, unlink} = files;
     files.rename = (from, to) => {
+      if (to.startsWith(keptFolder) && !withStorage(() => store(to, files.readFile(from, {encoding: "utf8"}))))
+        throw new files.ErrnoError(NoSpaceErrno);
       rename(from, to);
       const {path, node} = files.lookupPath(to);
-      if (path.startsWith(keptFolder) && node.usedBytes <= MaxStoredRunChars)
-        withStorage(() => localStorage.setItem(path, files.readFile(path, {encoding: "utf8"})));
       if (!path.startsWith("/downloads/")) return;
       download(node.name, files.readFile(path));
       files.truncate(path, 0);
     };
+    // Emscripten implements fstat() with the path of the open file, which fails once that file is unlinked.
+    files.stat = (file, ...rest) => file.node_ops?.getattr(file) ?? stat(file, ...rest);
     files.unlink = path => {
       unlink(path);
+      for (const stream of files.streams)
+        if (stream?.path === path) stream.path = stream.node;
       withStorage(() => localStorage.removeItem(path));
     };
   },
@@ -128,7 +150,7 @@ globalThis.page = {
       const bytes = new Uint8Array(await file.arrayBuffer());
       // A recording stays readable while it is open. A lesson is small, and is read again for each step back.
       for (const [name, node] of Object.entries(application.FS.lookupPath("/uploads").node.contents))
-        if (name === file.name || node.usedBytes > MaxStoredRunChars) application.FS.unlink("/uploads/" + name);
+        if (name === file.name || node.usedBytes > MaxLessonBytes) application.FS.unlink("/uploads/" + name);
       application.FS.writeFile("/uploads/" + file.name, bytes, {canOwn: true});
       application.finishUpload("/uploads/" + file.name);
     };
@@ -141,6 +163,8 @@ addEventListener("keydown", event => {
   const keys = event.ctrlKey || event.metaKey ? ["r", "R", "+", "=", "-", "0", "F5"] : event.shiftKey ? [] : ["F5", "F11", "F12"];
   if (keys.includes(event.key)) event.stopImmediatePropagation();
 }, {capture: true});
+// The back/forward cache can restore the page as it was before enableThreads() reloaded it.
+addEventListener("pageshow", event => event.persisted && location.reload());
 addEventListener("beforeunload", event => shown.hasUnsavedWork && event.preventDefault());
 addEventListener("fullscreenchange", () => document.fullscreenElement || application.leavePresenterMode());
 

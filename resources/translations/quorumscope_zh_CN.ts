@@ -14889,6 +14889,10 @@ token (czxid) %4</source>
         <source>Copied a link that opens this moment at %1</source>
         <translation>已复制链接，可在 %1 打开此刻</translation>
     </message>
+    <message>
+        <source>Copied a link that opens this step at %1</source>
+        <translation>已复制链接，可在 %1 打开这一步</translation>
+    </message>
 </context>
 <context>
     <name>RunLink</name>

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import {execFileSync} from "node:child_process";
 import fs from "node:fs";
 import {afterEach, beforeEach, test} from "node:test";
+import {deflateSync} from "node:zlib";
 import {PNG} from "pngjs";
 import {Tab, differenceOf, serveStatically, shareOf, startServer, waitFor} from "./browser.js";
 
@@ -77,6 +78,9 @@ test("a lesson can be finished by mouse, across a reload", async () => {
   await tab.reload();
   for (let step = 2; step <= 5; ++step) await answerStep(step, 5);
   await tab.find(/You answered \d of 5 correctly/);
+  await tab.waitUntil("page.resumeLink === 'two_of_three/6'");
+  await tab.reload();
+  await tab.find(/You answered \d of 5 correctly/);
   await tab.page.evaluate("history.back()");
   await tab.find(/Start lesson 2/);
   await tab.open(server.url);
@@ -138,7 +142,7 @@ test("a saved run can be opened again", async () => {
 test("an exported lesson gives feedback from a file", async () => {
   await tab.open(server.url + "#two_of_three");
   await tab.click(/^File$/, "exportView", /whole lesson/, "exportSave");
-  await tab.visit("file://" + await tab.download(".html"));
+  await tab.page.goto("file://" + await tab.download(".html"));
   await tab.waitUntil("document.querySelector('output').textContent.startsWith('1 /')");
   assert.doesNotMatch(await tab.page.evaluate("document.body.innerText"), /Not quite|Recap/);
   await tab.page.click("summary");
@@ -172,6 +176,45 @@ test("a bad link is explained", async () => {
   await tab.find(/needs Quorumscope 999\.0/);
   await tab.click(/^OK$/);
   await findLeader();
+  await tab.reload();
+  await tab.find(/needs Quorumscope 999\.0/);
+});
+
+test("a run is kept when the user goes back on the first visit", async () => {
+  await tab.open(server.url);
+  await tab.click("start-multipaxos", "largeCrash");
+  await tab.find("largeHeal");
+  await tab.find("largeCrash");
+  await tab.page.evaluate("history.back()");
+  await tab.click("startContinue1");
+  await tab.find(/Simulator: Multi-Paxos/);
+  await tab.find("largeHeal");
+});
+
+test("a long run keeps its whole history", async () => {
+  const text = "ensemble zab replicas=5\nwait 2000s\nview at 1500ms\n";
+  await tab.open(`${server.url}#run/0/${deflateSync(text).toString("base64url")}`);
+  await tab.find(/^1\.500 s/);
+  await tab.click(/^File$/, "saveRecording");
+  const report = execFileSync(`${root}/build/release/bin/quorumscope-sim`, ["check", await tab.download(".qsrec")]);
+  assert.match(report.toString(), /\nok: \d{6,} records/);
+});
+
+test("menus, lists and detached panels work", async () => {
+  await tab.page.setViewport({width: 1366, height: 630});
+  await tab.open(server.url + "#explore");
+  await tab.click("rail_znodes");
+  const [tree, editor, caption] = [await tab.find("znodeTree"), await tab.find("znodeData"), await tab.find("sentenceBar")];
+  assert.ok(editor.y + 20 < caption.y);
+  await tab.page.mouse.click(tree.x + 60, tree.y + 35, {button: "right"});
+  await tab.click("znodeCopyPath", "panelWindow");
+  await waitFor("a window", async () => (await tab.find("panel_znodes")).width === 640);
+  await tab.open(server.url + "#break_safety");
+  await tab.find(/Simulator: Paxos/);
+  await tab.click(/^File$/, "exportView", "exportFormat");
+  for (const key of ["ArrowDown", "Enter"]) await tab.page.keyboard.press(key);
+  await tab.click("exportSave");
+  await tab.download(".svg");
 });
 
 test("a frame and plain HTTP are explained, and a trainer's HTTPS server works", async () => {
@@ -184,6 +227,6 @@ test("a frame and plain HTTP are explained, and a trainer's HTTPS server works",
   await Promise.all([tab.close(), server.stop()]);
   server = await startServer(`${site}/serve.py`, "--lan", "--port", "0");
   tab = await Tab.launch(program, {acceptInsecureCerts: true});
-  await tab.open(`https://classroom.test:${server.port}/#explore`);
+  await tab.open(`http://classroom.test:${server.port}/#explore`);
   await findLeader();
 });

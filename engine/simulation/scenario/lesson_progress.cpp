@@ -36,8 +36,10 @@ Result<void> LessonProgress::resolveTask(const AssignTask& task, const command::
 }
 
 bool LessonProgress::waitForStudentAt(Stage stage) {
-    if (hasStudent()) m_position.stage = stage;
-    return hasStudent();
+    // A student who starts after the last page sees only the recap.
+    const bool waits = stage == Stage::Finished ? m_firstPage != 0 : hasStudent();
+    if (waits) m_position.stage = stage;
+    return waits;
 }
 
 bool LessonProgress::waitForTask(const simulator::Simulator& simulator) {

@@ -67,7 +67,7 @@ private slots:
         QVERIFY(errorOf(u"run/0/"_s + QString(2'000'000, u'A')).contains(u"too large"));
         QVERIFY(errorOf(u"run/99.1/AAAA"_s).contains(u"needs Quorumscope 99.1"));
         QVERIFY(errorOf(encodeLink(u"\nnonsense\n"_s).value()).contains(u"2:1"));
-        QVERIFY(errorOf(u"two_of_three/6"_s).contains(u"no step"));
+        QVERIFY(errorOf(u"two_of_three/7"_s).contains(u"no step"));
         QVERIFY(errorOf(u"../scenarios/herd"_s).contains(u"no lesson"));
         QVERIFY(errorOf(QString(5000, u'x')).size() < 300);
     }
