@@ -11,10 +11,10 @@ import sys
 import tempfile
 from pathlib import Path
 
+TLS_HANDSHAKE = b"\x16"
+
 
 class Handler(http.server.SimpleHTTPRequestHandler):
-    timeout = 60
-
     def end_headers(self):
         # Threads need these headers. The service worker cannot add them if the certificate is self-signed.
         self.send_header("Cross-Origin-Opener-Policy", "same-origin")
@@ -22,10 +22,12 @@ class Handler(http.server.SimpleHTTPRequestHandler):
         self.send_header("Cache-Control", "no-cache")
         super().end_headers()
 
-    def handle(self):
-        # A browser ends the connection when it first sees the certificate.
-        with contextlib.suppress(OSError):
-            super().handle()
+    def send_head(self):
+        if not self.server.tls or isinstance(self.connection, ssl.SSLSocket):
+            return super().send_head()
+        self.send_response(http.HTTPStatus.FOUND)
+        self.send_header("Location", f"https://{self.headers['Host']}{self.path}")
+        return self.end_headers()
 
     def log_message(self, *arguments):
         pass
@@ -33,6 +35,15 @@ class Handler(http.server.SimpleHTTPRequestHandler):
 
 class Server(http.server.ThreadingHTTPServer):
     request_queue_size = 256  # A whole class connects at once.
+    tls = None
+
+    def finish_request(self, request, address):
+        """Accepts both protocols on one port, because students type addresses without https://."""
+        request.settimeout(60)
+        with contextlib.suppress(OSError):  # A browser ends the connection when it first sees the certificate.
+            is_tls = self.tls and request.recv(1, socket.MSG_PEEK) == TLS_HANDSHAKE
+            with self.tls.wrap_socket(request, server_side=True) if is_tls else request as connection:
+                super().finish_request(connection, address)
 
 
 def network_address():
@@ -62,13 +73,13 @@ def main():
         server = Server(("" if options.lan else "127.0.0.1", options.port),
                         functools.partial(Handler, directory=Path(__file__).resolve().parent))
         if options.lan:
-            server.socket = self_signed_context().wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
+            server.tls = self_signed_context()
     except (OSError, OverflowError, subprocess.CalledProcessError) as error:
         sys.exit(f"cannot serve on port {options.port}: {error}")
     origin = "https://" + network_address() if options.lan else "http://localhost"
     print(f"Quorumscope is at {origin}:{server.server_port}/", "Press Ctrl+C to stop.", sep="\n", flush=True)
     if options.lan:
-        print("Type the address with https://. Each browser warns once that it does not know the certificate.", flush=True)
+        print("Each student must accept a warning about the certificate, and again if you restart this server.", flush=True)
     with contextlib.suppress(KeyboardInterrupt):
         server.serve_forever()
 
