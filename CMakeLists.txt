@@ -50,6 +50,9 @@ target_compile_options(qs_options INTERFACE -Wall -Wextra -Wconversion -Wshadow 
                        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>
                        # Clang reports a deprecated function inside libstdc++ 12's std::stable_sort.
                        $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
+# The 64-bit builds check these. With a 32-bit size_t, every sequence number that indexes a container would be reported.
+# Clang 19 also reports the captures of structured bindings under their own names.
+target_compile_options(qs_options INTERFACE "$<$<BOOL:${EMSCRIPTEN}>:-Wno-conversion;-Wno-shadow>")
 # GCC otherwise spends a tenth of its time collecting garbage. The unit is KiB.
 target_compile_options(qs_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 target_include_directories(qs_options INTERFACE ${CMAKE_SOURCE_DIR})
