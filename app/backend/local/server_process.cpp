@@ -31,7 +31,7 @@ constexpr qint64 MaxServerLogBytes = qint64{4} << 20;
 /// The control channel, which is a socket pair. Once the child has started, only the child holds childFd().
 class ServerProcess::Channel {
 public:
-    Channel() { m_ok = ::socketpair(AF_UNIX, SOCK_STREAM | platform::closeOnExecSocketFlag(), 0, m_fds) == 0; }
+    Channel() { m_ok = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, m_fds) == 0; }
     ~Channel() {
         closeChildFd();
         if (m_ok) ::close(m_fds[0]);

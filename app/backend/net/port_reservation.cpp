@@ -8,8 +8,6 @@
 #include <cerrno>
 #include <cstdio>
 
-#include "engine/base/platform/platform.h"
-
 namespace qs::app {
 
 namespace {
@@ -17,7 +15,7 @@ namespace {
 /// Binds a socket that does not listen. Returns its descriptor, or -1 if the port is in use. Unless `isShared` is true,
 /// no other socket can bind to the port.
 int bindTo(in_addr_t host, quint16 port, bool isShared) {
-    const int fd = ::socket(AF_INET, SOCK_STREAM | platform::closeOnExecSocketFlag(), 0);
+    const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (fd < 0) return -1;
     const auto setReuse = [fd](int on) { ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on); };
     sockaddr_in address{};
@@ -64,7 +62,7 @@ void PortReservation::blockPorts(std::initializer_list<quint16> ports) {
 
 bool PortReservation::claim(quint16 port, Claim kind) {
     if (m_claims.contains({port, kind})) return true;
-    const int fd = ::socket(AF_UNIX, SOCK_DGRAM | platform::closeOnExecSocketFlag(), 0);
+    const int fd = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     const sockaddr_un address = addressOf(port, kind);
     if (::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
         const bool isTaken = errno == EADDRINUSE;
@@ -77,7 +75,7 @@ bool PortReservation::claim(quint16 port, Claim kind) {
 }
 
 bool PortReservation::isClaimed(quint16 port, Claim kind) {
-    const int fd = ::socket(AF_UNIX, SOCK_DGRAM | platform::closeOnExecSocketFlag(), 0);
+    const int fd = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     const sockaddr_un address = addressOf(port, kind);
     const bool exists = ::connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
     ::close(fd);

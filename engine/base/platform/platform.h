@@ -28,15 +28,14 @@ struct MappedFile {
 /// Maps a regular file into memory. The portable implementation reads the whole file instead. Errors name the path.
 Result<MappedFile> mapFile(const std::string& path);
 
+// The following functions exist only if HasLocalClusters is true.
+
 /// Makes the kernel kill the calling process when its parent dies. Exits immediately if the parent is no longer
-/// `parentPid`. Safe to call between fork() and exec(). Requires: HasLocalClusters.
+/// `parentPid`. Safe to call between fork() and exec().
 void exitWithParent(std::int64_t parentPid);
 
-/// Makes the calling process the new parent of its descendants whose own parent exits, where the system supports that.
+/// Makes the calling process the new parent of its descendants whose own parent exits.
 void adoptOrphans();
-
-/// Returns the flag for socket() and socketpair() that closes the socket on exec(), or 0 if there is no such flag.
-int closeOnExecSocketFlag();
 
 /// Returns true if the peer of a Unix domain socket is known to belong to the current user.
 bool isPeerSameUser(int socket);

@@ -41,10 +41,6 @@ void adoptOrphans() {
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
 }
 
-int closeOnExecSocketFlag() {
-    return SOCK_CLOEXEC;
-}
-
 bool isPeerSameUser(int socket) {
     ucred peer{};
     socklen_t size = sizeof peer;

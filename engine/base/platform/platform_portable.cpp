@@ -1,4 +1,3 @@
-#include <cstdlib>
 #include <fstream>
 
 #include "engine/base/platform/platform.h"
@@ -16,25 +15,6 @@ Result<MappedFile> mapFile(const std::string& path) {
     std::ifstream in(path, std::ios::binary);
     if (error || !in.read(bytes->data(), std::ssize(*bytes))) return Error{path, "cannot be read"};
     return MappedFile{{bytes, bytes->data()}, size};
-}
-
-/// A server must never outlive its supervisor, so it must not start on a platform that cannot guarantee this.
-void exitWithParent(std::int64_t) {
-    std::_Exit(1);
-}
-
-void adoptOrphans() {}
-
-int closeOnExecSocketFlag() {
-    return 0;
-}
-
-bool isPeerSameUser(int) {
-    return false;
-}
-
-std::uint64_t loopbackSocketInode(std::uint16_t, std::uint16_t) {
-    return 0;
 }
 
 }  // namespace qs::platform
