@@ -12,11 +12,13 @@
 #include <QTest>
 #include <QToolButton>
 
+#include "app/common/web_site.h"
 #include "app/model/run/branch_comparison.h"
 #include "app/shell/host_window.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
+#include "app/shell/run_link.h"
 #include "app/ui/frame/caption_bar.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/playback/caption_controller.h"
@@ -142,6 +144,26 @@ private slots:
             probe.update();
             QTRY_VERIFY(probe.paintCount > 0);
         }
+    }
+
+    void copiedLinkOpensSameBranchAndMoment() {
+        open("at 1s\nbranch \"a\"\n  at 3s\nbranch \"b\"\n  kill 1\n  at 3s\n");
+        choose(u"B: b"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(isReady(), TimeoutMs);
+        seek(1500);
+        QApplication::clipboard()->clear();
+        find<QAction>(u"copyLink"_s)->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::clipboard()->text().startsWith(webSiteUrl() + u"#run/"_s), TimeoutMs);
+        open(scenario::format(decodeLink(QApplication::clipboard()->text().section(u'#', 1), {}).value().scenario));
+        QCOMPARE(branches().current(), 1U);
+        QCOMPARE(index().now().ms(), 1500);
+        QCOMPARE(commands(), QStringList{u"1000 kill 1"_s});
+    }
+
+    void differenceNamesRequestOfNewClient() {
+        open("at 1s\nbranch \"a\"\n  client you at all\n  client you: create /x\n  at 2s\nbranch \"b\"\n  at 2s\n");
+        emit branches().comparisonRequested(1);
+        QTRY_VERIFY_WITH_TIMEOUT(branches().comparison()->summary().contains(u"create /x"), TimeoutMs);
     }
 
     /// In the past, neither the GUI's client nor the znode exists yet.
