@@ -85,7 +85,8 @@ private slots:
         const QString file = folder.filePath(u"app.json"_s);
         auto* actions = m_window->findChild<SubtreeActions*>();
         actions->exportTo(file);
-        QVERIFY2(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()));
+        QTRY_VERIFY2_WITH_TIMEOUT(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()),
+                                  WaitTimeoutMs);
         allowChanges();
         completeDialog([&] { part<QAction>("znodeDuplicate")->trigger(); }, "targetPath", u"/copy"_s, "targetConfirm");
         completeDialog([&] { actions->importFrom(file); }, "importTarget", u"/imported"_s, "importConfirm");
