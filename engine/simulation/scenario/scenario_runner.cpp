@@ -223,7 +223,6 @@ bool ScenarioRunner::waitForEvent(VirtualTime deadline, VirtualTime until) {
     return true;
 }
 
-/// Returns the time at which the step times out, or at which a delay ends.
 ScenarioRunner::Progress ScenarioRunner::fail(std::string text) {
     const ScenarioStep& step = m_scenario.steps[m_next];
     const std::string location = m_scenario.file.empty() ? "step " + std::to_string(m_next + 1)
@@ -231,7 +230,8 @@ ScenarioRunner::Progress ScenarioRunner::fail(std::string text) {
     m_failure = Error{location, std::move(text)};
     m_lesson.onFailure(remaining());
     m_transcript.endStep();
-    narrate({m_failure->message()});
+    // Unlike a caption, the error does not become a step of the saved run.
+    m_pending.narrations.push_back({m_simulator.now(), m_lastSeq, {m_failure->message()}});
     m_transcript.addLine(m_simulator.now(), "FAILED: " + m_failure->text.english);
     return Progress::Done;
 }
