@@ -6,4 +6,8 @@ QString webSiteUrl() {
     return qEnvironmentVariable(WebUrlEnvVar, QStringLiteral(QS_WEB_URL));
 }
 
+QUrl aboutPageUrl() {
+    return QUrl(webSiteUrl()).resolved(QUrl(QStringLiteral("about.html")));
+}
+
 }  // namespace qs::app

@@ -1,7 +1,6 @@
 #include "app/shell/desktop_features.h"
 
 #include <QDesktopServices>
-#include <QUrl>
 
 #include "app/common/web_site.h"
 #include "app/shell/main_window.h"
@@ -16,10 +15,9 @@ using namespace Qt::StringLiterals;
 void addDesktopFeatures(MainWindow& window, WindowPanels&) {
     const auto addTab = [&frame = window.frame()](const QString& name, const QString& title, const QString& sentence) {
         const auto createPage = [sentence] {
-            return makeUnavailablePage(
-                {MainWindow::tr("In the desktop application"), sentence, MainWindow::tr("Get the desktop application"),
-                 u"getDesktop"_s},
-                [] { QDesktopServices::openUrl(QUrl(webSiteUrl()).resolved(QUrl(u"about.html"_s))); });
+            return makeUnavailablePage({MainWindow::tr("In the desktop application"), sentence,
+                                        MainWindow::tr("Get the desktop application"), u"getDesktop"_s},
+                                       [] { QDesktopServices::openUrl(aboutPageUrl()); });
         };
         frame.addWorkspace(
             {name, title, static_cast<int>(frame.workspaces().size()) + 1, createPage, {}, false, false});

@@ -8,10 +8,11 @@ namespace qs::app {
 LessonController::LessonController(BackendHandle& handle, LiveStatus& live, LessonState& lesson, bool hasBranches)
     : m_lesson(lesson) {
     const auto follow = [this, &live, &lesson, hasBranches](const LessonPosition& position) {
+        const bool startsAtRecap = !lesson.page() && position.stage == LessonPosition::Stage::Finished;
         lesson.setPosition(position);
         emit advanced();
         // A lesson with branches shows the first two side by side with its last explanation.
-        if (hasBranches && position.stage == LessonPosition::Stage::Explanation &&
+        if (hasBranches && (position.stage == LessonPosition::Stage::Explanation || startsAtRecap) &&
             position.pageNumber == lesson.lesson().pages.size())
             emit live.branches().comparisonRequested(1);
     };

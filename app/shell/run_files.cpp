@@ -58,6 +58,10 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
+    connect(&menu, &QMenu::aboutToShow, this, [this] {
+        m_files = RecentFiles();  // Another window may have changed the list.
+        fillRecent();
+    });
     fillRecent();
 }
 

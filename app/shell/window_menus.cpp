@@ -252,7 +252,7 @@ void WindowMenus::showShortcuts() {
 
 void WindowMenus::showAbout() {
     showInformation(&m_window, tr("About Quorumscope"),
-                    tr("Quorumscope %1\n\nA desktop application for learning, visualizing and testing "
+                    tr("Quorumscope %1\n\nAn application for learning, visualizing and testing "
                        "consensus.\n\nThe source code is "
                        "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
                        "whole is licensed under the "

@@ -2,9 +2,12 @@
 
 #include <emscripten/val.h>
 #include <QAction>
+#include <QDesktopServices>
 #include <QDir>
 #include <QMap>
+#include <QMenuBar>
 
+#include "app/common/web_site.h"
 #include "app/model/store/text.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
@@ -42,7 +45,7 @@ Result<std::optional<OpenRequest>> requestAt(const QString& address, const QStri
     return Request(*file);
 }
 
-/// Removes the minimum size, Quit, and the shortcuts that page.js leaves to the browser.
+/// Removes the minimum size, Quit, and the shortcuts that page.js leaves to the browser. Adds a link to the licenses.
 void adaptToPage(MainWindow& window) {
     window.setMinimumSize(1, 1);
     const QList<QKeySequence> reserved = QKeySequence::listFromString(u"F5; Ctrl++; Ctrl+=; Ctrl+-"_s);
@@ -52,6 +55,8 @@ void adaptToPage(MainWindow& window) {
             action->setShortcuts(keys);
     }
     window.findChild<QAction*>(u"quit"_s)->setVisible(false);
+    QMenu* help = window.menuBar()->actions().constLast()->menu();
+    help->addAction(BrowserWindow::tr("&Source code and licenses"), [] { QDesktopServices::openUrl(aboutPageUrl()); });
 }
 
 }  // namespace

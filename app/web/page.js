@@ -105,6 +105,8 @@ globalThis.page = {
     if (state.title !== shown.title) document.title = state.title;
     if (state.language !== shown.language) document.documentElement.lang = state.language;
     document.documentElement.style.colorScheme = state.isDark ? "dark" : "light";
+    // Qt leaves the keyboard focus nowhere when it hides a submenu.
+    if (cover.hidden && document.activeElement === document.body) document.querySelector("body > input").focus();
     shown = state;
   },
 

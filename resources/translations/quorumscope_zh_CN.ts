@@ -854,6 +854,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Cannot open link</source>
         <translation>无法打开链接</translation>
     </message>
+    <message>
+        <source>&amp;Source code and licenses</source>
+        <translation>源代码和许可证(&amp;S)</translation>
+    </message>
 </context>
 <context>
     <name>CallStrings</name>
@@ -19210,12 +19214,12 @@ token (czxid) %4</source>
     <message>
         <source>Quorumscope %1
 
-A desktop application for learning, visualizing and testing consensus.
+An application for learning, visualizing and testing consensus.
 
 The source code is licensed under the Apache License 2.0. This program links Qt Charts, so the program as a whole is licensed under the GNU General Public License 3.0.</source>
         <translation>Quorumscope %1
 
-用于学习、可视化和测试共识协议的桌面应用程序。
+用于学习、可视化和测试共识协议的应用程序。
 
 源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，因此整体采用 GNU General Public License 3.0 许可。</translation>
     </message>

@@ -203,6 +203,12 @@ test("a long run keeps its whole history", async () => {
 test("menus, lists and detached panels work", async () => {
   await tab.page.setViewport({width: 1366, height: 630});
   await tab.open(server.url + "#explore");
+  await tab.click(/^View$/, /^Panels/);
+  await tab.find(/1 +Znodes/);
+  await waitFor("both menus to close", async () => {
+    await tab.page.keyboard.press("Escape");
+    return (await tab.findAll("QMenu")).length === 0;
+  });
   await tab.click("rail_znodes");
   const [tree, editor, caption] = [await tab.find("znodeTree"), await tab.find("znodeData"), await tab.find("sentenceBar")];
   assert.ok(editor.y + 20 < caption.y);

@@ -496,8 +496,8 @@ int FlatStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidg
 QIcon FlatStyle::standardIcon(StandardPixmap icon, const QStyleOption* option, const QWidget* widget) const {
     switch (icon) {
         case SP_MessageBoxQuestion:
-            return {};
         case SP_MessageBoxInformation:
+            return {};
         case SP_MessageBoxWarning:
         case SP_MessageBoxCritical:
             return lineIcon(Icon::Warning);

@@ -22,6 +22,7 @@ QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::fu
     title->setFont(uiFont(FontSize::Heading, true));
     auto* explanation = new WrappedLabel(page);
     explanation->setFont(uiFont(FontSize::Caption));
+    explanation->setAlignment(Qt::AlignHCenter);
     explanation->setFixedWidth(scaled(TextWidth));
     explanation->setWrappedText(reason.explanation);
     auto* another = named(new PageButton(reason.buttonText, page), reason.buttonObjectName);
