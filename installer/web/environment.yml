@@ -8,6 +8,8 @@ dependencies:
   - emscripten=3.1.58
   - make=4.4.1
   - ninja=1.13.2
+  - nodejs=25
   - patch=2.8
   - pkg-config=0.29.2
+  - python=3.15
   - qt6-main=6.8.2

@@ -50,7 +50,7 @@ def write_licenses(toolchain, libraries, site):
 def write_source_archive(site):
     with tarfile.open(site / "source.tar.gz", "w:gz") as archive:
         for path in sorted(path for pattern in SOURCES for path in ROOT.glob(pattern)):
-            archive.add(path, "quorumscope/" + path.name, filter=lambda entry: entry.replace(uname="", gname=""))
+            archive.add(path, "quorumscope/" + path.name)
     return "source.tar.gz"
 
 
