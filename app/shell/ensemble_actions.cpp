@@ -1,5 +1,6 @@
 #include "app/shell/ensemble_actions.h"
 
+#include <QAbstractButton>
 #include <QInputDialog>
 #include <QMenu>
 #include <QMessageBox>

@@ -1,6 +1,7 @@
 // A blocking connection to a cluster's daemon, for commands and worker threads. It does not receive the trace.
 #pragma once
 
+#include <QDeadlineTimer>
 #include <QLocalSocket>
 #include <memory>
 

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include "app/ui/widgets/elided_label.h"
 #include "app/workspaces/clusters/cluster_monitor.h"
 
 class QCheckBox;

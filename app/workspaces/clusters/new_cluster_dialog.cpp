@@ -1,10 +1,12 @@
 #include "app/workspaces/clusters/new_cluster_dialog.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QFileInfo>
 #include <QFormLayout>
+#include <QLineEdit>
 #include <QSpinBox>
 
 #include "app/backend/cluster/cluster.h"

@@ -1,6 +1,7 @@
 #include "app/workspaces/fault_test/fault_test_page.h"
 
 #include <QCheckBox>
+#include <QDialog>
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QFormLayout>

@@ -1,5 +1,6 @@
 #include "app/workspaces/fault_test/run_details.h"
 
+#include <QEvent>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QPushButton>
