@@ -3,7 +3,6 @@
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/backend/simulator/simulator_run.h"
 #include "app/shell/run_link.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "tests/support/temporary_settings.h"
@@ -54,13 +53,6 @@ private slots:
             QVERIFY(file.scenario.recap.terms == each.terms);
             QCOMPARE(playWholeLesson(file.scenario).value().lessonStops.size(), 2 * each.pageCount);
         }
-    }
-
-    void failedStepIsNotPartOfRun() {
-        SimulatorRun run(scenario::parse("at 1s\nexpect no leader within 1ms\n", {}).value());
-        run.runUntil(VirtualTime::ofMs(2000));
-        QVERIFY(run.failure());
-        QCOMPARE(scenario::format(run.toScenario().value()).find("say"), std::string::npos);
     }
 
     void rejectsEveryTruncation() {

@@ -223,10 +223,9 @@ private slots:
             SimulatorRun again(saved);
             again.runUntil(VirtualTime::ofMs(9000));
             const auto narrations = again.takeBatch().narrations;
-            QCOMPARE(narrations.size(), std::size_t{2});
+            QCOMPARE(narrations.size(), std::size_t{1});  // The window does not show the error as a caption either.
             QVERIFY2(narrations[0].message == live.all.narrations[0].message, std::to_string(times).c_str());
-            QCOMPARE(narrations[1].message.text, live.all.narrations[1].message.text);
-            QCOMPARE(narrations[1].at.us, live.all.narrations[1].at.us);
+            QCOMPARE(narrations[0].at.us, live.all.narrations[0].at.us);
             text = again.commandLog().toScenarioText({"again", "再来"}, again.currentPosition());
         }
         verifyReplay(live);
