@@ -15,8 +15,9 @@ namespace qs::server {
 
 namespace {
 
-/// Minimum sync duration assumed when simulating a slow disk, since some disks complete a sync immediately.
-constexpr std::chrono::steady_clock::duration MinSyncTime = std::chrono::milliseconds(1);
+/// The duration that the factor of a slow disk applies to. The measured duration will not do: on a busy machine, one
+/// sync of 15 ms would turn a mild fault into a stall that costs the ensemble its leader.
+constexpr std::chrono::milliseconds NominalSyncTime{1};
 
 constexpr std::size_t MaxInlineTxns = 4;
 
@@ -96,10 +97,8 @@ Result<void> DiskWriter::execute(const storage::FileOp& op) {
     QS_TRY(checkInjectedFaults(op));
     const auto begin = std::chrono::steady_clock::now();
     Result<void> result = m_directory.execute(op);
-    if (const auto factor = m_faults.load().slowdownFactor(); factor > 1 && storage::isSync(op)) {
-        const auto took = std::max(std::chrono::steady_clock::now() - begin, MinSyncTime);
-        std::this_thread::sleep_for(took * (factor - 1));
-    }
+    if (const auto factor = m_faults.load().slowdownFactor(); factor > 1 && storage::isSync(op))
+        std::this_thread::sleep_for(NominalSyncTime * (factor - 1));
     if (syncsLog(op) && m_directory.syncsLogs()) {
         const std::lock_guard lock(m_timesMutex);
         m_times.logSyncTimes.add(msSince(begin));
