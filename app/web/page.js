@@ -16,7 +16,7 @@ const Texts = {
              "浏览器阻止了 Quorumscope 所需的 Service Worker。请允许此网站存储数据，或使用非隐私窗口。"],
   notLoaded: ["Quorumscope could not be downloaded. Check your connection, and reload the page.",
               "无法下载 Quorumscope。请检查网络连接，然后刷新页面。"],
-  crashed: ["Quorumscope has stopped, because it ran out of memory or met an internal error. Your lesson progress is saved.",
+  crashed: ["Quorumscope has stopped, because it ran out of memory or encountered an internal error. Your lesson progress is saved.",
             "Quorumscope 因内存不足或内部错误已停止。课程进度已保存。"],
   largeFile: ["This file is larger than 128 MB. Open it in the desktop application.", "此文件大于 128 MB。请在桌面版中打开。"],
   newTab: ["Open it in a new tab", "在新标签页中打开"],
