@@ -1,27 +1,20 @@
 #include "engine/protocols/multipaxos/files.h"
 
-#include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/protocols/common/record_log.h"
+#include "engine/protocols/request_log/log_header.h"
 
 namespace qs::multipaxos {
 
 namespace {
 
 constexpr const char* LogFileName = MultiPaxosFormats.logFile;
-constexpr const char* SnapshotFileName = MultiPaxosFormats.snapshotFile;
 constexpr std::string_view LogMagic = "QSPXLOG1";
 constexpr std::int32_t BootRecord = 0;
 constexpr std::int32_t PromiseRecord = 1;
 constexpr std::int32_t VoteRecord = 2;
 constexpr std::int32_t HeaderRecord = 3;
 constexpr std::int32_t ChosenRecord = 4;
-
-struct LogHeader {
-    std::string owner;
-    Zxid snapshotSlot;
-    std::uint64_t ensembleId = 0;
-};
 
 void executeVotes(const ChosenVotes& chosen, DurableState& state) {
     for (Slot slot = state.snapshot.firstOpenSlot(); slot >= chosen.first && slot <= chosen.last; ++slot) {
@@ -49,7 +42,7 @@ bool applyRecord(std::string_view content, DurableState& state, std::optional<Lo
             executeVotes({number(), number()}, state);
             break;
         case HeaderRecord:
-            header = {r.readString(), r.readZxid(), number()};
+            header = readLogHeader(r);
             break;
         default:
             return false;
@@ -103,9 +96,7 @@ std::string encodeRecords(std::span<const Persist> persists) {
 std::string encodeLog(const DurableState& state, std::string_view owner) {
     codec::JuteWriter header;
     header.writeInt32(HeaderRecord);
-    header.writeString(owner);
-    header.writeZxid(state.snapshot.tree.lastZxid());
-    header.writeInt64(static_cast<std::int64_t>(state.snapshot.ensembleId));
+    writeLogHeader(header, owner, state.snapshot);
     std::string records = protocols::encodeRecord(header.bytes());
     for (const DurableOp& op : state.operations())
         records += encodeRecord(op);
@@ -121,16 +112,7 @@ Result<DecodedLog<DurableState>> decodeLog(std::string_view bytes, const Replica
     const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), LogFileName, apply);
     if (!validBytes) return validBytes.error();
     out.validBytes = *validBytes;
-    if (header.value().owner != owner)
-        return Error{LogFileName, fmt::format("the data belongs to {}, but this is {}. Each server needs its own "
-                                              "directory, and the members of a Multi-Paxos ensemble cannot be changed",
-                                              header->owner, owner)};
-    if (snapshot.tree.lastZxid() < header->snapshotSlot)
-        return Error{SnapshotFileName, fmt::format("the snapshot is missing or outdated. {} continues from slot {}",
-                                                   LogFileName, header->snapshotSlot.value)};
-    if (header->ensembleId != 0 && header->ensembleId != snapshot.ensembleId)
-        return Error{SnapshotFileName,
-                     fmt::format("the snapshot belongs to a different ensemble than {}", LogFileName)};
+    QS_TRY(checkLogHeader(header.value(), owner, snapshot, MultiPaxosFormats));
     return out;
 }
 

@@ -15,17 +15,11 @@ std::size_t retentionCost(const Entry& entry) {
 }  // namespace
 
 Execution Learner::execute(const EntryPtr& entry, NodeSet acceptors, const Step& step) {
-    const Slot slot = firstOpenSlot();
     // The entry carries the time of its leader. With their own clocks, replicas would compute different znodes. (P-15)
     Execution out = QS_MUTANT(MultiPaxosUsesOwnClock)
                         ? multipaxos::execute(m_state, {entry->command, entry->origin, step.wallMs, entry->rules})
                         : multipaxos::execute(m_state, *entry);
-    step.emitEvent(trace::SlotExecuted{slot, entry->fingerprint(), entry->origin, entry->kind(), out.hasEffect});
-    if (const ClientRequest* request = entry->request(); request && out.hasEffect)
-        step.emitEvent(trace::RequestExecuted{slot, request->id.server, request->id.boot, request->id.number});
-    if (!acceptors.empty()) step.emitEvent(trace::Committed{{}, out.txn->zxid, acceptors.bits()}, out.txn);
-    step.emitEvent(trace::Applied{{}, out.txn->zxid, m_state.tree.digest()}, out.txn);
-
+    step.emitExecuted(*entry, out, m_state, acceptors);
     m_retained.push_back(entry);
     for (m_retainedCost += retentionCost(*entry); m_retainedCost > m_maxRetainedCost; m_retained.pop_front())
         m_retainedCost -= retentionCost(*m_retained.front());

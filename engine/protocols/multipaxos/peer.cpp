@@ -4,7 +4,6 @@
 
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
-#include "engine/base/phrases.h"
 
 namespace qs::multipaxos {
 
@@ -15,9 +14,8 @@ Peer::Peer(const Config& config, const DurableState& durable)
     : m_config(config),
       m_acceptor(durable),
       m_learner(durable.snapshot, config.retainedEntryCount),
-      m_forwarder(config.windowBytes),
-      m_highestBallot(m_acceptor.promisedBallot()),
-      m_lastRequest{config.self, durable.boot + 1} {}
+      m_clients(config, durable.boot),
+      m_highestBallot(m_acceptor.promisedBallot()) {}
 
 Role Peer::role() const {
     if (isLeading()) return Role::Leading;
@@ -30,7 +28,7 @@ Phase Peer::phase() const {
 }
 
 DurableState Peer::checkpoint() const {
-    DurableState out{state(), m_lastRequest.boot};
+    DurableState out{state(), lastRequestId().boot};
     if (!m_config.isVoter()) return out;
     out.promised = m_acceptor.promisedBallot();
     out.votes = m_acceptor.report({}, m_learner.firstOpenSlot()).votes;
@@ -38,7 +36,7 @@ DurableState Peer::checkpoint() const {
 }
 
 void Peer::start(const Step& step) {
-    m_bootPersistId = m_acceptor.persist(SaveBootNumber{m_lastRequest.boot}, step);
+    m_bootPersistId = m_acceptor.persist(SaveBootNumber{lastRequestId().boot}, step);
     step.emitEvent(trace::TreeReset{{}, state().tree.lastZxid()}, state().lastTxn);
     // The votes after the recovered state stay unexecuted, because a higher ballot may have overruled them. (P-08)
     while (QS_MUTANT(MultiPaxosReplaysVotes) && m_acceptor.voteIn(m_learner.firstOpenSlot()))
@@ -99,7 +97,7 @@ void Peer::setBallot(Ballot ballot, const Step& step) {
     m_hasLeader = false;
     m_askedAt.reset();
     m_forwardedTo = {};
-    m_forwarder.restart();
+    m_clients.forwarder().restart();
     m_echoes.clear();
     m_lastReply = {ballot, {}, step.now};
     m_responsive = m_heardSinceHeartbeat = m_heardSinceQuorum = {};
@@ -326,7 +324,7 @@ void Peer::sendHeartbeat(NodeId to, const Step& step) const {
 void Peer::on(NodeId from, const Heartbeat& m, const Step& step) {
     on(from, m.progress, step);
     if (m_ballot != m.progress.ballot) return;
-    if (m.progress.echo) m_forwarder.onReport(m.lastReceived, *m.progress.echo - m_config.reorderingMargin());
+    if (m.progress.echo) m_clients.forwarder().onReport(m.lastReceived, *m.progress.echo - m_config.reorderingMargin());
     m_lastReply.echo = m.sentAt;
     sendHeartbeatReply(step);
 }
@@ -369,7 +367,7 @@ void Peer::advanceAsLearner(const Step& step) {
 
 void Peer::execute(const EntryPtr& entry, NodeSet acceptors, const Step& step) {
     Execution execution = m_learner.execute(entry, acceptors, step);
-    if (m_isServing) step.out.push_back(Executed{entry, std::move(execution), state().tree});
+    if (m_clients.isServing()) step.out.push_back(Executed{entry, std::move(execution), state().tree});
 }
 
 void Peer::on(NodeId from, const Ask& m, const Step& step) {
@@ -392,10 +390,7 @@ void Peer::on(NodeId from, const Entries& m, const Step& step) {
 void Peer::on(NodeId, const Snapshot& m, const Step& step) {
     if (isLeading() || m.state->firstOpenSlot() <= m_learner.firstOpenSlot()) return;
     m_askedAt.reset();
-    // The skipped slots trigger no watches. Clients find out what they have missed when they restore their watches.
-    // (P-15)
-    if (m_isServing) step.emitEvent(trace::Notice{}, nullptr, makeText<Phrase::ClosesClientsForSnapshot>());
-    if (!QS_MUTANT(MultiPaxosKeepsClientsAcrossSnapshot)) setServing(false, step);
+    if (!QS_MUTANT(MultiPaxosKeepsClientsAcrossSnapshot)) m_clients.onSnapshot(step);
     m_learner.install(*m.state, step);
     m_acceptor.onFetched(m_learner.firstOpenSlot());
 }
@@ -403,50 +398,26 @@ void Peer::on(NodeId, const Snapshot& m, const Step& step) {
 // --- Serving clients -----------------------------------------------------------------------------------------------
 
 void Peer::submit(ClientRequest request, const Step& step) {
-    ++m_lastRequest.number;
-    request.id = m_lastRequest;
-    m_forwarder.add(makeRequest(std::move(request)));
+    m_clients.add(std::move(request));
     forwardRequests(step);
 }
 
 void Peer::forwardRequests(const Step& step) {
     if (!m_forwardedTo) return;
-    while (const RequestPtr request = m_forwarder.takeNext(step.now))
+    while (const RequestPtr request = m_clients.forwarder().takeNext(step.now))
         m_proposer ? m_proposer->onForward(request, m_acceptor, step)
                    : step.send(m_ballot.proposer(), Forward{request});
 }
 
 void Peer::updateServing(const Step& step) {
-    const RequestId executed = state().lastRequestOf(m_config.self);
-    m_forwarder.onExecuted(executed);
-    // If the disk was replaced, the log knows a boot number that this peer has forgotten.
-    if (m_lastRequest.number == 0 && executed.boot >= m_lastRequest.boot) {
-        m_lastRequest.boot = executed.boot + 1;
-        m_bootPersistId = m_acceptor.persist(SaveBootNumber{m_lastRequest.boot}, step);
-    }
+    if (m_clients.dropExecuted(state()))
+        m_bootPersistId = m_acceptor.persist(SaveBootNumber{lastRequestId().boot}, step);
     const bool isEstablished = m_ballot && state().leader == m_ballot;
     if (isEstablished) m_forwardedTo = m_ballot;
     forwardRequests(step);
-    // A boot number that is not durable could be used again after a crash, and new requests would then be taken for
-    // duplicates. (P-11)
     const bool isReady =
         isEstablished && m_learner.firstOpenSlot() >= m_chosen.firstOpen && m_durablePersistId >= m_bootPersistId;
-    // Reads are local, so a replica that kept its clients without a leader would serve ever older data.
-    if (m_isServing && !hasContact(step.now))
-        step.emitEvent(trace::Notice{}, nullptr, makeText<Phrase::ClosesClientsWithoutContact>());
-    setServing(hasContact(step.now) && (m_isServing || isReady), step);
-}
-
-void Peer::setServing(bool isServing, const Step& step) {
-    if (std::exchange(m_isServing, isServing) == isServing) return;
-    if (isServing) {
-        const tree::Tree& tree = state().tree;
-        step.emitEvent(trace::ServingStarted{Epoch{m_ballot.round()}, {}, tree.lastZxid(), tree.digest()},
-                       state().lastTxn);
-    } else {
-        step.emitEvent(trace::ServingStopped{});
-    }
-    step.out.push_back(ServingChanged{isServing});
+    m_clients.updateServing(hasContact(step.now), isReady, state(), step);
 }
 
 }  // namespace qs::multipaxos

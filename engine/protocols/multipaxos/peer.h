@@ -5,7 +5,7 @@
 #include "engine/protocols/multipaxos/election.h"
 #include "engine/protocols/multipaxos/learner.h"
 #include "engine/protocols/multipaxos/proposer.h"
-#include "engine/protocols/request_log/forwarder.h"
+#include "engine/protocols/request_log/client_gateway.h"
 
 namespace qs::multipaxos {
 
@@ -25,7 +25,7 @@ public:
     const Config& config() const { return m_config; }
     const ReplicatedState& state() const { return m_learner.state(); }
     /// The ID of the last submitted request.
-    const RequestId& lastRequestId() const { return m_lastRequest; }
+    const RequestId& lastRequestId() const { return m_clients.lastRequestId(); }
     /// The ballot that this peer runs, follows or has promised. Unset while it has neither a leader nor a candidate.
     Ballot ballot() const { return m_ballot; }
     trace::Role role() const;
@@ -74,14 +74,13 @@ private:
     void execute(const EntryPtr& entry, NodeSet acceptors, const Step& step);
     void forwardRequests(const Step& step);
     void updateServing(const Step& step);
-    void setServing(bool isServing, const Step& step);
     void afterStep(const Step& step);
 
     Config m_config;
     Acceptor m_acceptor;
     Learner m_learner;
     Election m_election;
-    Forwarder m_forwarder;
+    ClientGateway m_clients;
     std::optional<Proposer> m_proposer;  ///< Set while m_ballot is this peer's own.
     std::uint64_t m_durablePersistId = 0;
 
@@ -104,10 +103,8 @@ private:
     NodeSet m_heardSinceHeartbeat;
     NodeSet m_heardSinceQuorum;
 
-    bool m_isServing = false;
     /// When this peer last knew that both it and a quorum could exchange messages with the leader.
     std::optional<VirtualTime> m_lastContact;
-    RequestId m_lastRequest;
     std::uint64_t m_bootPersistId = 0;
     Ballot m_forwardedTo;  ///< The ballot whose leader accepts requests, or unset if there is none.
 };

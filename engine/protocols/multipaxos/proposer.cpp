@@ -49,35 +49,14 @@ void Proposer::recover(Slot firstOpen, Acceptor& acceptor, const Step& step) {
 // --- Phase 2 -------------------------------------------------------------------------------------------------------
 
 void Proposer::establish(const ReplicatedState& state) {
-    // Only the state after the Leads entry shows which requests the earlier leaders have executed. (P-11)
     QS_CHECK_PROTOCOL(m_phase == trace::Phase::Recovery && state.leader == m_ballot);
     m_phase = trace::Phase::Accept;
-    if (m_config.putsResultsInSlots) m_speculative = state;
-    for (const NodeId server : m_config.membership.allMembers().nodes())
-        m_origins.emplace(server, Origin{state.lastRequestOf(server)});
+    if (m_config.variant == ProtocolVariant::ResultsInSlots) m_speculative = state;
+    m_sequencer.start(m_config.membership, state);
 }
 
 void Proposer::onForward(const RequestPtr& request, Acceptor& acceptor, const Step& step) {
-    const auto found = m_origins.find(request->id.server);
-    if (found == m_origins.end() || request->id <= found->second.lastProposed) return;
-    auto& [last, early] = found->second;
-    if (!request->id.follows(last)) {
-        early.emplace(request->id, request);
-        return;
-    }
-    last = request->id;
-    propose(request, acceptor, step);
-    auto next = early.upper_bound(last);
-    for (; next != early.end() && next->first.follows(last); ++next) {
-        last = next->first;
-        propose(next->second, acceptor, step);
-    }
-    early.erase(early.begin(), next);
-}
-
-RequestId Proposer::lastReceived(NodeId server) const {
-    const auto found = m_origins.find(server);
-    return found == m_origins.end() ? RequestId{server} : found->second.lastProposed;
+    m_sequencer.add(request, [&](const RequestPtr& next) { propose(next, acceptor, step); });
 }
 
 void Proposer::propose(Entry::Command command, Acceptor& acceptor, const Step& step) {

@@ -6,6 +6,7 @@
 #include <deque>
 
 #include "engine/protocols/multipaxos/acceptor.h"
+#include "engine/protocols/request_log/request_sequencer.h"
 
 namespace qs::multipaxos {
 
@@ -49,7 +50,7 @@ public:
     /// duplicate.
     void onForward(const RequestPtr& request, Acceptor& acceptor, const Step& step);
     /// Returns the request of `server` up to which all have arrived.
-    RequestId lastReceived(NodeId server) const;
+    RequestId lastReceived(NodeId server) const { return m_sequencer.lastReceived(server); }
     /// Proposes a new entry in the next free slot, as soon as the window allows.
     void propose(Entry::Command command, Acceptor& acceptor, const Step& step);
     /// Proposes the entries that have waited for the window. Call this after takeChosen().
@@ -64,12 +65,6 @@ public:
     void resend(NodeId voter, VirtualTime lostBefore, const Step& step);
 
 private:
-    /// The requests that one server has forwarded.
-    struct Origin {
-        RequestId lastProposed;
-        std::map<RequestId, RequestPtr> early = {};
-    };
-
     bool isWindowFull() const { return m_proposedBytes >= m_config.windowBytes; }
     /// `vote.ballot` is the ballot in which the entry was reported, or unset for a new entry.
     void proposeOrWait(Vote&& vote, Acceptor& acceptor, const Step& step);
@@ -88,8 +83,8 @@ private:
     std::deque<Vote> m_waiting;        ///< The entries for the slots from m_nextSlot on.
     std::map<NodeId, VirtualTime> m_resentAt;
     Slot m_firstUnpersisted = 0;  ///< This peer's own votes in earlier slots have been counted.
-    std::map<NodeId, Origin> m_origins;
-    /// The state after all proposals. Set only if Config::putsResultsInSlots is true.
+    RequestSequencer m_sequencer;
+    /// The state after all proposals. Set only in ProtocolVariant::ResultsInSlots.
     std::optional<ReplicatedState> m_speculative;
 };
 

@@ -21,8 +21,8 @@ struct Config {
     VirtualTime syncTimeout;
     /// The number of executed entries that stay in memory for replicas that have fallen behind.
     std::size_t retainedEntryCount = 0;
-    tree::ValidationOptions rules;    ///< The settings for the entries that this peer creates.
-    bool putsResultsInSlots = false;  ///< See ProtocolVariant::ResultsInSlots.
+    tree::ValidationOptions rules;  ///< The settings for the entries that this peer creates.
+    ProtocolVariant variant = ProtocolVariant::None;
     /// A leader stops proposing while its unchosen entries have this size, and a replica stops forwarding while its
     /// unexecuted requests have it. This bounds the data that a heartbeat or a response can be queued behind.
     std::size_t windowBytes = std::size_t{1} << 20U;
@@ -99,6 +99,16 @@ struct StepOf {
     }
     void emitEvent(trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {}) const {
         out.push_back(protocols::Emit{{event, std::move(txn), std::move(text)}});
+    }
+    /// Traces the execution of `entry`, which has led to `state`. `quorum` is the nodes that this peer has counted as
+    /// the leader, or empty if it has learned the entry from another peer.
+    void emitExecuted(const Entry& entry, const Execution& result, const ReplicatedState& state, NodeSet quorum) const {
+        const Zxid slot = result.txn->zxid;
+        emitEvent(trace::SlotExecuted{slot.value, entry.fingerprint(), entry.origin, entry.kind(), result.hasEffect});
+        if (const ClientRequest* request = entry.request(); request && result.hasEffect)
+            emitEvent(trace::RequestExecuted{slot.value, request->id.server, request->id.boot, request->id.number});
+        if (!quorum.empty()) emitEvent(trace::Committed{{}, slot, quorum.bits()}, result.txn);
+        emitEvent(trace::Applied{{}, slot, state.tree.digest()}, result.txn);
     }
 };
 

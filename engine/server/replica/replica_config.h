@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "engine/base/protocol.h"
 #include "engine/protocols/zab/core.h"
 #include "engine/server/replica/work_budget.h"
 #include "engine/trace/record/level.h"
@@ -18,7 +19,7 @@ namespace qs::replica {
 inline constexpr VirtualTime SessionlessTimeout = VirtualTime::ofMs(10000);
 
 struct ReplicaConfig {
-    /// Multi-Paxos uses only `self`, `membership`, `tickTime`, `initLimit`, `syncLimit` and `commitLogCount`.
+    /// A request log uses only `self`, `membership`, `tickTime`, `initLimit`, `syncLimit` and `commitLogCount`.
     zab::Config peer;
     std::int64_t clockOriginMs = 0;  ///< wall clock at virtual time 0, in ms since 1970
     tree::ValidationOptions validationOptions;
@@ -45,7 +46,7 @@ struct ReplicaConfig {
     PasswordHashAlgorithm passwordHashAlgorithm =
         PasswordHashAlgorithm::Sha1;  ///< hash algorithm for digest identities
     bool acceptsHashedAuth = false;   ///< accept credentials that are already hashed; see tree::HashedAuthScheme
-    bool putsResultsInSlots = false;  ///< see ProtocolVariant::ResultsInSlots
+    ProtocolVariant variant = ProtocolVariant::None;  ///< used only by a request log
     /// The size of a time slice in work units (see WorkBudget). The limits on data in flight are multiples of it.
     std::size_t sliceBudget = WorkBudget::DefaultSlice;
 

@@ -102,7 +102,7 @@ replica::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId sel
     out.peer.commitLogCount = config.commitLogCount;
     out.peer.zxidCounterAtEpochStart = config.zxidCounterAtEpochStart;
     if (config.variant == ProtocolVariant::EarlyAck) out.peer.acksBeforeFsync = true;
-    out.putsResultsInSlots = config.variant == ProtocolVariant::ResultsInSlots;
+    out.variant = config.variant;
     out.readOnlyMode = config.isReadOnlyModeEnabled;
     out.acceptsHashedAuth = true;
     out.clockOriginMs = clockOrigin(config, wallClockOffset);

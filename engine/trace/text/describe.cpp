@@ -343,7 +343,7 @@ public:
         return tr("skipped slot %1, whose entry from ballot %2 is out of date", e.slot, e.origin);
     }
     Description operator()(const RequestExecuted& e) const {
-        return tr("slot %1 holds request %2 of node %3 (boot %4)", e.slot, e.number, e.server, e.boot);
+        return tr("entry %1 holds request %2 of node %3 (boot %4)", e.slot, e.number, e.server, e.boot);
     }
     Description operator()(const ValueSubmitted& e) const { return tr("was asked to propose \"%1\"", text(e.value)); }
     Description operator()(const BallotStarted& e) const { return tr("started ballot %1", e.ballot); }

@@ -1,0 +1,71 @@
+// The part of a peer that faces its own clients. It numbers their requests, keeps them until they are executed, and
+// decides whether the clients may be served. A `step` is the StepOf of any consensus module.
+#pragma once
+
+#include <utility>
+
+#include "engine/base/phrases.h"
+#include "engine/protocols/request_log/consensus.h"
+#include "engine/protocols/request_log/forwarder.h"
+
+namespace qs::request_log {
+
+class ClientGateway {
+public:
+    /// `lastBoot` is the boot number on the disk. The peer must save the new one, which lastRequestId() has.
+    ClientGateway(const Config& config, std::uint32_t lastBoot)
+        : m_forwarder(config.windowBytes), m_lastRequest{config.self, lastBoot + 1} {}
+
+    /// The ID of the last added request.
+    const RequestId& lastRequestId() const { return m_lastRequest; }
+    Forwarder& forwarder() { return m_forwarder; }
+    bool isServing() const { return m_isServing; }
+
+    void add(ClientRequest request) {
+        ++m_lastRequest.number;
+        request.id = m_lastRequest;
+        m_forwarder.add(makeRequest(std::move(request)));
+    }
+
+    /// Drops the requests that `state` includes. Returns true if the peer must save a new boot number.
+    bool dropExecuted(const ReplicatedState& state) {
+        const RequestId executed = state.lastRequestOf(m_lastRequest.server);
+        m_forwarder.onExecuted(executed);
+        // If the disk was replaced, the log knows a boot number that this peer has forgotten.
+        const bool isBootTaken = m_lastRequest.number == 0 && executed.boot >= m_lastRequest.boot;
+        if (isBootTaken) m_lastRequest.boot = executed.boot + 1;
+        return isBootTaken;
+    }
+
+    /// Serves clients from the time when the peer `isReady` for as long as it `hasContact` with a leader that has a
+    /// quorum. Reads are local, so a peer that kept its clients without a leader would serve ever older data.
+    ///
+    /// A peer is ready once it has caught up with the leader and has saved its boot number. A boot number that is not
+    /// durable could be used again after a crash, and new requests would then be taken for duplicates. (P-11)
+    void updateServing(bool hasContact, bool isReady, const ReplicatedState& state, const auto& step) {
+        if (!hasContact) return stopServing(Phrase::ClosesClientsWithoutContact, step);
+        if (!isReady || std::exchange(m_isServing, true)) return;
+        step.emitEvent(
+            trace::ServingStarted{Epoch{state.leader.round()}, {}, state.tree.lastZxid(), state.tree.digest()},
+            state.lastTxn);
+        step.out.push_back(ServingChanged{true});
+    }
+
+    /// Call this before a snapshot replaces the state. The skipped entries trigger no watches, so the clients must
+    /// reconnect. They find out what they have missed when they restore their watches. (P-15)
+    void onSnapshot(const auto& step) { stopServing(Phrase::ClosesClientsForSnapshot, step); }
+
+private:
+    void stopServing(Phrase reason, const auto& step) {
+        if (!std::exchange(m_isServing, false)) return;
+        step.emitEvent(trace::Notice{}, nullptr, Text(reason, {}));
+        step.emitEvent(trace::ServingStopped{});
+        step.out.push_back(ServingChanged{false});
+    }
+
+    Forwarder m_forwarder;
+    RequestId m_lastRequest;
+    bool m_isServing = false;
+};
+
+}  // namespace qs::request_log

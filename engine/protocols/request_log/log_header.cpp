@@ -1,0 +1,34 @@
+#include "engine/protocols/request_log/log_header.h"
+
+#include "engine/base/format.h"
+
+namespace qs::request_log {
+
+void writeLogHeader(codec::JuteWriter& w, std::string_view owner, const ReplicatedState& snapshot) {
+    w.writeString(owner);
+    w.writeZxid(snapshot.tree.lastZxid());
+    w.writeInt64(static_cast<std::int64_t>(snapshot.ensembleId));
+}
+
+LogHeader readLogHeader(codec::JuteReader& r) {
+    return {r.readString(), r.readZxid(), static_cast<std::uint64_t>(r.readInt64())};
+}
+
+Result<void> checkLogHeader(const LogHeader& header, std::string_view owner, const ReplicatedState& snapshot,
+                            const Formats& formats) {
+    const ProtocolTraits& traits = traitsOf(formats.protocol);
+    if (header.owner != owner)
+        return Error{formats.logFile, fmt::format("the data belongs to {}, but this is {}. Each server needs its own "
+                                                  "directory, and the members of a {} ensemble cannot be changed",
+                                                  header.owner, owner, traits.name)};
+    if (snapshot.tree.lastZxid() < header.snapshotSlot)
+        return Error{formats.snapshotFile,
+                     fmt::format("the snapshot is missing or outdated. {} continues from {} {}", formats.logFile,
+                                 traits.positionName, header.snapshotSlot.value)};
+    if (header.ensembleId != 0 && header.ensembleId != snapshot.ensembleId)
+        return Error{formats.snapshotFile,
+                     fmt::format("the snapshot belongs to a different ensemble than {}", formats.logFile)};
+    return {};
+}
+
+}  // namespace qs::request_log
