@@ -26,6 +26,9 @@ struct Config {
     /// A leader stops proposing while its unchosen entries have this size, and a replica stops forwarding while its
     /// unexecuted requests have it. This bounds the data that a heartbeat or a response can be queued behind.
     std::size_t windowBytes = std::size_t{1} << 20U;
+    std::uint64_t randomSeed = 0;  ///< Differs between servers, and between the starts of one server.
+    /// Whether to use the shortcuts of a server process that are not in the protocol's paper.
+    bool isProduction = false;
 
     /// How long a replica waits for a silent leader before it looks for another. This is shorter than `syncTimeout`, so
     /// that clients stay connected while the leader is replaced.
@@ -57,6 +60,7 @@ struct Forward {
 /// Replaces the state of a replica that lacks entries which the sender no longer has.
 struct Snapshot {
     std::shared_ptr<const ReplicatedState> state;
+    Term term = {};  ///< The sender's term, if the receiver needs it.
 };
 
 // --- Inputs and effects --------------------------------------------------------------------------------------------
@@ -80,6 +84,12 @@ struct ServingChanged {
 /// This peer has executed its Leads entry and accepts requests, or it has stepped down.
 struct LeadershipChanged {
     bool isLeader = false;
+};
+
+/// A disk operation that replaces both the snapshot and the log. A module's DurableOp may include it.
+template <class DurableState>
+struct ReplaceState {
+    std::shared_ptr<const DurableState> state;
 };
 
 template <class Message, class DurableOp>
@@ -135,6 +145,13 @@ struct ConsensusModule {
     using Persist = protocols::Persist<DurableOp>;
     using Effect = EffectOf<Message, DurableOp>;
     using Step = StepOf<Message, DurableOp>;
+
+    /// Returns the new state if the operation is a ReplaceState, or null otherwise.
+    static const DurableState* replacementIn(const DurableOp& op) {
+        if constexpr (std::is_constructible_v<DurableOp, ReplaceState<DurableState>>)
+            if (const auto* replace = std::get_if<ReplaceState<DurableState>>(&op)) return replace->state.get();
+        return nullptr;
+    }
 };
 
 /// The content of a log file.

@@ -44,6 +44,7 @@ std::string SnapshotEncoder::nextFrame() {
         m_isDone = !m_tree.writeNextChunk(w);
     } else {
         writeStateWithoutTree(w, *m_snapshot.state);
+        if (m_snapshot.term) w.writeInt64(static_cast<std::int64_t>(m_snapshot.term.value));
     }
     return protocols::encodeRecordBatch(w.bytes());
 }
@@ -102,6 +103,7 @@ std::optional<WireDecoder::Item> WireDecoder::decodeOwnFrame(std::int32_t type, 
     if (!m_sender) r.setError("expected a hello");
     if (type == SnapshotChunkFrame) return readSnapshotChunk(r);
     m_snapshot = readStateWithoutTree(r);
+    m_snapshotTerm = Term{r.remaining() > 0 ? static_cast<std::uint64_t>(r.readInt64()) : 0};
     m_tree.emplace(m_snapshot.lastTxn->zxid, true);
     return std::nullopt;
 }
@@ -113,7 +115,7 @@ std::optional<WireDecoder::Item> WireDecoder::readSnapshotChunk(codec::JuteReade
     if (!r.ok() || !m_tree->done()) return std::nullopt;
     m_snapshot.tree = m_tree->tree();
     m_tree.reset();
-    return Snapshot{std::make_shared<const ReplicatedState>(std::exchange(m_snapshot, {}))};
+    return Snapshot{std::make_shared<const ReplicatedState>(std::exchange(m_snapshot, {})), m_snapshotTerm};
 }
 
 }  // namespace qs::request_log

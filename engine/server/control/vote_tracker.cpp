@@ -7,19 +7,16 @@ namespace qs::control {
 bool VoteTracker::apply(const trace::Record& record) {
     const auto* vote = trace::as<trace::SlotAccepted>(record);
     const Ballot ballot = vote ? vote->ballot : std::get<trace::BallotPromised>(record.event).ballot;
-    if (ballot < m_promised || (!vote && ballot == m_promised)) return false;
-    if (ballot > m_promised) m_voted.clear();
-    m_promised = ballot;
-    if (!vote) return true;
-    m_lastSlot = std::max(m_lastSlot, vote->slot);
-    const auto after = m_voted.upper_bound(vote->slot);
-    if (after == m_voted.begin() || std::prev(after)->second + 1 < vote->slot) {
-        m_voted.emplace(vote->slot, vote->slot);
-        return true;
-    }
-    std::uint64_t& last = std::prev(after)->second;
-    if (vote->slot <= last) return false;
-    last = vote->slot;
+    const bool isHigher = ballot > m_promised;
+    m_promised = std::max(m_promised, ballot);
+    if (!vote) return isHigher;
+    const std::uint64_t slot = vote->slot;
+    const auto ballotIn = [this](std::uint64_t each) { return std::prev(m_ballots.upper_bound(each))->second; };
+    if (slot == 0 || ballotIn(slot) == ballot) return false;
+    m_lastSlot = std::max(m_lastSlot, slot);
+    m_ballots.try_emplace(slot + 1, ballotIn(slot));
+    m_ballots.erase(slot);
+    if (ballotIn(slot) != ballot) m_ballots.emplace(slot, ballot);
     return true;
 }
 

@@ -1,5 +1,5 @@
-// Tracks the promise and the votes that a Multi-Paxos server has on disk according to the trace. A starting process
-// reports everything on its disk, of which the trace needs only what it does not have yet.
+// Tracks the promise and the entries that a server with a request log has on disk according to the trace. A starting
+// process reports everything on its disk, of which the trace needs only what it does not have yet.
 #pragma once
 
 #include <map>
@@ -18,8 +18,8 @@ public:
 private:
     Ballot m_promised;
     std::uint64_t m_lastSlot = 0;
-    /// The slots with a vote in m_promised, as disjoint ranges that map their first slot to their last.
-    std::map<std::uint64_t, std::uint64_t> m_voted;
+    /// The ballot of the latest vote in each slot. An element applies to all slots up to the next one.
+    std::map<std::uint64_t, Ballot> m_ballots{{0, {}}};
 };
 
 }  // namespace qs::control

@@ -27,6 +27,7 @@ Result<NodeId> readServerId(const config::ZooConfig& config) {
 replica::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs,
                                          std::uint64_t random, trace::TraceLevel traceLevel) {
     replica::ReplicaConfig out;
+    out.randomSeed = random;
     out.peer.self = self;
     out.peer.tickTime = config.tickTime;
     out.peer.initLimit = std::max(config.initLimit, 1);

@@ -43,11 +43,12 @@ bool isLogEntry(const zab::Persist& persist) {
 bool isLogEntry(const auto& persist) {
     return entryOf(persist.op) != nullptr;
 }
-bool replacesHistory(const zab::Persist& persist) {
+bool replacesHistory(const storage::Store&, const zab::Persist& persist) {
     return isOneOf<zab::SaveSnapshot, zab::TruncateLog>(persist.op);
 }
-bool replacesHistory(const auto&) {
-    return false;
+template <class Consensus>
+bool replacesHistory(const RequestLogStore<Consensus>&, const auto& persist) {
+    return Consensus::replacementIn(persist.op) != nullptr;
 }
 bool hasOpenLog(const storage::Store& store) {
     return store.hasOpenLog();
@@ -271,7 +272,7 @@ bool DiskThread<Store>::write(std::vector<Work>& work) {
     };
     for (Work& each : work) {
         if (auto* persist = std::get_if<Persist>(&each)) {
-            if (replacesHistory(*persist)) {
+            if (replacesHistory(m_store, *persist)) {
                 const std::lock_guard lock(m_mutex);
                 m_snapshotIsStale = m_snapshotting;
             }

@@ -179,6 +179,10 @@ void RequestLogServer<Consensus>::submit(Persist&& persist) {
     const std::size_t size = m_unsyncedSizes.emplace_back(entry ? entry->size() : 0);
     m_unsyncedBytes += size;
     m_bytesSinceSnapshot += size;
+    if (const auto* state = Consensus::replacementIn(persist.op)) {
+        m_snapshotSlot = state->snapshot.tree.lastZxid().value;
+        m_bytesSinceSnapshot = 0;
+    }
     if (m_recorder) m_recorder->onPersistSubmitted(persist.id, describeDurable(persist.op));
     m_pendingPersists.push_back(std::move(persist));
 }

@@ -35,7 +35,7 @@ RequestLogReplication<Consensus>::RequestLogReplication(const ReplicaConfig& con
                                                         const typename Consensus::DurableState& durable)
     : m_peer({config.peer.self, config.peer.membership, config.peer.tickTime, config.peer.initTimeout(),
               config.peer.syncTimeout(), config.peer.commitLogCount, config.validationOptions, config.variant,
-              WorkBudget(config.sliceBudget).windowBytes()},
+              WorkBudget(config.sliceBudget).windowBytes(), config.randomSeed, config.isProduction},
              withConfigZnode(durable, config)),
       m_configText(config.peer.ensemble ? config.peer.ensemble->text : std::string()) {}
 

@@ -26,12 +26,23 @@ Result<std::string> readWholeFile(const DirectoryReader& directory, const std::s
 
 template <class Consensus>
 FileSteps RequestLogStore<Consensus>::write(std::span<const Persist> persists) {
-    if (m_compacted)
-        for (const Persist& persist : persists)
-            m_compacted->apply(persist.op);
     FileSteps steps;
-    steps.push_back({Append{Files.logFile, protocols::encodeRecordBatch(encodeRecords(persists))}});
-    steps.push_back({Fsync{Files.logFile}, persists.back().id});
+    while (!persists.empty()) {
+        const auto end = std::ranges::find_if(persists, Consensus::replacementIn, &Persist::op);
+        const std::span<const Persist> appended(persists.begin(), end);
+        if (appended.empty()) {
+            std::ranges::move(snapshotAndRollLog(*Consensus::replacementIn(end->op)), std::back_inserter(steps));
+            steps.back().durablePersistId = end->id;
+            persists = persists.subspan(1);
+            continue;
+        }
+        if (m_compacted)
+            for (const Persist& persist : appended)
+                m_compacted->apply(persist.op);
+        steps.push_back({Append{Files.logFile, protocols::encodeRecordBatch(encodeRecords(appended))}});
+        steps.push_back({Fsync{Files.logFile}, appended.back().id});
+        persists = persists.subspan(appended.size());
+    }
     return steps;
 }
 

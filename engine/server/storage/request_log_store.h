@@ -32,7 +32,8 @@ public:
     /// Recovers from a directory. An empty directory yields a new replica with the tree `fresh`. Fails, naming the
     /// file, if a file is corrupt or missing, or if the data belongs to another protocol or another owner.
     Result<Recovered> recover(const DirectoryReader& directory, const tree::Tree& fresh = tree::Tree()) const;
-    /// Returns the steps that make `persists` durable with one sync. Requires: there is at least one.
+    /// Returns the steps that make `persists` durable, with one sync for adjacent appends. A ReplaceState cancels the
+    /// current compaction.
     FileSteps write(std::span<const Persist> persists);
     /// Starts a compaction. `checkpoint` must include every operation after its snapshot that has been passed
     /// to write(). The store keeps later ones in memory until the compaction ends.

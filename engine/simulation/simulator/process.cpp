@@ -90,9 +90,9 @@ replica::ReplicaConfig replicaConfigOf(const SimulatorConfig& config, NodeId sel
         out.peer.membership = out.peer.ensemble->membership;
         out.peer.reconfigEnabled = config.isReconfigEnabled;
     }
-    out.peer.publishesEnsemble = out.peer.electionBackoffEnabled = config.isProduction;
-    if (config.isProduction)
-        out.peer.newEnsembleId = Rng(config.seed + (static_cast<std::uint64_t>(now.us) << 8U) + self.value).next() | 1U;
+    out.isProduction = out.peer.publishesEnsemble = out.peer.electionBackoffEnabled = config.isProduction;
+    out.randomSeed = Rng(config.seed + (static_cast<std::uint64_t>(now.us) << 8U) + self.value).next();
+    if (config.isProduction) out.peer.newEnsembleId = out.randomSeed | 1U;
     out.sliceBudget = config.sliceBudget;
     out.acceptsClientReconfig = false;
     out.peer.tickTime = config.tickTime;

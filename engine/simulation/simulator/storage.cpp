@@ -252,6 +252,9 @@ std::uint64_t RequestLogStorage<Consensus>::snapshotIfDue(NodeId node, const Sim
     const auto& peer = process.replica()->peerOf<Consensus>();
     const request_log::ReplicatedState& state = peer.state();
     if (state.firstOpenSlot() < m_known.snapshot.firstOpenSlot() + snapCount) return 0;
+    // A waiting snapshot is older than this one, and must not overwrite it.
+    for (const auto& waiting : this->m_waiting)
+        if (Consensus::replacementIn(waiting.persist.op)) return 0;
     m_known.compact(state);
     const storage::FileSteps steps = m_store.snapshotAndRollLog(peer.checkpoint());
     out.insert(out.end(), steps.begin(), steps.end());
