@@ -186,7 +186,8 @@ LocalScenarioRunner::LocalScenarioRunner(const trace::EnsembleSettings& settings
 Result<void> LocalScenarioRunner::validate(const scenario::Scenario& scenario, const trace::Coverage& coverage) {
     using namespace scenario;
     if (!traitsOf(scenario.config.protocol).hasLeader)
-        return Error{scenario.file, "a local cluster supports only ZAB and Multi-Paxos"};
+        return Error{scenario.file,
+                     "a local cluster requires the protocol " + protocolKeywords(&ProtocolTraits::hasLeader)};
     if (const char* setting = unsupportedSetting(scenario.config, !coverage.isComplete()))
         return Error{scenario.file,
                      fmt::format("this cluster does not support {}= in the ensemble line; use the simulator", setting)};

@@ -240,11 +240,14 @@ void ArgumentParser::addEnsembleOptions(cli::Command app, bool includesSimulator
         integer(out.voterCount, simulator::bounds::VoterCountRange));
     add("--observers", "K", "Number of observers, 0 to 9 (default: 0)",
         integer(out.observerCount, simulator::bounds::ObserverCountRange));
-    QStringList protocols{u"zab"_s, u"multipaxos"_s};
-    if (includesSimulator) protocols << u"eventual"_s;
+    const auto capability = includesSimulator ? &ProtocolTraits::hasZnodes : &ProtocolTraits::hasLeader;
+    QStringList protocols;
+    for (const Protocol each : protocolsWith(capability))
+        protocols << QString::fromUtf8(toString(each));
     add("--protocol", "PROTOCOL",
-        includesSimulator ? "zab (default), multipaxos, or eventual (an AP store, in the simulator only)"
-                          : "zab (default) or multipaxos",
+        (protocolKeywords(capability) + " (default: zab)" +
+         (includesSimulator ? "; eventual is an AP store, in the simulator only" : ""))
+            .c_str(),
         oneOf(m_protocol, protocols));
     add("--port,--client-port", "P",
         "Client port of server 1; the others use consecutive ports (default: 2181, or any free ports for run). The "

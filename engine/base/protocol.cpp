@@ -5,6 +5,17 @@
 
 namespace qs {
 
+namespace {
+
+std::string joinWithOr(const auto& values) {
+    std::string out;
+    for (const auto value : values)
+        out.append(out.empty() ? "" : value == values.back() ? " or " : ", ").append(toString(value));
+    return out;
+}
+
+}  // namespace
+
 const ProtocolTraits& traitsOf(Protocol protocol) {
     static constexpr ProtocolTraits Zab{.keyword = "zab",
                                         .name = "ZAB",
@@ -81,6 +92,28 @@ std::optional<Protocol> parseProtocol(std::string_view text) {
     for (const Protocol v : AllProtocols)
         if (toString(v) == text) return v;
     return std::nullopt;
+}
+
+std::vector<Protocol> protocolsWith(bool ProtocolTraits::*capability) {
+    std::vector<Protocol> out;
+    for (const Protocol each : AllProtocols)
+        if (!capability || traitsOf(each).*capability) out.push_back(each);
+    return out;
+}
+
+std::string protocolKeywords(bool ProtocolTraits::*capability) {
+    return joinWithOr(protocolsWith(capability));
+}
+
+std::vector<ProtocolVariant> variantsOf(Protocol protocol) {
+    std::vector<ProtocolVariant> out;
+    for (std::uint8_t each = 0; each < UINT8_MAX; ++each)
+        if (supportsVariant(protocol, ProtocolVariant{each})) out.push_back(ProtocolVariant{each});
+    return out;
+}
+
+std::string variantKeywords(Protocol protocol) {
+    return joinWithOr(variantsOf(protocol));
 }
 
 }  // namespace qs

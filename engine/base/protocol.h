@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "engine/base/ids.h"
 
@@ -64,6 +65,10 @@ std::string formatPosition(Protocol protocol, Zxid position);
 std::string_view toString(Protocol v);  ///< Returns ProtocolTraits::keyword.
 /// Parses ProtocolTraits::keyword. Returns nullopt if the keyword is unknown.
 std::optional<Protocol> parseProtocol(std::string_view text);
+/// Returns the protocols that have the capability, or all protocols if it is null.
+std::vector<Protocol> protocolsWith(bool ProtocolTraits::*capability);
+/// Lists the keywords of protocolsWith() for a message, such as "zab or multipaxos".
+std::string protocolKeywords(bool ProtocolTraits::*capability = nullptr);
 
 /// A deliberately broken version of a protocol that demonstrates why a rule is needed. Only the simulator supports
 /// variants.
@@ -83,5 +88,9 @@ std::string_view toString(ProtocolVariant v);  ///< Returns the variant's name, 
 std::optional<ProtocolVariant> parseProtocolVariant(std::string_view text);
 /// Whether `variant` applies to `protocol`.
 bool supportsVariant(Protocol protocol, ProtocolVariant variant);
+/// Returns the variants that apply to `protocol`, starting with ProtocolVariant::None.
+std::vector<ProtocolVariant> variantsOf(Protocol protocol);
+/// Lists the names of variantsOf() for a message, such as "none or early-ack".
+std::string variantKeywords(Protocol protocol);
 
 }  // namespace qs

@@ -60,28 +60,9 @@ public:
             case MessageKind::Ping:
             case MessageKind::Revalidate:
                 return saw(MessageKind::UpToDate);
-            case MessageKind::Notification:
-            case MessageKind::Prepare:  // Paxos and AP store messages are never sent on quorum connections.
-            case MessageKind::Promise:
-            case MessageKind::Reject:
-            case MessageKind::Accept:
-            case MessageKind::Accepted:
-            case MessageKind::Chosen:
-            case MessageKind::Ask:
-            case MessageKind::End:
-            case MessageKind::Write:
-            case MessageKind::Kept:
-            case MessageKind::Read:
-            case MessageKind::Digest:
-            case MessageKind::List:
-            case MessageKind::PreVote:
-            case MessageKind::Forward:
-            case MessageKind::Heartbeat:
-            case MessageKind::Entries:
-            case MessageKind::Snapshot:
+            default:  // Votes and the messages of other protocols are never sent on quorum connections.
                 return false;
         }
-        return false;
     }
 
 private:

@@ -27,8 +27,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The entries of the protocol list.
-enum ServerKind { OwnZab, OwnMultiPaxos, Apache };
+/// The last entry of the protocol list stands for Apache's servers, and has no keyword.
+Protocol protocolIn(const QComboBox& list) {
+    return parseProtocol(list.currentData().toString().toStdString()).value_or(DefaultProtocol);
+}
 
 QString folderIn(const QLineEdit& field) {
     const QString folder = field.text().trimmed();
@@ -74,7 +76,9 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     constexpr int MaxTypedLength = 80;  // above the limit, so that a longer name gets an error message
     setWindowTitle(tr("New local cluster"));
     setMinimumWidth(scaled(560));
-    m_protocol->addItems({u"ZAB"_s, u"Multi-Paxos"_s, tr("ZAB, with Apache ZooKeeper servers")});
+    for (const Protocol each : protocolsWith(&ProtocolTraits::hasLeader))
+        m_protocol->addItem(QString::fromUtf8(traitsOf(each).name), QString::fromUtf8(toString(each)));
+    m_protocol->addItem(tr("ZAB, with Apache ZooKeeper servers"));
     m_apacheHome->setAccessibleName(tr("Apache ZooKeeper folder"));
     m_apacheHome->setToolTip(tr("An unpacked binary release of Apache ZooKeeper, or the folder of Debian's package."));
     m_port->setToolTip(tr("The client port of server 1. The other servers use consecutive ports."));
@@ -157,7 +161,7 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
 }
 
 bool NewClusterDialog::usesApache() const {
-    return m_protocol->currentIndex() == Apache && folderIn(*m_existing).isEmpty();
+    return m_protocol->currentData().isNull() && folderIn(*m_existing).isEmpty();
 }
 
 QString NewClusterDialog::clusterName() const {
@@ -167,13 +171,14 @@ QString NewClusterDialog::clusterName() const {
 QStringList NewClusterDialog::arguments() const {
     QStringList out{u"create"_s, clusterName()};
     if (const QString folder = folderIn(*m_existing); !folder.isEmpty()) return out << u"--from-configs"_s << folder;
-    if (m_protocol->currentIndex() == OwnMultiPaxos) out << u"--protocol"_s << u"multipaxos"_s;
+    if (protocolIn(*m_protocol) != DefaultProtocol) out << u"--protocol"_s << m_protocol->currentData().toString();
     if (usesApache()) out << u"--apache"_s << folderIn(*m_apacheHome);
     out << u"--servers"_s << QString::number(m_voters->value());
     if (m_observers->value() != 0) out << u"--observers"_s << QString::number(m_observers->value());
     out << u"--port"_s << QString::number(m_port->value());
     if (m_production->isChecked()) out << u"--production-times"_s;
-    if (const QString backup = folderIn(*m_backup); !backup.isEmpty() && m_protocol->currentIndex() != OwnMultiPaxos) {
+    if (const QString backup = folderIn(*m_backup);
+        !backup.isEmpty() && traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats) {
         out << u"--restore"_s << backup;
         if (const QString zxid = m_backupZxid->text().trimmed(); !zxid.isEmpty()) out << u"--zxid"_s << zxid;
     }
@@ -200,7 +205,8 @@ void NewClusterDialog::refresh() {
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_protocol, m_voters, m_observers, m_port, m_settings, m_production})
         field->setEnabled(m_existing->text().trimmed().isEmpty());
-    m_backup->setEnabled(m_existing->text().trimmed().isEmpty() && m_protocol->currentIndex() != OwnMultiPaxos);
+    m_backup->setEnabled(m_existing->text().trimmed().isEmpty() &&
+                         traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats);
     m_form->setRowVisible(m_backupZxid, m_backup->isEnabledTo(this) && !folderIn(*m_backup).isEmpty());
     const QString problem = validationError();
     m_error->setWrappedText(problem);

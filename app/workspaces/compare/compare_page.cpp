@@ -58,11 +58,12 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
     leaderless.config.eventualSettings.rules = {2, 2};
     compare::SystemPlan siblings = store;
     siblings.config.eventualSettings.rules.keepsSiblings = true;
-    compare::SystemPlan multiPaxos = zab;
-    multiPaxos.config.protocol = Protocol::MultiPaxos;
-    compare::SystemPlan syncedMultiPaxos = multiPaxos;
-    syncedMultiPaxos.syncsBeforeReads = true;
-    return {zab, synced, readOnly, multiPaxos, syncedMultiPaxos, store, siblings, leaderless};
+    std::vector out{zab, synced, readOnly};
+    for (const Protocol protocol : protocolsWith(&ProtocolTraits::hasRequestLog))
+        for (const compare::SystemPlan& model : {zab, synced})
+            out.emplace_back(model).config.protocol = protocol;
+    out.insert(out.end(), {store, siblings, leaderless});
+    return out;
 }
 
 std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidget* page) {

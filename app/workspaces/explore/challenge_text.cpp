@@ -27,12 +27,9 @@ QString ChallengeText::variantName(ProtocolVariant variant, const Challenge& cha
             const int acceptors = challenge.acceptorCountFor(variant);
             return tr("Quorum is only %1 of %2 acceptors").arg(acceptors / 2).arg(acceptors);
         }
-        case ProtocolVariant::None:
-        case ProtocolVariant::EarlyAck:
-        case ProtocolVariant::ResultsInSlots:
-            break;
+        default:  // The other variants do not apply to Paxos.
+            return tr("Correct Paxos");
     }
-    return tr("Correct Paxos");
 }
 
 QString ChallengeText::failureExplanation(const Challenge::DefeatReason& failureExplanation,

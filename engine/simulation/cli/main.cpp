@@ -239,9 +239,9 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     args.options.targetCheckId = killingInvariant(mutant);
     args.options.protocol = parseProtocol(args.protocol).value();
     if (args.options.useRecipes && !traitsOf(args.options.protocol).hasLeader)
-        return reportError("--recipes requires --protocol zab or multipaxos");
+        return reportError("--recipes requires --protocol " + protocolKeywords(&ProtocolTraits::hasLeader));
     if (args.options.isProductionOnly && !traitsOf(args.options.protocol).hasLeader)
-        return reportError("--production requires --protocol zab or multipaxos");
+        return reportError("--production requires --protocol " + protocolKeywords(&ProtocolTraits::hasLeader));
     const std::clock_t begin = std::clock();
     fuzz::FuzzResult result = fuzz::runFuzzCampaign(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
@@ -398,8 +398,11 @@ cli::Command addFuzz(cli::Command program, FuzzArguments& out) {
     command.addOption("--seeds", "A..B", "Range of seeds (default: 1..20)", cli::anyText(out.seeds));
     command.addOption("--replicas", "N", "Number of voters, 1 to 9 (default: 3)",
                       cli::integer(out.options.replicaCount, 1, 9));
-    command.addOption("--protocol", "PROTOCOL", "zab (default), paxos, multipaxos or eventual",
-                      cli::oneOf(out.protocol, {"zab", "paxos", "multipaxos", "eventual"}));
+    std::vector<std::string> protocols;
+    for (const Protocol each : AllProtocols)
+        protocols.emplace_back(toString(each));
+    command.addOption("--protocol", "PROTOCOL", (protocolKeywords() + " (default: zab)").c_str(),
+                      cli::oneOf(out.protocol, protocols));
     command.addFlag("--recipes", "Run recipe clients and check for stale fencing tokens and duplicate names",
                     out.options.useRecipes);
     command.addFlag("--production", "Use only the settings and limits of a server process",

@@ -74,12 +74,12 @@ private:
         if (in.error()) return;
         out.syncsBeforeReads = read && read->text == "read=sync";
         if (!traitsOf(out.config.protocol).hasZnodes) {
-            in.failAtNextToken(
-                "Paxos cannot be compared because it serves no clients; use zab, multipaxos or eventual");
+            in.failAtNextToken("Paxos cannot be compared because it serves no clients; use " +
+                               protocolKeywords(&ProtocolTraits::hasZnodes));
         } else if (read && !out.syncsBeforeReads) {
             in.fail(*read, "expected read=sync, found " + command::quote(read->text));
         } else if (out.syncsBeforeReads && !traitsOf(out.config.protocol).hasLeader) {
-            in.fail(*read, "read=sync is supported only by zab and multipaxos");
+            in.fail(*read, "read=sync is supported only by " + protocolKeywords(&ProtocolTraits::hasLeader));
         }
     }
 

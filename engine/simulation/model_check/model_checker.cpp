@@ -113,8 +113,8 @@ Result<ModelCheckResult> modelCheckPaxos(const scenario::Scenario& scenario, con
 }  // namespace
 
 Result<ModelCheckResult> modelCheck(const scenario::Scenario& scenario, const ModelCheckOptions& options) {
-    if (scenario.config.protocol == Protocol::Eventual || scenario.config.protocol == Protocol::MultiPaxos)
-        return Error{scenario.file, "the model checker supports ZAB and Paxos, but not Multi-Paxos or the AP store"};
+    if (scenario.config.protocol != Protocol::Zab && scenario.config.protocol != Protocol::Paxos)
+        return Error{scenario.file, "the model checker supports only ZAB and Paxos"};
     return scenario.config.protocol == Protocol::Paxos ? modelCheckPaxos(scenario, options)
                                                        : modelCheckZab(scenario, options);
 }

@@ -39,7 +39,7 @@ public:
     void readAll() {
         if (m_config.protocol == Protocol::Paxos) return readPaxos();
         if (m_config.protocol == Protocol::Eventual) return readEventual();
-        if (m_config.protocol == Protocol::MultiPaxos) return readMultiPaxos();
+        if (traitsOf(m_config.protocol).hasRequestLog) return readRequestLog();
         readZab();
     }
 
@@ -55,7 +55,7 @@ private:
         return false;
     }
 
-    /// Handles the settings that ZAB and Multi-Paxos share.
+    /// Handles the settings that the protocols with a leader share.
     bool replicaSetting() {
         auto& c = m_config;
         return number("replicas", c.voterCount, bounds::VoterCountRange) ||
@@ -69,7 +69,8 @@ private:
                number("slice", c.sliceBudget, bounds::SliceBudgetRange) ||
                boundedDuration("tick", c.tickTime, bounds::TickTimeRange) ||
                list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
-               list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
+               list("groups", "groups=1,2|3,4,5", parseGroups, c.groups) ||
+               flag("production", "on", "off", c.isProduction) || replicaVariant();
     }
 
     void checkMembership() {
@@ -84,8 +85,7 @@ private:
                                number("startCounter", c.zxidCounterAtEpochStart, bounds::InitialZxidCounterRange) ||
                                boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWaitRange) ||
                                flag("readonly", "on", "off", c.isReadOnlyModeEnabled) ||
-                               flag("reconfigEnabled", "true", "false", c.isReconfigEnabled) ||
-                               flag("production", "on", "off", c.isProduction) || replicaVariant();
+                               flag("reconfigEnabled", "true", "false", c.isReconfigEnabled);
             if (known) continue;
             m_in.failExpected(m_token,
                               "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
@@ -95,13 +95,13 @@ private:
         checkMembership();
     }
 
-    void readMultiPaxos() {
+    void readRequestLog() {
         while (nextSetting()) {
-            if (replicaSetting() || replicaVariant()) continue;
-            m_in.failExpected(
-                m_token,
-                "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
-                "snapCount=, commitLogCount=, firstSequence=, bandwidth=, slice=, variant=, weights= or groups=");
+            if (replicaSetting()) continue;
+            m_in.failExpected(m_token,
+                              "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
+                              "snapCount=, commitLogCount=, firstSequence=, bandwidth=, slice=, production=, variant=, "
+                              "weights= or groups=");
         }
         checkMembership();
     }
@@ -113,14 +113,13 @@ private:
         int learners = -1;
         int replicas = 0;
         while (nextSetting()) {
-            const bool known =
-                number("proposers", proposers, bounds::PaxosRoleCountRange) ||
-                number("acceptors", acceptors, bounds::PaxosRoleCountRange) ||
-                number("learners", learners, bounds::LearnerCountRange) ||
-                number("replicas", replicas, bounds::VoterCountRange) ||
-                boundedDuration("retry", c.paxosSettings.retryInterval, bounds::IntervalRange) ||
-                word("backoff", "none, fixed or random", parseBackoff, c.paxosSettings.backoff) ||
-                word("variant", "none, ignore-accepted, forgetful or half", parseProtocolVariant, c.variant);
+            const bool known = number("proposers", proposers, bounds::PaxosRoleCountRange) ||
+                               number("acceptors", acceptors, bounds::PaxosRoleCountRange) ||
+                               number("learners", learners, bounds::LearnerCountRange) ||
+                               number("replicas", replicas, bounds::VoterCountRange) ||
+                               boundedDuration("retry", c.paxosSettings.retryInterval, bounds::IntervalRange) ||
+                               word("backoff", "none, fixed or random", parseBackoff, c.paxosSettings.backoff) ||
+                               word("variant", variantKeywords(c.protocol), parseProtocolVariant, c.variant);
             if (known) continue;
             m_in.failExpected(m_token,
                               "proposers=, acceptors=, learners=, replicas=, backoff=, retry=, variant=, seed=, "
@@ -193,8 +192,7 @@ private:
         if (!LineReader::hasKey(m_token, "variant")) return false;
         const auto found = parseProtocolVariant(value("variant"));
         if (!found || !supportsVariant(m_config.protocol, *found))
-            m_in.failInvalidValue(m_token, "variant",
-                                  m_config.protocol == Protocol::Zab ? "none or early-ack" : "none or results");
+            m_in.failInvalidValue(m_token, "variant", variantKeywords(m_config.protocol));
         m_config.variant = found.value_or(ProtocolVariant::None);
         return true;
     }
@@ -268,9 +266,9 @@ std::string formatGroups(const VoterGroups& groups) {
 }
 
 void readEnsemble(LineReader& in, simulator::SimulatorConfig& config) {
-    const Token word = in.nextToken("zab, paxos, multipaxos or eventual");
+    const Token word = in.nextToken(protocolKeywords());
     const std::optional<Protocol> protocol = parseProtocol(word.text);
-    if (!protocol) in.failExpected(word, "zab, paxos, multipaxos or eventual");
+    if (!protocol) in.failExpected(word, protocolKeywords());
     config.protocol = protocol.value_or(DefaultProtocol);
     EnsembleReader(in, config).readAll();
 }
@@ -342,19 +340,16 @@ simulator::SimulatorConfig withProtocol(simulator::SimulatorConfig config, Rival
 }
 
 std::vector<RivalProtocol> rivalsOf(const simulator::SimulatorConfig& config) {
-    using enum ProtocolVariant;
     std::vector<RivalProtocol> out;
-    for (const ProtocolVariant variant :
-         {None, EarlyAck, IgnoreAccepted, VolatilePromises, HalfQuorum, ResultsInSlots}) {
-        for (const Protocol protocol : AllProtocols) {
+    for (const Protocol protocol : AllProtocols) {
+        for (const ProtocolVariant variant : variantsOf(protocol)) {
             const bool isOther = protocol != config.protocol || variant != config.variant;
-            if (!isOther || !supportsVariant(protocol, variant) ||
-                traitsOf(protocol).hasRoles != traitsOf(config.protocol).hasRoles)
-                continue;
+            if (!isOther || traitsOf(protocol).hasRoles != traitsOf(config.protocol).hasRoles) continue;
             const auto parsed = parseEnsembleLine(formatEnsembleLine(withProtocol(config, {protocol, variant})));
             if (parsed && parsed->membership() == config.membership()) out.push_back({protocol, variant});
         }
     }
+    std::ranges::stable_sort(out, {}, &RivalProtocol::variant);
     return out;
 }
 

@@ -7,6 +7,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
+#include "engine/base/protocol.h"
 #include "engine/zookeeper/config/properties.h"
 
 namespace qs::config {
@@ -185,7 +186,7 @@ private:
         }
         if (key == "consensus") {
             m_out.protocol = parseProtocol(p.value).value_or(Protocol::Paxos);
-            if (!traitsOf(m_out.protocol).hasLeader) failValue(p, "zab or multipaxos");
+            if (!traitsOf(m_out.protocol).hasLeader) failValue(p, protocolKeywords(&ProtocolTraits::hasLeader));
             return;
         }
         if (parseTimeSetting(key, p) || parseStorageSetting(key, p) || parseClientSetting(key, p) ||
