@@ -26,10 +26,15 @@ bool matchesChecksum(std::string_view content, std::string_view checksum) {
 
 }  // namespace
 
+void appendRecord(std::string& records, std::string_view content) {
+    appendLittleEndian(records, static_cast<std::uint32_t>(content.size()));
+    records.append(content);
+}
+
 std::string encodeRecord(std::string_view content) {
     std::string out;
-    appendLittleEndian(out, static_cast<std::uint32_t>(content.size()));
-    return out.append(content);
+    appendRecord(out, content);
+    return out;
 }
 
 std::string encodeRecordBatch(std::string_view records) {
@@ -37,7 +42,8 @@ std::string encodeRecordBatch(std::string_view records) {
     appendLittleEndian(out, static_cast<std::uint32_t>(records.size()));
     appendLittleEndian(out, trace::sectionChecksum(records));
     appendLittleEndian(out, trace::sectionChecksum(out));
-    return out.append(records);
+    out.append(records);  // Returning the result of append() would copy it.
+    return out;
 }
 
 std::size_t decodeBatchHeader(std::string_view bytes) {

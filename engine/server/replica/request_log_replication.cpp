@@ -135,9 +135,12 @@ void RequestLogReplication<Consensus>::handleEffects(StepContext& ctx) {
         [&](request_log::ServingChanged& e) { onServingChanged(e.isServing, ctx); },
         [&](request_log::LeadershipChanged& e) { onLeadershipChanged(e.isLeader, ctx); },
     };
-    while (!m_effects.empty())
-        for (typename Consensus::Effect& effect : std::exchange(m_effects, {}))
-            std::visit(handle, effect);
+    // The list keeps its capacity. An effect is moved out first, because handling it can reallocate the list.
+    for (std::size_t i = 0; i < m_effects.size(); ++i) {
+        typename Consensus::Effect effect = std::move(m_effects[i]);
+        std::visit(handle, effect);
+    }
+    m_effects.clear();
     m_isHandlingEffects = false;
 }
 
