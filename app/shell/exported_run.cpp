@@ -16,11 +16,15 @@ void ExportedRun::show(const scenario::Scenario& file, const scenario::SavedView
     m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
     m_run.viewState.displayZnode(toQString(view.znode));
     m_run.append(trace);
-    if (!view.rival || view.besideBranch) return;
-    const simulator::SimulatorConfig config = scenario::withProtocol(file.config, *view.rival);
-    m_live.branches().setProtocols({{file.config.protocol, file.config.variant}});
+    if (view.rival && !view.besideBranch) showRival(file.config, *view.rival, trace);
+}
+
+void ExportedRun::showRival(const simulator::SimulatorConfig& own, RivalProtocol protocol, const trace::Batch& trace) {
+    const simulator::SimulatorConfig config = scenario::withProtocol(own, protocol);
+    m_live.branches().setComparison(nullptr);
+    m_live.branches().setProtocols({{own.protocol, own.variant}});
     BranchComparison& rival =
-        m_comparison.emplace(m_run, m_live, *view.rival, simulator::Simulator(config).ensembleSettings());
+        m_comparison.emplace(m_run, m_live, protocol, simulator::Simulator(config).ensembleSettings());
     rival.context().run.append(
         repeatCommands(trace, m_run.index.tables(), config, std::bind_front(&BranchComparison::noteRefusal, &rival)));
     m_live.branches().setComparison(&rival);
@@ -50,6 +54,9 @@ Result<std::shared_ptr<ExportJob>> exportLessonPage(const scenario::Scenario& le
     auto stop = played->lessonStops.begin();
     for (const LessonPage& page : played->pages) {
         request.stops.push_back({*stop++, quizHtml(page)});
+        if (page.rival)
+            request.stops.back().prepare =
+                std::bind_front(&ExportedRun::showRival, run.get(), lesson.config, *page.rival, played->batch);
         request.stops.push_back({*stop++, explanationHtml(page)});
     }
     // As in the window, the last explanation shows the first two branches side by side.

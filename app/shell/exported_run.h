@@ -15,6 +15,8 @@ public:
     Run& run() { return m_run; }
     /// Shows `trace`, which is that of the view's branch of `file`, and the protocol that the view compares it with.
     void show(const scenario::Scenario& file, const scenario::SavedView& view, const trace::Batch& trace);
+    /// Shows what another protocol does with the commands in `trace`, which is the run of `own`.
+    void showRival(const simulator::SimulatorConfig& own, RivalProtocol protocol, const trace::Batch& trace);
     void showBeside(std::size_t branch, const trace::Batch& trace);
     /// Starts the export. The result keeps this object alive. Requires: the run has the records of the span.
     std::shared_ptr<ExportJob> exportTo(const QString& path, const ExportRequest& request, const Cursor& cursor);

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "engine/base/bilingual_text.h"
+#include "engine/base/branch_header.h"
 
 namespace qs {
 
@@ -23,7 +25,8 @@ struct LessonPage {
     std::vector<LessonChoice> choices;  ///< The answer options. Exactly one is correct.
     BilingualText task;                 ///< The action that the student must perform, or empty if the page has no task.
     BilingualText explanation;
-    bool showsQuorums = false;  ///< The explanation includes a diagram of the run's latest quorums.
+    bool showsQuorums = false;                ///< The explanation includes a diagram of the run's latest quorums.
+    std::optional<RivalProtocol> rival = {};  ///< The protocol beside this page, if the page names one.
 };
 
 /// A standard term that a lesson teaches.

@@ -49,8 +49,12 @@ std::string text(const ExpectLeader& s) {
            (s.leaderBindingName.empty() ? "" : " as " + s.leaderBindingName);
 }
 
+std::string versusClause(std::optional<RivalProtocol> rival) {
+    return rival ? fmt::format(" versus {} variant={}", rival->protocol, rival->variant) : std::string();
+}
+
 std::string lines(const AskQuestion& s, const std::string& indent) {
-    std::string out = "ask " + formatQuotedText(s.question);
+    std::string out = "ask " + formatQuotedText(s.question) + versusClause(s.rival);
     for (const LessonChoice& each : s.choices) {
         out += "\n" + indent + (each.isCorrect() ? "right " : "wrong ") + formatQuotedText(each.label);
         if (!each.isCorrect()) out += " because " + formatQuotedText(each.feedback);
@@ -149,7 +153,7 @@ std::string formatView(const SavedView& view, const std::vector<BranchHeader>& b
     std::string out = "view";
     if (!branches.empty()) out += " branch " + quoteText(branches[view.branch].name.text);
     if (view.besideBranch) out += " beside " + quoteText(branches[*view.besideBranch].name.text);
-    if (view.rival) out += fmt::format(" versus {} variant={}", view.rival->protocol, view.rival->variant);
+    out += versusClause(view.rival);
     if (view.time) out += " at " + formatDuration(*view.time);
     if (view.time && view.recordSeq != 0) out += fmt::format(" record {}", view.recordSeq);
     if (!view.tab.empty()) out += " tab " + view.tab;

@@ -73,7 +73,7 @@ std::vector<LessonPage> lessonPages(const Scenario& scenario) {
     std::vector<LessonPage> pages;
     for (const ScenarioStep& step : scenario.steps) {
         if (const auto* ask = std::get_if<AskQuestion>(&step.action)) {
-            pages.push_back({ask->question, ask->choices, {}, {}});
+            pages.push_back({ask->question, ask->choices, {}, {}, false, ask->rival});
         } else if (const auto* task = std::get_if<AssignTask>(&step.action)) {
             pages.back().task = task->text;
         } else if (const auto* explain = std::get_if<ShowExplanation>(&step.action)) {

@@ -163,7 +163,8 @@ private:
 
     void beginLessonBlock(LineReader& in, bool isQuestion) {
         const BilingualText text = nonEmptyText(in, isQuestion ? "a question in quotes" : "a task in quotes");
-        add(in, isQuestion ? StepAction(AskQuestion{text, {}}) : StepAction(AssignTask{text, {}}));
+        const auto other = isQuestion && in.consume("versus") ? std::optional(rival(in)) : std::nullopt;
+        add(in, isQuestion ? StepAction(AskQuestion{text, {}, other}) : StepAction(AssignTask{text, {}}));
         m_blocks.push_back(m_indent);
     }
 

@@ -47,11 +47,12 @@ struct ShowCaption {
     BilingualText text;
     bool operator==(const ShowCaption&) const = default;
 };
-/// `ask TEXT` shows a question and starts a lesson page, which ends at the next `explain` step. If a student is taking
-/// the lesson, the run waits for an answer.
+/// `ask TEXT [versus PROTOCOL]` shows a question and starts a lesson page, which ends at the next `explain` step. If a
+/// student is taking the lesson, the run waits for an answer.
 struct AskQuestion {
     BilingualText question;
     std::vector<LessonChoice> choices;
+    std::optional<RivalProtocol> rival = {};
     bool operator==(const AskQuestion&) const = default;
 };
 /// `task TEXT` assigns a lesson task. If a student is taking the lesson, the run waits until the student has performed
