@@ -75,8 +75,9 @@ qs_module(protocols/zab USES base zookeeper/tree zookeeper/config trace/record p
 qs_module(protocols/paxos USES base trace/record trace/stream protocols/common)
 qs_module(protocols/request_log USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
 qs_module(protocols/multipaxos USES base protocols/common protocols/request_log)
+qs_module(protocols/raft USES base protocols/common protocols/request_log)
 qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/record protocols/common)
-qs_module(protocols/registry USES protocols/multipaxos)
+qs_module(protocols/registry USES protocols/multipaxos protocols/raft)
 
 qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/common
           protocols/zab protocols/registry)

@@ -5,6 +5,7 @@
 #include <QToolTip>
 
 #include "app/common/plain_text.h"
+#include "app/model/run/branch_state.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/shell/run_files.h"
 #include "app/ui/widgets/builders.h"
@@ -16,6 +17,9 @@ using namespace Qt::StringLiterals;
 QString BackendButton::bugDescription() const {
     switch (m_run.index.settings().variant) {
         case ProtocolVariant::None:
+        case ProtocolVariant::BasicRaft:
+        case ProtocolVariant::NoPreVote:
+        case ProtocolVariant::NoCheckQuorum:
             return {};
         case ProtocolVariant::EarlyAck:
             return tr("Injected bug: followers acknowledge a write before it is on disk.");
@@ -27,6 +31,8 @@ QString BackendButton::bugDescription() const {
             return tr("Injected bug: half of the acceptors count as a quorum.");
         case ProtocolVariant::ResultsInSlots:
             return tr("Injected bug: a slot holds the leader's result instead of the request.");
+        case ProtocolVariant::CountsOldTerms:
+            return tr("Injected bug: a leader commits entries of earlier terms by counting their copies.");
     }
     return {};
 }
@@ -38,11 +44,18 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
     openMenuOnPress(*this);
     setFocusPolicy(Qt::TabFocus);
     auto* menu = new QMenu(this);
+    const Protocol current = run.index.settings().protocol;
+    const Protocol protocol = traitsOf(current).hasLeader ? current : DefaultProtocol;
     for (const int voters : {3, 5, 7}) {
         menu->addAction(tr("Simulate &%n node(s)", nullptr, voters), &files,
-                        [&files, voters] { files.startSimulator(voters); });
+                        [&files, voters, protocol] { files.startSimulator(voters, protocol); });
     }
+    if (protocol != DefaultProtocol)
+        menu->addAction(tr("Simulate &ZAB"), &files, [&files] { files.startSimulator(3); });
     menu->addAction(tr("Simulate &Multi-Paxos"), &files, [&files] { files.startSimulator(3, Protocol::MultiPaxos); });
+    menu->addAction(tr("Simulate &Raft"), &files, [&files] { files.startSimulator(3, Protocol::Raft); });
+    menu->addAction(tr("Simulate &basic Raft, as in its paper"), &files,
+                    [&files] { files.openScenarioFile(u":/scenarios/basic_raft.scenario"_s, false); });
     menu->addAction(tr("Simulate &Paxos"), &files, &RunFiles::startPaxos);
     menu->addSeparator();
     files.addNewActionsTo(*menu);
@@ -50,10 +63,13 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
 }
 
 void BackendButton::updateText() {
+    const ProtocolVariant variant = m_run.index.settings().variant;
     const int nodes = m_run.index.membership().allMembers().size();
-    setText(m_info.capabilities.isInMemory ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
-                                                 .arg(QString::fromUtf8(traitsOf(m_run.index.settings().protocol).name))
-                                           : tr("Local cluster: %1").arg(abbreviated(m_info.clusterName)));
+    setText(m_info.capabilities.isInMemory
+                ? tr("Simulator: %1, %n node(s)", nullptr, nodes)
+                      .arg(BranchState::nameOf(
+                          {m_run.index.settings().protocol, isBug(variant) ? ProtocolVariant::None : variant}))
+                : tr("Local cluster: %1").arg(abbreviated(m_info.clusterName)));
     if (!m_run.index.settings().coverage.isComplete())
         setText(tr("Apache ZooKeeper: %1").arg(abbreviated(m_info.clusterName)));
     const PaxosRules& roles = m_run.index.settings().paxosRules;

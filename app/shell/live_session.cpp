@@ -143,6 +143,9 @@ void LiveSession::startSimulator(const SimulatorBackendOptions& simulator) {
     }
     m_isReplaying = simulator.isReplay && !m_challenge;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
+    // In Raft's paper, heartbeats are a part of the protocol.
+    if (configOf(simulator).variant == ProtocolVariant::BasicRaft && !m_info.lesson)
+        m_run.viewState.setPingsShown(true);
     m_savedView = simulator.view;
     m_branches.offerRivalsOf(configOf(simulator));
     if (m_savedView && m_savedView->rival && !m_isReplaying) emit m_live.branches().rivalRequested(*m_savedView->rival);
@@ -152,6 +155,12 @@ void LiveSession::startSimulator(const SimulatorBackendOptions& simulator) {
 void LiveSession::startLesson() {
     m_lesson.emplace(m_handle, m_live, *m_info.lesson, m_branches.tree().headers().size() > 1);
     connect(&*m_lesson, &LessonController::advanced, this, &LiveSession::updateBranchMode);
+    connect(&*m_lesson, &LessonController::advanced, this, [this] {
+        const LessonPage* page = m_info.lesson->page();
+        const auto rival = page ? page->rival : std::nullopt;
+        const BranchComparison* shown = m_live.branches().comparison();
+        if (rival && (!shown || shown->rival() != rival)) emit m_live.branches().rivalRequested(*rival);
+    });
     connect(&*m_lesson, &LessonController::resumeRequested, this, [this] {
         if (m_live.speedSetting().paused) m_window->playbackController().setPaused(false);
     });

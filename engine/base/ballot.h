@@ -14,7 +14,7 @@ namespace qs {
 /// ballots are unique. The value 0 means no ballot.
 struct Ballot {
     std::uint64_t value = 0;
-    /// Requires: the proposer's ID is not 0.
+    /// A Raft term is a ballot without a proposer. Requires: the proposer's ID is not 0.
     static Ballot of(std::uint32_t round, NodeId proposer) {
         return Ballot{std::uint64_t{round} << 8U | proposer.toByte()};
     }
@@ -24,9 +24,9 @@ struct Ballot {
     explicit operator bool() const { return value != 0; }
 };
 
-/// Returns "3.1" for round 3 of node 1, or "-" for no ballot.
+/// Returns "3.1" for round 3 of node 1, "3" for term 3, or "-" for no ballot.
 inline std::string toString(Ballot b) {
-    return b ? std::to_string(b.round()) + "." + toString(b.proposer()) : "-";
+    return b ? std::to_string(b.round()) + (b.proposer() ? "." + toString(b.proposer()) : "") : "-";
 }
 
 }  // namespace qs

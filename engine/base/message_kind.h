@@ -49,8 +49,17 @@ enum class MessageKind : std::uint8_t {
     Heartbeat,
     Entries,
     Snapshot,
+    // Raft also uses PreVote and Forward. Heartbeat is its periodic AppendEntries, and the reply to any empty one.
+    PreVoted,
+    RequestVote,
+    Voted,
+    Denied,  ///< Refuses a vote or a pre-vote.
+    AppendEntries,
+    Appended,
+    Rejected,  ///< Refuses an AppendEntries or InstallSnapshot.
+    InstallSnapshot,
 };
-inline constexpr MessageKind LastMessageKind = MessageKind::Snapshot;
+inline constexpr MessageKind LastMessageKind = MessageKind::InstallSnapshot;
 
 /// Whether messages of this kind carry a transaction, and therefore a znode path.
 constexpr bool carriesPath(MessageKind kind) {

@@ -36,6 +36,13 @@ const ProtocolTraits& traitsOf(Protocol protocol) {
                                                .hasZnodes = true,
                                                .hasLeader = true,
                                                .hasRequestLog = true};
+    static constexpr ProtocolTraits Raft{.keyword = "raft",
+                                         .name = "Raft",
+                                         .termName = "term",
+                                         .positionName = "index",
+                                         .hasZnodes = true,
+                                         .hasLeader = true,
+                                         .hasRequestLog = true};
     static constexpr ProtocolTraits Unknown{.keyword = "?", .name = "?"};
     switch (protocol) {
         case Protocol::Zab:
@@ -46,6 +53,8 @@ const ProtocolTraits& traitsOf(Protocol protocol) {
             return Eventual;
         case Protocol::MultiPaxos:
             return MultiPaxos;
+        case Protocol::Raft:
+            return Raft;
     }
     return Unknown;
 }
@@ -63,8 +72,9 @@ std::string_view toString(Protocol v) {
 }
 
 std::string_view toString(ProtocolVariant v) {
-    static constexpr std::string_view Names[] = {"none",      "early-ack", "ignore-accepted",
-                                                 "forgetful", "half",      "results"};
+    static constexpr std::string_view Names[] = {"none",       "early-ack",     "ignore-accepted",  "forgetful",
+                                                 "half",       "results",       "counts-old-terms", "basic",
+                                                 "no-prevote", "no-checkquorum"};
     return enumName(v, Names);
 }
 
@@ -84,6 +94,11 @@ bool supportsVariant(Protocol protocol, ProtocolVariant variant) {
             return protocol == Protocol::Paxos;
         case ProtocolVariant::ResultsInSlots:
             return protocol == Protocol::MultiPaxos;
+        case ProtocolVariant::CountsOldTerms:
+        case ProtocolVariant::BasicRaft:
+        case ProtocolVariant::NoPreVote:
+        case ProtocolVariant::NoCheckQuorum:
+            return protocol == Protocol::Raft;
     }
     return false;
 }

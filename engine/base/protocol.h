@@ -19,9 +19,11 @@ enum class Protocol : std::uint8_t {
     /// later.
     Eventual = 3,
     MultiPaxos = 4,  ///< The znode tree on a log of Paxos instances.
+    Raft = 5,
 };
 
-inline constexpr Protocol AllProtocols[] = {Protocol::Zab, Protocol::Paxos, Protocol::MultiPaxos, Protocol::Eventual};
+inline constexpr Protocol AllProtocols[] = {Protocol::Zab, Protocol::Paxos, Protocol::MultiPaxos, Protocol::Raft,
+                                            Protocol::Eventual};
 
 /// The protocol of an ensemble that names none.
 inline constexpr Protocol DefaultProtocol = Protocol::Zab;
@@ -70,7 +72,7 @@ std::vector<Protocol> protocolsWith(bool ProtocolTraits::*capability);
 /// Lists the keywords of protocolsWith() for a message, such as "zab or multipaxos".
 std::string protocolKeywords(bool ProtocolTraits::*capability = nullptr);
 
-/// A deliberately broken version of a protocol that demonstrates why a rule is needed. Only the simulator supports
+/// A version of a protocol that lacks a rule, which demonstrates why the rule is needed. Only the simulator supports
 /// variants.
 enum class ProtocolVariant : std::uint8_t {
     None,      ///< The correct protocol.
@@ -81,7 +83,17 @@ enum class ProtocolVariant : std::uint8_t {
     HalfQuorum,        ///< Paxos: half of the acceptors count as a quorum.
     /// Multi-Paxos: a slot holds the result that the leader has computed from the earlier slots, as in ZAB.
     ResultsInSlots,
+    CountsOldTerms,  ///< Raft: a leader commits an entry of an earlier term by counting its replicas (figure 8).
+    // The following variants are safe, but less available.
+    BasicRaft,  ///< Raft as in its paper, without PreVote and CheckQuorum.
+    NoPreVote,
+    NoCheckQuorum,
 };
+
+/// Whether the variant can violate a safety property.
+constexpr bool isBug(ProtocolVariant variant) {
+    return variant != ProtocolVariant::None && variant < ProtocolVariant::BasicRaft;
+}
 
 std::string_view toString(ProtocolVariant v);  ///< Returns the variant's name, such as "none" or "early-ack".
 /// Parses a protocol variant name. Returns nullopt if the name is unknown.

@@ -22,8 +22,8 @@ enum class TimerKind : std::uint8_t {
     Backoff,        ///< proposer: start the next ballot after a REJECT or a quorum of pre-votes
     Ask,            ///< Paxos learner: query the chosen value, or send that value to lagging nodes
     AntiEntropy,    ///< AP store: send a digest of the local znodes to the other servers
-    Heartbeat,      ///< Multi-Paxos: send heartbeats or pre-votes, and retransmit
-    Election,       ///< Multi-Paxos: give up on the current leader or candidate
+    Heartbeat,      ///< Multi-Paxos and Raft: send heartbeats or pre-votes, and retransmit
+    Election,       ///< Multi-Paxos and Raft: give up on the current leader or candidate
 };
 inline constexpr TimerKind LastTimerKind = TimerKind::Election;
 

@@ -140,6 +140,9 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
         case Protocol::MultiPaxos:
             out = makeMultiPaxosCheckers(settings);
             break;
+        case Protocol::Raft:
+            out = makeRaftCheckers(settings);
+            break;
         case Protocol::Paxos:
             addPaxosCheckers(settings, out);
             return out;  // Paxos has no ZooKeeper clients.
@@ -167,6 +170,8 @@ std::string_view agreementCheckOf(Protocol protocol) {
         case Protocol::Paxos:
         case Protocol::MultiPaxos:
             return "P-01";
+        case Protocol::Raft:
+            return "R-05";
         case Protocol::Eventual:
             return "A-02";
     }

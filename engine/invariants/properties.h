@@ -130,6 +130,8 @@ std::unique_ptr<Checker> makeSoleProposerProgressChecker(const trace::EnsembleSe
 
 /// P-01, P-03 to P-08, P-11 and P-13 to P-15. Call Checker::setSharedState() on each before use.
 std::vector<std::unique_ptr<Checker>> makeMultiPaxosCheckers(const trace::EnsembleSettings& settings);
+/// Returns, and the checkers of the request log.
+std::vector<std::unique_ptr<Checker>> makeRaftCheckers(const trace::EnsembleSettings& settings);
 /// Adds P-11 and P-13 to P-15, which apply to every protocol with a request log.
 void addRequestLogCheckers(const trace::EnsembleSettings& settings, std::vector<std::unique_ptr<Checker>>& out);
 

@@ -826,6 +826,40 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>RaftCaption</name>
+    <message numerus="yes">
+        <source>It removes %n conflicting entry(s) from index %1 on.</source>
+        <translation>
+            <numerusform>It removes %n conflicting entry from index %1 on.</numerusform>
+            <numerusform>It removes %n conflicting entries from index %1 on.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n write(s) committed</source>
+        <translation>
+            <numerusform>%n write committed</numerusform>
+            <numerusform>%n writes committed</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RaftPresenter</name>
+    <message numerus="yes">
+        <source>Its %n uncommitted entry(s) may still be committed, or be overwritten.</source>
+        <translation>
+            <numerusform>Its %n uncommitted entry may still be committed, or be overwritten.</numerusform>
+            <numerusform>Its %n uncommitted entries may still be committed, or be overwritten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n vote(s)</source>
+        <translation>
+            <numerusform>%n vote</numerusform>
+            <numerusform>%n votes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>RecipePage</name>
     <message numerus="yes">
         <source>Paused. %n client(s) still connecting.</source>

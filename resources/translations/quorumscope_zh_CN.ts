@@ -505,6 +505,22 @@
         <source>Roles, logs and data are inferred from the servers&apos; network traffic. Inferred events are italic in the Events panel and have a dashed border in the sequence diagram. Disk syncs and timers are not observable.</source>
         <translation>角色、日志和数据均根据服务器的网络流量推断。推断出的事件在事件面板中以斜体显示，在时序图中带虚线边框。磁盘同步和定时器无法观测。</translation>
     </message>
+    <message>
+        <source>Injected bug: a leader commits entries of earlier terms by counting their copies.</source>
+        <translation>注入的缺陷：Leader 仅凭副本数就提交更早任期的日志项。</translation>
+    </message>
+    <message>
+        <source>Simulate &amp;Raft</source>
+        <translation>模拟 Raft(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Simulate &amp;basic Raft, as in its paper</source>
+        <translation>模拟论文中的基础 Raft(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Simulate &amp;ZAB</source>
+        <translation>模拟 ZAB(&amp;Z)</translation>
+    </message>
 </context>
 <context>
     <name>BackgroundTask</name>
@@ -846,6 +862,18 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>%1 with the %2 bug</source>
         <translation>带 %2 缺陷的 %1</translation>
+    </message>
+    <message>
+        <source>Basic Raft</source>
+        <translation>基础 Raft</translation>
+    </message>
+    <message>
+        <source>Raft without PreVote</source>
+        <translation>无 PreVote 的 Raft</translation>
+    </message>
+    <message>
+        <source>Raft without CheckQuorum</source>
+        <translation>无 CheckQuorum 的 Raft</translation>
     </message>
 </context>
 <context>
@@ -3231,8 +3259,56 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>各副本结果一致</translation>
     </message>
     <message>
-        <source>Every replica computes the same transaction for a slot, and skips no slot while it serves clients.</source>
-        <translation>每个副本对同一槽位计算出相同的事务，且在服务客户端期间不跳过任何槽位。</translation>
+        <source>Election Safety</source>
+        <translation>选举安全性</translation>
+    </message>
+    <message>
+        <source>At most one leader is elected in each term.</source>
+        <translation>每个任期至多选出一个 Leader。</translation>
+    </message>
+    <message>
+        <source>Leader Append-Only</source>
+        <translation>Leader 只追加</translation>
+    </message>
+    <message>
+        <source>A leader never overwrites or deletes entries in its log.</source>
+        <translation>Leader 从不覆盖或删除自己日志中的日志项。</translation>
+    </message>
+    <message>
+        <source>Log Matching</source>
+        <translation>日志匹配</translation>
+    </message>
+    <message>
+        <source>Two logs that have an entry with the same index and term are identical up to that entry.</source>
+        <translation>两份日志若有索引和任期都相同的日志项，则到该项为止完全相同。</translation>
+    </message>
+    <message>
+        <source>Leader Completeness</source>
+        <translation>Leader 完整性</translation>
+    </message>
+    <message>
+        <source>An entry that is committed in one term is in the logs of the leaders of all later terms.</source>
+        <translation>在某个任期提交的日志项，存在于之后所有任期的 Leader 的日志中。</translation>
+    </message>
+    <message>
+        <source>State Machine Safety</source>
+        <translation>状态机安全性</translation>
+    </message>
+    <message>
+        <source>No two servers apply different entries at the same index.</source>
+        <translation>任意两台服务器都不会在同一索引应用不同的日志项。</translation>
+    </message>
+    <message>
+        <source>Persistent state</source>
+        <translation>持久状态</translation>
+    </message>
+    <message>
+        <source>Votes and entries are on disk before they are reported or counted. No server takes back a vote or a committed entry.</source>
+        <translation>投票和日志项先落盘，再被报告或计数。服务器不会撤回投票或已提交的日志项。</translation>
+    </message>
+    <message>
+        <source>Every replica computes the same transaction for an entry, and skips none while it serves clients.</source>
+        <translation>每个副本对同一日志项计算出相同的事务，且在服务客户端期间不跳过任何一项。</translation>
     </message>
 </context>
 <context>
@@ -5233,34 +5309,8 @@ is running</source>
         <translation>每个节点独立处理读写，无需联系其他节点。这保证了可用性（CAP 中的 A）。分区期间两侧的数据会产生分歧，恢复后只保留一个值（最后写入者胜出，LWW）。</translation>
     </message>
     <message>
-        <source>A leader assigns each request to a log slot, and a quorum must accept it, so a side without a quorum accepts no writes.</source>
-        <translation>Leader 为每个请求分配一个日志槽位，且必须由多数派接受，因此没有多数派的一侧无法写入。</translation>
-    </message>
-    <message>
-        <source>Multi-Paxos with sync</source>
-        <translation>Multi-Paxos + sync</translation>
-    </message>
-    <message>
-        <source>Multi-Paxos with sync</source>
-        <comment>within a sentence</comment>
-        <translation>Multi-Paxos + sync</translation>
-    </message>
-    <message>
         <source>linearizable (CP)</source>
         <translation>线性一致（CP）</translation>
-    </message>
-    <message>
-        <source>In this variant, each client calls sync before it reads. A sync takes a slot, so every read needs a quorum and is never stale. Unlike ZAB with sync, this is linearizable.</source>
-        <translation>在此变体中，客户端每次读取前先调用 sync。sync 会占用一个槽位，因此每次读取都需要多数派，且不会读到旧数据。与 ZAB + sync 不同，它满足线性一致。</translation>
-    </message>
-    <message>
-        <source>Multi-Paxos</source>
-        <translation>Multi-Paxos</translation>
-    </message>
-    <message>
-        <source>Multi-Paxos</source>
-        <comment>within a sentence</comment>
-        <translation>Multi-Paxos</translation>
     </message>
     <message>
         <source>CAP, partition %1 with %2 crashed or frozen: %3.</source>
@@ -5277,6 +5327,18 @@ is running</source>
     <message>
         <source>so far, reads lag but follow a single order</source>
         <translation>目前读取虽有滞后，但顺序一致</translation>
+    </message>
+    <message>
+        <source>A leader puts each request into the log, and a quorum must store it, so a side without a quorum accepts no writes.</source>
+        <translation>Leader 把每个请求写入日志，并且必须由法定人数的节点存储，因此达不到法定人数的一侧不接受写入。</translation>
+    </message>
+    <message>
+        <source>%1 with sync</source>
+        <translation>%1 + sync</translation>
+    </message>
+    <message>
+        <source>In this variant, each client calls sync before it reads. A sync is a log entry, so every read needs a quorum and is never stale. Unlike ZAB with sync, this is linearizable.</source>
+        <translation>在此变体中，客户端每次读取前都调用 sync。sync 是一个日志项，因此每次读取都需要法定人数，且不会过期。与 ZAB 加 sync 不同，这是线性一致的。</translation>
     </message>
 </context>
 <context>
@@ -6575,6 +6637,22 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>&amp;Nodes</source>
         <translation>节点(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Pr&amp;eVote</source>
+        <translation>PreVote(&amp;E)</translation>
+    </message>
+    <message>
+        <source>A node starts a term only if a majority would vote for it. Scenario option: variant=</source>
+        <translation>只有多数节点愿意投票时，节点才开始新任期。场景选项：variant=</translation>
+    </message>
+    <message>
+        <source>C&amp;heckQuorum</source>
+        <translation>CheckQuorum(&amp;H)</translation>
+    </message>
+    <message>
+        <source>A leader steps down without a quorum, and a node that hears its leader does not vote. Scenario option: variant=</source>
+        <translation>Leader 失去法定人数时退位，仍能收到 Leader 消息的节点不投票。场景选项：variant=</translation>
     </message>
 </context>
 <context>
@@ -8293,6 +8371,10 @@ Select one of the last two items in the Partition menu.</source>
         <source>Detail</source>
         <translation>详情</translation>
     </message>
+    <message>
+        <source>Entry</source>
+        <translation>日志项</translation>
+    </message>
 </context>
 <context>
     <name>InboxPanel</name>
@@ -8775,6 +8857,10 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>No lesson, demo or guide section matches the search.</source>
         <translation>没有与搜索匹配的课程、演示或指南章节。</translation>
+    </message>
+    <message>
+        <source>How a strong leader keeps logs identical.</source>
+        <translation>强 Leader 如何保持日志一致。</translation>
     </message>
 </context>
 <context>
@@ -9565,6 +9651,14 @@ token (czxid) %4</source>
         <source>REPLY: %1 leads</source>
         <translation>REPLY：Leader 为 %1</translation>
     </message>
+    <message>
+        <source>%1 (empty)</source>
+        <translation>%1（空）</translation>
+    </message>
+    <message>
+        <source>%1 reply</source>
+        <translation>%1 回复</translation>
+    </message>
 </context>
 <context>
     <name>MetricTable</name>
@@ -9661,10 +9755,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 of %2 votes</source>
         <translation>%1/%2 票</translation>
-    </message>
-    <message>
-        <source>%1 of %2 votes, %3 required</source>
-        <translation>%1/%2 票，需要 %3 票</translation>
     </message>
 </context>
 <context>
@@ -10012,10 +10102,6 @@ token (czxid) %4</source>
         <translation>节点 %1 和 %2 互不连通</translation>
     </message>
     <message>
-        <source>No node can reach all others</source>
-        <translation>没有节点能与其他所有节点通信</translation>
-    </message>
-    <message>
         <source>Only node %1 can reach all others</source>
         <translation>只有节点 %1 能与其他所有节点通信</translation>
     </message>
@@ -10114,6 +10200,10 @@ token (czxid) %4</source>
     <message>
         <source>leader elected</source>
         <translation>已选出 Leader</translation>
+    </message>
+    <message>
+        <source>No node is connected to all others</source>
+        <translation>没有节点与其他所有节点都连通</translation>
     </message>
 </context>
 <context>
@@ -12130,10 +12220,6 @@ token (czxid) %4</source>
         <translation>已处于暂扣状态</translation>
     </message>
     <message>
-        <source>only PROPOSAL, INFORM and WRITE messages carry a path</source>
-        <translation>只有 PROPOSAL、INFORM 和 WRITE 消息带有路径</translation>
-    </message>
-    <message>
         <source>no matching hold rule exists</source>
         <translation>没有匹配的暂扣规则</translation>
     </message>
@@ -12874,22 +12960,6 @@ token (czxid) %4</source>
         <translation>节点 %1 在槽位 %3 之后执行了槽位 %2</translation>
     </message>
     <message>
-        <source>slot %1 executed request %2 of node %3 (boot %4) after its request %5 (boot %6)</source>
-        <translation>槽位 %1 在节点 %3 的请求 %5（第 %6 次启动）之后执行了它的请求 %2（第 %4 次启动）</translation>
-    </message>
-    <message>
-        <source>slot %1 executed a decision of ballot %2 after ballot %3 had taken over</source>
-        <translation>提案编号 %3 接管之后，槽位 %1 仍执行了提案编号 %2 的决定</translation>
-    </message>
-    <message>
-        <source>slot %1 has a different result on node %2 than on the leader</source>
-        <translation>槽位 %1 在节点 %2 上的结果与 Leader 上的不同</translation>
-    </message>
-    <message>
-        <source>node %1 skipped to slot %2 while it was serving clients</source>
-        <translation>节点 %1 在服务客户端期间跳到了槽位 %2</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1、%2</translation>
     </message>
@@ -13097,6 +13167,122 @@ token (czxid) %4</source>
         <source>an injected fault dropped the watch event</source>
         <translation>注入的故障丢弃了 Watch 事件</translation>
     </message>
+    <message>
+        <source>nodes %1 and %2 were both elected in term %3</source>
+        <translation>节点 %1 和 %2 都在任期 %3 当选</translation>
+    </message>
+    <message>
+        <source>node %1 wrote entry %2 as the leader, although its log ended at index %3</source>
+        <translation>节点 %1 担任 Leader 时写入了第 %2 项，而它的日志原本止于索引 %3</translation>
+    </message>
+    <message>
+        <source>nodes %1 and %2 have entry %3 of term %4, but their logs differ up to that entry</source>
+        <translation>节点 %1 和 %2 都有任期 %4 的第 %3 项，但到该项为止的日志不同</translation>
+    </message>
+    <message>
+        <source>node %1 leads term %2 without entry %3, which was committed in term %4</source>
+        <translation>节点 %1 领导任期 %2，却缺少在任期 %4 提交的第 %3 项</translation>
+    </message>
+    <message>
+        <source>at index %1, node %2 applied an entry of term %3, but node %4 had applied another one of term %5</source>
+        <translation>在索引 %1，节点 %2 应用了任期 %3 的日志项，但节点 %4 已应用任期 %5 的另一项</translation>
+    </message>
+    <message>
+        <source>node %1 sent its vote in term %2 before persisting that vote</source>
+        <translation>节点 %1 在持久化任期 %2 的投票之前就发出了该投票</translation>
+    </message>
+    <message>
+        <source>node %1 has forgotten or changed its vote in term %2</source>
+        <translation>节点 %1 忘记或更改了它在任期 %2 的投票</translation>
+    </message>
+    <message>
+        <source>node %1 acknowledged entry %2 before persisting that entry</source>
+        <translation>节点 %1 在持久化第 %2 项之前就确认了该项</translation>
+    </message>
+    <message>
+        <source>node %1 committed entry %2, which is not on the disks of a quorum</source>
+        <translation>节点 %1 提交了第 %2 项，但该项不在法定人数节点的磁盘上</translation>
+    </message>
+    <message>
+        <source>node %1 removed the committed entry %2 from its log</source>
+        <translation>节点 %1 从日志中删除了已提交的第 %2 项</translation>
+    </message>
+    <message>
+        <source>entry %1 executed request %2 of node %3 (boot %4) after its request %5 (boot %6)</source>
+        <translation>第 %1 项执行了节点 %3 的请求 %2（第 %4 次启动），而此前执行的是它的请求 %5（第 %6 次启动）</translation>
+    </message>
+    <message>
+        <source>entry %1 executed a decision of the leader of %2 after the leader of %3 had taken over</source>
+        <translation>在 %3 的 Leader 接任之后，第 %1 项仍执行了 %2 的 Leader 的决定</translation>
+    </message>
+    <message>
+        <source>entry %1 has a different result on node %2 than on the leader</source>
+        <translation>第 %1 项在节点 %2 上的结果与 Leader 上的不同</translation>
+    </message>
+    <message>
+        <source>node %1 skipped to entry %2 while it was serving clients</source>
+        <translation>节点 %1 在服务客户端期间跳到了第 %2 项</translation>
+    </message>
+    <message>
+        <source>only PROPOSAL, INFORM, ACCEPT, APPENDENTRIES and WRITE messages carry a path</source>
+        <translation>只有 PROPOSAL、INFORM、ACCEPT、APPENDENTRIES 和 WRITE 消息带有路径</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>entry %1; %2</source>
+        <translation>第 %1 项；%2</translation>
+    </message>
+    <message>
+        <source>entries %1 to %2; %3</source>
+        <translation>第 %1 至 %2 项；%3</translation>
+    </message>
+    <message>
+        <source>term %1, matches up to entry %2</source>
+        <translation>任期 %1，匹配到第 %2 项</translation>
+    </message>
+    <message>
+        <source>I am already in term %1</source>
+        <translation>我已处于任期 %1</translation>
+    </message>
+    <message>
+        <source>I have voted for node %1 in term %2</source>
+        <translation>我已在任期 %2 投票给节点 %1</translation>
+    </message>
+    <message>
+        <source>your log ends in term %1, mine in term %2</source>
+        <translation>你的日志止于任期 %1，我的止于任期 %2</translation>
+    </message>
+    <message>
+        <source>your log ends at index %1, mine at index %2</source>
+        <translation>你的日志止于索引 %1，我的止于索引 %2</translation>
+    </message>
+    <message>
+        <source>I have recently heard from the leader, node %1</source>
+        <translation>我最近收到过 Leader（节点 %1）的消息</translation>
+    </message>
+    <message>
+        <source>I am the leader of term %1</source>
+        <translation>我是任期 %1 的 Leader</translation>
+    </message>
+    <message>
+        <source>I have no entry %1; my log ends at index %2</source>
+        <translation>我没有第 %1 项，我的日志止于索引 %2</translation>
+    </message>
+    <message>
+        <source>my entry %1 is from term %2, yours from term %3</source>
+        <translation>我的第 %1 项属于任期 %2，你的属于任期 %3</translation>
+    </message>
+    <message>
+        <source>term %1, last index %2, last term %3</source>
+        <translation>任期 %1，最后索引 %2，最后任期 %3</translation>
+    </message>
+    <message>
+        <source>term %1, prevLogIndex %2, prevLogTerm %3, leaderCommit %4</source>
+        <translation>任期 %1，prevLogIndex %2，prevLogTerm %3，leaderCommit %4</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -13298,6 +13484,13 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>ProtocolPresenter</name>
+    <message>
+        <source>%1, %2 required</source>
+        <translation>%1，需要 %2</translation>
+    </message>
+</context>
+<context>
     <name>ProtocolText</name>
     <message>
         <source>The protocol of ZooKeeper</source>
@@ -13318,6 +13511,10 @@ token (czxid) %4</source>
     <message>
         <source>No leader, always available</source>
         <translation>没有 Leader，始终可用</translation>
+    </message>
+    <message>
+        <source>The protocol of etcd</source>
+        <translation>etcd 使用的协议</translation>
     </message>
 </context>
 <context>
@@ -13436,6 +13633,343 @@ token (czxid) %4</source>
     <message>
         <source>First ACKs for %1</source>
         <translation>最先确认 %1</translation>
+    </message>
+</context>
+<context>
+    <name>RaftCaption</name>
+    <message>
+        <source>Node %1 started</source>
+        <translation>节点 %1 已启动</translation>
+    </message>
+    <message>
+        <source>Nodes %1 started</source>
+        <translation>节点 %1 已启动</translation>
+    </message>
+    <message>
+        <source>Every voter starts as a follower, and waits for a leader until its election timer runs out.</source>
+        <translation>每个投票节点都以 Follower 身份启动，等待 Leader 直到选举定时器到期。</translation>
+    </message>
+    <message>
+        <source>Node %1 found a leader</source>
+        <translation>节点 %1 找到了 Leader</translation>
+    </message>
+    <message>
+        <source>It has heard from node %1.</source>
+        <translation>它收到了节点 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>Node %1 restarted</source>
+        <translation>节点 %1 已重启</translation>
+    </message>
+    <message>
+        <source>It reads its term, vote and log from disk. A leader must tell it which entries are committed.</source>
+        <translation>它从磁盘读取任期、投票和日志。哪些日志项已提交要由 Leader 告知。</translation>
+    </message>
+    <message>
+        <source>Node %1 votes for node %2</source>
+        <translation>节点 %1 投票给节点 %2</translation>
+    </message>
+    <message>
+        <source>Nodes %1 vote for node %2</source>
+        <translation>节点 %1 投票给节点 %2</translation>
+    </message>
+    <message>
+        <source>It is the first candidate of term %1 to ask with a log that is at least as up to date.</source>
+        <translation>在任期 %1 中，它是第一个提出请求且日志不落后的候选者。</translation>
+    </message>
+    <message>
+        <source>A node votes once per term, and saves its vote before it replies.</source>
+        <translation>节点每个任期只投一票，并在回复之前保存投票。</translation>
+    </message>
+    <message>
+        <source>Node %1 truncates its log</source>
+        <translation>节点 %1 截断日志</translation>
+    </message>
+    <message numerus="yes">
+        <source>It removes %n conflicting entry(s) from index %1 on.</source>
+        <translation>
+            <numerusform>它从索引 %1 起删除 %n 个冲突的日志项。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Where two logs differ, the leader&apos;s log wins.</source>
+        <translation>日志不一致时，以 Leader 的日志为准。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is skipped</source>
+        <translation>第 %1 项被跳过</translation>
+    </message>
+    <message>
+        <source>It is out of date, so it has no effect.</source>
+        <translation>该项已过时，因此不生效。</translation>
+    </message>
+    <message>
+        <source>Node %1 times out</source>
+        <translation>节点 %1 超时</translation>
+    </message>
+    <message>
+        <source>It asks whether the others would vote for it in term %1.</source>
+        <translation>它询问其他节点是否愿意在任期 %1 投票给它。</translation>
+    </message>
+    <message>
+        <source>This pre-vote changes no term, so it cannot depose a working leader.</source>
+        <translation>预投票不改变任期，因此不会罢免正常工作的 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 is a candidate in term %2</source>
+        <translation>节点 %1 成为任期 %2 的候选者</translation>
+    </message>
+    <message>
+        <source>Its election timer ran out. It votes for itself and requests the other votes.</source>
+        <translation>它的选举定时器到期，于是投票给自己并请求其他节点投票。</translation>
+    </message>
+    <message>
+        <source>It won the pre-vote. It votes for itself and requests the other votes.</source>
+        <translation>它赢得了预投票，于是投票给自己并请求其他节点投票。</translation>
+    </message>
+    <message>
+        <source>If no candidate gets a majority, another timeout starts a new term.</source>
+        <translation>如果没有候选者获得多数票，下一次超时会开始新任期。</translation>
+    </message>
+    <message>
+        <source>Node %1 wins term %2</source>
+        <translation>节点 %1 赢得任期 %2</translation>
+    </message>
+    <message>
+        <source>A majority has voted for it. It appends a no-op.</source>
+        <translation>多数节点已投票给它。它追加一个空操作。</translation>
+    </message>
+    <message>
+        <source>Committing an entry of its own term also commits all earlier entries.</source>
+        <translation>提交本任期的日志项，会连带提交之前的所有日志项。</translation>
+    </message>
+    <message>
+        <source>Node %1 leads term %2</source>
+        <translation>节点 %1 是任期 %2 的 Leader</translation>
+    </message>
+    <message>
+        <source>Its no-op is committed, and so is every entry before it.</source>
+        <translation>它的空操作已提交，之前的所有日志项也随之提交。</translation>
+    </message>
+    <message>
+        <source>Its heartbeats reset the election timers of the followers.</source>
+        <translation>它的心跳会重置 Follower 的选举定时器。</translation>
+    </message>
+    <message>
+        <source>Node %1 stepped down</source>
+        <translation>节点 %1 已退位</translation>
+    </message>
+    <message>
+        <source>It has seen the higher term %1.</source>
+        <translation>它看到了更高的任期 %1。</translation>
+    </message>
+    <message>
+        <source>A leader steps down when it sees a higher term.</source>
+        <translation>Leader 看到更高的任期时会退位。</translation>
+    </message>
+    <message>
+        <source>The leader lowers nextIndex until the two logs match.</source>
+        <translation>Leader 不断降低 nextIndex，直到两份日志匹配。</translation>
+    </message>
+    <message>
+        <source>Node %1 catches up</source>
+        <translation>节点 %1 追赶进度</translation>
+    </message>
+    <message>
+        <source>Node %1 sends it a snapshot up to index %2.</source>
+        <translation>节点 %1 向它发送截至索引 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>The leader has discarded the entries that this node needs.</source>
+        <translation>Leader 已丢弃该节点需要的日志项。</translation>
+    </message>
+    <message>
+        <source>Node %1 cannot commit entry %2</source>
+        <translation>节点 %1 无法提交第 %2 项</translation>
+    </message>
+    <message>
+        <source>It appends %1 but can reach only %2.</source>
+        <translation>它追加了 %1，但只能连通 %2。</translation>
+    </message>
+    <message>
+        <source>The client gets no response, but the write may still be committed later.</source>
+        <translation>客户端收不到响应，但这次写入之后仍可能被提交。</translation>
+    </message>
+    <message>
+        <source>Node %1 appends entry %2</source>
+        <translation>节点 %1 追加第 %2 项</translation>
+    </message>
+    <message>
+        <source>%1, in term %2.</source>
+        <translation>%1，任期 %2。</translation>
+    </message>
+    <message>
+        <source>The entry is committed once a majority has it on disk.</source>
+        <translation>多数节点落盘后，该项即被提交。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes have it (%3)</source>
+        <translation>%2 个节点中有 %1 个已持有（%3）</translation>
+    </message>
+    <message>
+        <source>A bug is enabled, so safety is not guaranteed.</source>
+        <translation>已启用缺陷，安全性没有保证。</translation>
+    </message>
+    <message>
+        <source>No node can win an election without this entry.</source>
+        <translation>缺少该项的节点无法赢得选举。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n write(s) committed</source>
+        <translation>
+            <numerusform>已提交 %n 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The latest is entry %1; %2.</source>
+        <translation>最新的是第 %1 项；%2。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is committed</source>
+        <translation>第 %1 项已提交</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>It replied: &quot;%1.&quot;</source>
+        <translation>它当时的回复是：“%1。”</translation>
+    </message>
+    <message>
+        <source>Node %1 refused to vote for node %2</source>
+        <translation>节点 %1 拒绝了节点 %2 的投票请求</translation>
+    </message>
+    <message>
+        <source>Node %1 rejected a message from node %2</source>
+        <translation>节点 %1 拒绝了节点 %2 的消息</translation>
+    </message>
+</context>
+<context>
+    <name>RaftLogContent</name>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>On disk</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>Index %1</source>
+        <translation>索引 %1</translation>
+    </message>
+    <message>
+        <source>← Log ends at index %1</source>
+        <translation>← 日志止于索引 %1</translation>
+    </message>
+    <message>
+        <source>Index %1, term %2: %3</source>
+        <translation>索引 %1，任期 %2：%3</translation>
+    </message>
+    <message>
+        <source>appended by the leader</source>
+        <translation>由 Leader 追加</translation>
+    </message>
+    <message>
+        <source>persisted by node %1</source>
+        <translation>由节点 %1 持久化</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1，时间 %2</translation>
+    </message>
+    <message>
+        <source>Node %1 has no entry at this index.</source>
+        <translation>节点 %1 在该索引没有日志项。</translation>
+    </message>
+    <message>
+        <source>session</source>
+        <translation>会话</translation>
+    </message>
+</context>
+<context>
+    <name>RaftPresenter</name>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>The log of node %1 ends at index %2.</source>
+        <translation>节点 %1 的日志止于索引 %2。</translation>
+    </message>
+    <message>
+        <source>Node %1: nextIndex %2, matchIndex %3</source>
+        <translation>节点 %1：nextIndex %2，matchIndex %3</translation>
+    </message>
+    <message>
+        <source>node %1 in term %2</source>
+        <translation>节点 %1，任期 %2</translation>
+    </message>
+    <message>
+        <source>entry %1 committed</source>
+        <translation>第 %1 项已提交</translation>
+    </message>
+    <message>
+        <source>entry %1 appended</source>
+        <translation>第 %1 项已追加</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1/%2 票</translation>
+    </message>
+    <message>
+        <source>%1 of %2 copies</source>
+        <translation>%1/%2 份副本</translation>
+    </message>
+    <message>
+        <source>node %1 leads, term %2</source>
+        <translation>节点 %1 领导，任期 %2</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>Crash leader at next &amp;APPENDED</source>
+        <translation>在下一个 APPENDED 时让 Leader 崩溃(&amp;A)</translation>
+    </message>
+    <message>
+        <source>W&amp;ithhold the best candidate&apos;s vote requests</source>
+        <translation>暂扣最佳候选者的投票请求(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Only the leader appends the write. After the next election, click Heal to see its entry replaced.</source>
+        <translation>只有 Leader 追加了这次写入。下一次选举之后点击“恢复”，即可看到该日志项被替换。</translation>
+    </message>
+    <message>
+        <source>Node %1 will accept writes once its no-op is committed.</source>
+        <translation>节点 %1 的空操作提交后即可接受写入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n uncommitted entry(s) may still be committed, or be overwritten.</source>
+        <translation>
+            <numerusform>它的 %n 个未提交日志项仍可能被提交，也可能被覆盖。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n vote(s)</source>
+        <translation>
+            <numerusform>%n 票</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>来自 %1</translation>
     </message>
 </context>
 <context>
@@ -14643,6 +15177,18 @@ token (czxid) %4</source>
         <source>Joining</source>
         <translation>加入中</translation>
     </message>
+    <message>
+        <source>Pre-candidate</source>
+        <translation>预候选者</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
 </context>
 <context>
     <name>RunDetails</name>
@@ -15171,10 +15717,6 @@ token (czxid) %4</source>
         <translation>学习</translation>
     </message>
     <message>
-        <source>Nodes vote for the most up-to-date log</source>
-        <translation>各节点投票给日志最新的节点</translation>
-    </message>
-    <message>
         <source>Followers accept the leader&apos;s epoch</source>
         <translation>Follower 接受 Leader 的 epoch</translation>
     </message>
@@ -15237,6 +15779,18 @@ token (czxid) %4</source>
     <message>
         <source>node %1 already leads</source>
         <translation>节点 %1 已是 Leader</translation>
+    </message>
+    <message>
+        <source>Nodes elect a leader with an up-to-date log</source>
+        <translation>节点选出日志足够新的 Leader</translation>
+    </message>
+    <message>
+        <source>Log replication</source>
+        <translation>日志复制</translation>
+    </message>
+    <message>
+        <source>Followers copy the leader&apos;s log</source>
+        <translation>Follower 复制 Leader 的日志</translation>
     </message>
 </context>
 <context>
@@ -16499,6 +17053,10 @@ token (czxid) %4</source>
         <source>%1 of %2 nodes (quorum is %3)</source>
         <translation>%1 个节点（共 %2 个，多数派需 %3 个）</translation>
     </message>
+    <message>
+        <source>Writes are unavailable until a node times out and wins an election.</source>
+        <translation>在某个节点超时并赢得选举之前，无法写入。</translation>
+    </message>
 </context>
 <context>
     <name>SubtreeActions</name>
@@ -17238,6 +17796,14 @@ token (czxid) %4</source>
         <source>Shut down</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>Time out now</source>
+        <translation>立即超时</translation>
+    </message>
+    <message>
+        <source>Time out all followers</source>
+        <translation>让所有 Follower 超时</translation>
+    </message>
 </context>
 <context>
     <name>TopologyText</name>
@@ -17450,10 +18016,6 @@ token (czxid) %4</source>
         <translation>发送心跳并重发未得到响应的消息</translation>
     </message>
     <message>
-        <source>gives up on the current ballot</source>
-        <translation>放弃当前的提案编号</translation>
-    </message>
-    <message>
         <source>This state is inferred from the server&apos;s network traffic.</source>
         <translation>此状态根据服务器的网络流量推断。</translation>
     </message>
@@ -17482,6 +18044,10 @@ token (czxid) %4</source>
     <message>
         <source>Node %1 is not running. Data synced to its disk is preserved.</source>
         <translation>节点 %1 未运行。已同步到磁盘的数据仍然保留。</translation>
+    </message>
+    <message>
+        <source>gives up on the current leader or candidate</source>
+        <translation>放弃当前的 Leader 或候选者</translation>
     </message>
 </context>
 <context>
@@ -18314,14 +18880,6 @@ token (czxid) %4</source>
         <translation>跳过槽位 %1，其中来自提案编号 %2 的日志项已过时</translation>
     </message>
     <message>
-        <source>slot %1 holds request %2 of node %3 (boot %4)</source>
-        <translation>槽位 %1 中是节点 %3 的请求 %2（第 %4 次启动）</translation>
-    </message>
-    <message>
-        <source>learned from the votes of %1 that slot %2 is chosen: %3</source>
-        <translation>根据 %1 的投票得知槽位 %2 已被选定：%3</translation>
-    </message>
-    <message>
         <source>has completed phase 1 of ballot %1, and has proposed the open slots</source>
         <translation>已完成提案编号 %1 的第一阶段，并提议了各未决槽位</translation>
     </message>
@@ -18840,6 +19398,82 @@ token (czxid) %4</source>
     <message>
         <source>%1 on average (%2)</source>
         <translation>%1（平均值，%2）</translation>
+    </message>
+    <message>
+        <source>has no leader in term %1</source>
+        <translation>在任期 %1 没有 Leader</translation>
+    </message>
+    <message>
+        <source>asks for pre-votes in term %1</source>
+        <translation>在任期 %1 请求预投票</translation>
+    </message>
+    <message>
+        <source>is a candidate in term %1</source>
+        <translation>是任期 %1 的候选者</translation>
+    </message>
+    <message>
+        <source>was elected in term %1</source>
+        <translation>在任期 %1 当选</translation>
+    </message>
+    <message>
+        <source>is leading term %1</source>
+        <translation>正在领导任期 %1</translation>
+    </message>
+    <message>
+        <source>is observing node %1 in term %2</source>
+        <translation>在任期 %2 观察节点 %1</translation>
+    </message>
+    <message>
+        <source>is following node %1 in term %2</source>
+        <translation>在任期 %2 跟随节点 %1</translation>
+    </message>
+    <message>
+        <source>persisted its vote for %1 in term %2</source>
+        <translation>持久化了任期 %2 中投给 %1 的选票</translation>
+    </message>
+    <message>
+        <source>persisted term %1</source>
+        <translation>持久化了任期 %1</translation>
+    </message>
+    <message>
+        <source>appended the leader&apos;s entries up to index %1</source>
+        <translation>追加了 Leader 截至索引 %1 的日志项</translation>
+    </message>
+    <message>
+        <source>node %1 has nextIndex %2 and matchIndex %3</source>
+        <translation>节点 %1 的 nextIndex 为 %2，matchIndex 为 %3</translation>
+    </message>
+    <message>
+        <source>replaced its log with a snapshot up to index %1</source>
+        <translation>用截至索引 %1 的快照替换了日志</translation>
+    </message>
+    <message>
+        <source>appended entry %1 in term %2: %3</source>
+        <translation>在任期 %2 追加了第 %1 项：%3</translation>
+    </message>
+    <message>
+        <source>persisted entry %1 of term %2: %3</source>
+        <translation>持久化了任期 %2 的第 %1 项：%3</translation>
+    </message>
+    <message>
+        <source>executed entry %1</source>
+        <translation>执行了第 %1 项</translation>
+    </message>
+    <message>
+        <source>skipped entry %1, which is out of date</source>
+        <translation>跳过了已过时的第 %1 项</translation>
+    </message>
+    <message>
+        <source>entry %1 holds request %2 of node %3 (boot %4)</source>
+        <translation>第 %1 项是节点 %3 的请求 %2（第 %4 次启动）</translation>
+    </message>
+    <message>
+        <source>removed its conflicting entries from index %1 on</source>
+        <translation>从索引 %1 起删除了冲突的日志项</translation>
+    </message>
+    <message>
+        <source>committed entry %1, which nodes %2 have stored: %3</source>
+        <translation>提交了第 %1 项（节点 %2 已存储）：%3</translation>
     </message>
 </context>
 <context>

@@ -286,7 +286,9 @@ void FileServer::execute(replica::Effects& effects) {
         [&](const zab::Emit& e) { m_observer.onEvent(*this, e.event); },
         [&](const zab::RestartReplica&) { exitAfterStep(true); },
         [&](const zab::EnsembleChanged& e) { saveConfiguration(e); },
-        [](const OneOf<multipaxos::Send, multipaxos::Persist> auto&) { QS_CHECK(false); },
+        [](const OneOf<multipaxos::Send, multipaxos::Persist, raft::Consensus::Send, raft::Persist> auto&) {
+            QS_CHECK(false);
+        },
         [&](const replica::ClientSend& e) { onReply(e.bytes); },
         [&](const replica::ClientClose&) { p.client = {}; },
         [](const replica::EnvironmentRequest&) {},

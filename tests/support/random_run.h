@@ -32,7 +32,7 @@ inline std::string createOf(std::uint64_t xid, const std::string& path, std::uin
 }
 
 /// A run of random commands, manual steps, narration and external client bytes. Commands that the simulator rejects are
-/// not part of the run. Every fourth seed runs Multi-Paxos instead of ZAB.
+/// not part of the run. Every fourth seed runs Multi-Paxos or Raft instead of ZAB.
 class RandomRun {
 public:
     explicit RandomRun(std::uint64_t seed) : m_rng(seed), m_left(10 + m_rng.uniformBelow(60)), run(createRun(seed)) {}
@@ -55,7 +55,7 @@ private:
         config.voterCount = 1 + static_cast<int>(rng.uniformBelow(5));
         config.observerCount = static_cast<int>(rng.uniformBelow(2));
         config.snapCount = 1 + rng.uniformBelow(20);
-        if (seed % 4 == 0) config.protocol = Protocol::MultiPaxos;
+        if (seed % 4 == 0) config.protocol = seed % 8 == 0 ? Protocol::Raft : Protocol::MultiPaxos;
         config.isReadOnlyModeEnabled = rng.withProbability(1, 4) && config.protocol == Protocol::Zab;
         if (rng.withProbability(2, 3)) return app::SimulatorRun(config);
         auto played =

@@ -28,7 +28,8 @@ public:
     /// Executes the pending requests of external clients and then the next event. Does nothing unless paused.
     virtual void stepEvent() = 0;
     /// Executes events until a node receives a message, not counting heartbeats and messages that open a session. If no
-    /// such message arrives within one virtual second, time does not advance. Does nothing unless paused.
+    /// such message arrives within one virtual second, or within syncLimit with a request log, time does not advance.
+    /// Does nothing unless paused.
     virtual void stepMessage() = 0;
     /// Runs until the stop condition is met, then pauses and emits TimeSignals::goalReached(). Calling setSpeed()
     /// cancels the condition.

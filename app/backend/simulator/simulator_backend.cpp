@@ -285,7 +285,11 @@ void SimulatorBackend::stepMessage() {
         const QDeadlineTimer deadline = timeSlice();
         const std::uint64_t before = simulator().activity().deliveredCount;
         bool isDone = false;
-        const VirtualTime latest = simulator().now() + VirtualTime::ofMs(1000);
+        // After a crash, Raft sends nothing until an election timer runs out.
+        const trace::EnsembleSettings settings = simulator().ensembleSettings();
+        const VirtualTime silence =
+            traitsOf(settings.protocol).hasRequestLog ? settings.timeLimits.syncTimeout() : VirtualTime{};
+        const VirtualTime latest = simulator().now() + std::max(silence, VirtualTime::ofMs(1000));
         const bool willDeliver = m_run->willDeliverMessageBy(latest);
         while (!isDone && (willDeliver || simulator().activity().isActive()) &&
                m_run->nextEventTime().value_or(VirtualTime::never()) <= latest) {

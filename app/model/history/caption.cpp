@@ -201,6 +201,7 @@ private:
         };
         const overload caption{
             [&](const trace::RoleChanged& e) {
+                if (isRaftPhase(e.phase)) return raftRole(e);
                 if (e.role == Role::Leading) return stepIf(true);
                 return e.phase == Phase::Prepare || hasAbandonedBallot() ? none() : role(e);
             },
@@ -209,7 +210,13 @@ private:
             [&](const trace::BallotPromised& e) {
                 return stepIf(e.ballot.proposer() != m_r.node && e.ballot == ballotOf(node));
             },
-            [&](const trace::SlotProposed& e) { return node.phase == Phase::Accept ? slotProposed(e) : none(); },
+            [&](const trace::SlotProposed& e) {
+                return node.phase == Phase::Accept || node.phase == Phase::Replication ? slotProposed(e) : none();
+            },
+            [&](const trace::VoteSaved& e) {
+                return stepIf(e.voteFor && e.voteFor != m_r.node && node.role == Role::Looking);
+            },
+            [&](const trace::EntriesAppended& e) { return stepIf(e.removed > 0); },
             [&](const trace::SlotExecuted& e) { return stepIf(!e.hasEffect && !isExecutedBefore(e.slot)); },
             [&](const trace::Committed& e) {
                 const auto* multi = std::get_if<tree::MultiTxn>(&m_context.records.tables().txn(e.txn)->body);
@@ -217,12 +224,26 @@ private:
                 return changesNothing || isExecutedBefore(e.zxid.value) ? none() : committed(e);
             },
             [&](const trace::MessageSent& e) {
-                return stepIf(e.slot() && (e.kind == MessageKind::Entries || e.kind == MessageKind::Snapshot));
+                using enum MessageKind;
+                return stepIf(e.kind == Entries || e.kind == Snapshot || e.kind == Denied || e.kind == Rejected ||
+                              e.kind == InstallSnapshot);
             },
             [](const trace::MessageReceived&) { return none(); },
             [&]<class E>(const E&) { return trace::InFamily<E, trace::PaxosEvents> ? none() : buildForAnyProtocol(); },
         };
         return std::visit(caption, m_r.event);
+    }
+
+    std::optional<Caption> raftRole(const trace::RoleChanged& e) const {
+        const NodeState& node = m_before.node(m_r.node);
+        const bool hasNewTerm = node.role != Role::Down && e.epoch.value > node.term;
+        const bool isFollower = e.phase == Phase::Waiting || (e.leader && e.leader != m_r.node);
+        // A follower that adopts a term gets a caption for its vote.
+        if (isFollower && node.role != Role::Leading) return hasNewTerm ? none() : role(e);
+        if (isFollower && !hasNewTerm) return role(e);
+        std::optional<Caption> out = make(CaptionKind::SlotStep);
+        if (node.phase != Phase::PreCandidate) out->reason = StepDownReason::LeaderTimeout;
+        return out;
     }
 
     /// Returns whether the node abandoned a ballot in the step that produced the record. That has its own caption.

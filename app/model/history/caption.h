@@ -49,7 +49,7 @@ enum class CaptionKind : std::uint8_t {
     DiskAltered,  ///< Durable data was lost, or was corrupted while the replica was down.
     ReadOnly,
     PaxosStep,    ///< A step of the Paxos protocol. The event in Caption::record specifies which step.
-    SlotStep,     ///< A step of Multi-Paxos. The event in Caption::record specifies which step.
+    SlotStep,     ///< A step of Multi-Paxos or Raft. The event in Caption::record specifies which step.
     RecipeStep,   ///< A step of a ZooKeeper recipe, or a client fault. The event in Caption::record specifies which.
     ClientAdded,  ///< A client started by the user connected to `node` and is still idle.
     /// A server was added or deleted, or a leader proposed or activated a configuration. The event in Caption::record

@@ -46,6 +46,8 @@ VirtualTime mergeWindow(CaptionKind kind) {
 /// Returns whether two Paxos events can share a caption, such as several acceptors doing the same thing in one ballot
 /// or several nodes learning the same value. Requires: both events have the same type.
 bool sameStep(const Caption& a, const Caption& b) {
+    if (const auto* vote = trace::as<trace::VoteSaved>(a.record))
+        return vote->term == b.event<trace::VoteSaved>().term && vote->voteFor == b.event<trace::VoteSaved>().voteFor;
     if (const auto* promised = trace::as<trace::BallotPromised>(a.record))
         return promised->ballot == b.event<trace::BallotPromised>().ballot && a.paxos.value == b.paxos.value &&
                a.paxos.acceptedBallot == b.paxos.acceptedBallot &&

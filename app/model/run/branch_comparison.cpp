@@ -96,14 +96,14 @@ bool hasViolation(const TraceIndex& index) {
 
 QString leadershipText(const QString& letter, const TraceIndex& index) {
     if (index.shownState().isLeaderless()) return BranchComparison::tr("%1 needs no leader.").arg(letter);
-    if (!index.leader()) return BranchComparison::tr("%1 has no leader.").arg(letter);
+    const NodeId elected = index.shownState().raft().newestLeader(index.membership().voters);
+    const NodeId leader = elected ? elected : index.leader();
+    if (!leader) return BranchComparison::tr("%1 has no leader.").arg(letter);
     VirtualTime since;
-    for (const NodeSpan* span = &index.intervals().spanAt(index.leader(), index.shownState().seq());
-         span->seq > 0 && span->isServing && span->role == trace::Role::Leading;
-         span = &index.intervals().spanAt(index.leader(), span->seq - 1))
+    for (const NodeSpan* span = &index.intervals().spanAt(leader, index.shownState().seq());
+         span->seq > 0 && span->leads(); span = &index.intervals().spanAt(leader, span->seq - 1))
         since = span->startTime;
-    return BranchComparison::tr("In %1, node %2 has led since %3.")
-        .arg(letter, toQString(index.leader()), toQString(since));
+    return BranchComparison::tr("In %1, node %2 has led since %3.").arg(letter, toQString(leader), toQString(since));
 }
 
 }  // namespace

@@ -10,6 +10,9 @@ namespace qs::app {
 QString BranchState::nameOf(RivalProtocol protocol) {
     const ProtocolTraits& traits = traitsOf(protocol.protocol);
     const QString name = traits.isLeaderless() ? tr("AP store") : toQString(traits.name);
+    if (protocol.variant == ProtocolVariant::BasicRaft) return tr("Basic Raft");
+    if (protocol.variant == ProtocolVariant::NoPreVote) return tr("Raft without PreVote");
+    if (protocol.variant == ProtocolVariant::NoCheckQuorum) return tr("Raft without CheckQuorum");
     return protocol.variant == ProtocolVariant::None ? name
                                                      : tr("%1 with the %2 bug").arg(name, toQString(protocol.variant));
 }

@@ -32,7 +32,7 @@ ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace:
       m_paxos(settings.paxosRules),
       m_protocol(settings.protocol),
       m_store(settings.storeRules) {
-    if (settings.protocol == Protocol::MultiPaxos) m_slotLog.emplace(settings.membership.voters);
+    if (traitsOf(m_protocol).hasRequestLog) m_slotLog.emplace(settings.membership.voters);
     for (const NodeId id : settings.membership.allMembers().nodes()) {
         NodeState& node = m_nodes[id];
         node.id = id;
@@ -192,6 +192,7 @@ void ClusterState::onMessageReceived(NodeState& node, const trace::Record& r, co
         node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->round, vote->epoch};
     if (it->second.message.ballot()) m_paxos.onMessageReceived(node.id, e.from, it->second.message);
     if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, it->second.message);
+    if (m_protocol == Protocol::Raft) m_raft.onMessageReceived(node.id, e.from, it->second.message);
     if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, it->second.message.zxid());
 }
 
@@ -311,6 +312,7 @@ void ClusterState::apply(const trace::Record& r) {
                r.event);
     node.update(r, tables);
     if (m_slotLog) m_slotLog->apply(r);
+    if (m_protocol == Protocol::Raft) m_raft.apply(r);
 }
 
 void ClusterState::restore(const trace::Checkpoint& checkpoint) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/model/state/paxos_state.h"
+#include "app/model/state/raft_state.h"
 #include "app/model/state/recipe_tracker.h"
 #include "app/model/state/slot_state.h"
 #include "app/model/state/zab_state.h"
@@ -145,7 +146,9 @@ public:
     const PaxosState& paxos() const { return m_paxos; }
     /// Returns the ZAB state. It contains no proposals if the ensemble runs another protocol.
     const ZabState& zab() const { return m_zab; }
-    /// Returns the Multi-Paxos log, or null if the ensemble runs another protocol.
+    /// Returns the Raft state. It contains no nodes if the ensemble runs another protocol.
+    const RaftState& raft() const { return m_raft; }
+    /// Returns the entries of the request log, or null if the protocol has none.
     const SlotState* slotLog() const { return m_slotLog ? &*m_slotLog : nullptr; }
     /// Returns the number of proposals that `leader` has made and not committed, or 0 if it does not lead.
     int uncommittedProposalCount(NodeId leader) const;
@@ -185,6 +188,7 @@ private:
     PaxosState m_paxos;
     ZabState m_zab;
     std::optional<SlotState> m_slotLog;
+    RaftState m_raft;
     RecipeTracker m_recipes;
     Protocol m_protocol;
     StoreRules m_store;

@@ -23,12 +23,13 @@ bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
         case TimerKind::LeaderTimeout:
             return isLearner;
         case TimerKind::Election:
-            return ballotOf(node) && node.role != Role::Leading;
+            return (ballotOf(node) || isRaftPhase(node.phase)) && node.role != Role::Leading;
+        case TimerKind::Heartbeat:
+            return !isLearner || !isRaftPhase(node.phase);
         case TimerKind::Retransmit:
         case TimerKind::Backoff:
         case TimerKind::Ask:
         case TimerKind::AntiEntropy:
-        case TimerKind::Heartbeat:
             return true;  // The other protocols set these timers on demand
     }
     return false;

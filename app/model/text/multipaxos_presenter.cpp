@@ -99,10 +99,7 @@ private:
     }
 
     static QString voteCountLabel(int votes, const Membership& membership) {
-        const int voters = membership.voters.size();
-        if (!membership.weights.empty() || !membership.groups.empty())
-            return tr("%1 of %2 votes").arg(votes).arg(voters);
-        return tr("%1 of %2 votes, %3 required").arg(votes).arg(voters).arg(voters / 2 + 1);
+        return withQuorumSize(tr("%1 of %2 votes").arg(votes).arg(membership.voters.size()), membership);
     }
 };
 

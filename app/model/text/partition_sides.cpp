@@ -126,7 +126,7 @@ QString connectivityTitle(const ClusterState& state) {
         fullyConnected.erase(a);
         fullyConnected.erase(b);
     }
-    if (fullyConnected.empty()) return PartitionText::tr("No node can reach all others");
+    if (fullyConnected.empty()) return PartitionText::tr("No node is connected to all others");
     return (fullyConnected.size() == 1 ? PartitionText::tr("Only node %1 can reach all others")
                                        : PartitionText::tr("Only nodes %1 can reach all others"))
         .arg(nodeListPhrase(fullyConnected));

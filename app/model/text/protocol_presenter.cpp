@@ -1,5 +1,7 @@
 #include "app/model/text/protocol_presenter.h"
 
+#include <QCoreApplication>
+
 #include "app/model/store/history_walk.h"
 #include "app/model/store/txn_text.h"
 
@@ -12,6 +14,8 @@ const ProtocolPresenter& presenterOf(Protocol protocol) {
             break;
         case Protocol::MultiPaxos:
             return multiPaxosPresenter();
+        case Protocol::Raft:
+            return raftPresenter();
         case Protocol::Paxos:
             return paxosPresenter();
         case Protocol::Eventual:
@@ -34,6 +38,13 @@ void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& 
     out.value = TxnText::describeData(znode->data);
     out.isValueNew = node.lastAppliedTxn && znode->mzxid == node.lastAppliedZxid &&
                      index.now() - node.lastAppliedAt < NewValueDuration;
+}
+
+QString withQuorumSize(const QString& count, const Membership& membership) {
+    if (!membership.weights.empty() || !membership.groups.empty()) return count;
+    return QCoreApplication::translate("ProtocolPresenter", "%1, %2 required")
+        .arg(count)
+        .arg(membership.voters.size() / 2 + 1);
 }
 
 bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index) {

@@ -56,7 +56,7 @@ struct ProposalItem {
     bool operator==(const ProposalItem&) const = default;
 };
 
-/// The phases of ZAB, followed by those of Paxos.
+/// The phases of ZAB, followed by those of Paxos and Raft.
 enum class SequencePhase : std::uint8_t {
     None,
     Election,
@@ -66,7 +66,8 @@ enum class SequencePhase : std::uint8_t {
     PreVote,
     Prepare,
     Accept,
-    Learn
+    Learn,
+    Replication
 };
 
 /// The phases of the rows of a sequence diagram that the kind of a message does not determine. If a member is nullopt,
@@ -74,7 +75,7 @@ enum class SequencePhase : std::uint8_t {
 struct SequencePhases {
     std::optional<SequencePhase> roleChange;
     std::optional<SequencePhase> clientMessage;
-    /// A message that announces a decision.
+    /// A message that forwards a request or announces a decision.
     std::optional<SequencePhase> decision;
 };
 
@@ -150,6 +151,7 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index, std::size_t 
 
 const LeaderPresenter& zabPresenter();
 const LeaderPresenter& multiPaxosPresenter();
+const LeaderPresenter& raftPresenter();
 const ProtocolPresenter& paxosPresenter();
 const ProtocolPresenter& eventualPresenter();
 
@@ -160,6 +162,8 @@ inline const QString NoFieldValue(QChar(0x2013));
 
 /// Sets the value of the znode at `path` from the node's data tree.
 void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index);
+/// Adds the size of a quorum to a count such as "2 of 5 votes", unless weights or groups decide.
+QString withQuorumSize(const QString& count, const Membership& membership);
 /// See TallyVoter::isUnreachable.
 bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index);
 

@@ -15,6 +15,10 @@ public:
             return node.wasShutDown ? tr("Stopped") : node.hasStarted ? tr("Crashed") : tr("Not started");
         if (node.isFrozen) return tr("Frozen");
         if (node.standing == NodeState::Standing::Joining) return tr("Joining");
+        if (node.phase == trace::Phase::PreCandidate) return tr("Pre-candidate");
+        if (node.phase == trace::Phase::Candidate) return tr("Candidate");
+        if (isRaftPhase(node.phase) && node.isVoter)
+            return node.role == trace::Role::Leading ? tr("Leader") : tr("Follower");
         switch (node.role) {
             case trace::Role::Looking:
                 if (ballotOf(node) && node.leader == node.id) return tr("Candidate");

@@ -153,6 +153,8 @@ QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables) {
 }
 
 QString slotMessageDetail(MessageKind kind, const trace::SentSlot& content, const trace::Tables& tables) {
+    if (const Text& fields = tables.translatableText(content.label); fields.phrase != Phrase{})
+        return translated(fields);
     using enum MessageKind;
     const QString ballot = toQString(content.ballot);
     const QString slot = QString::number(content.slot);

@@ -1,4 +1,4 @@
-// Text for Multi-Paxos: captions, log entries and messages.
+// The captions of Multi-Paxos, and the text for the entries and messages of any request log.
 #pragma once
 
 #include <optional>

@@ -1,6 +1,7 @@
 #include "app/model/text/write_availability_text.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 #include "app/model/history/caption.h"
 #include "app/model/store/text.h"
@@ -66,6 +67,12 @@ private:
         if (!m_membership.isQuorum(running))
             return tr("Writes are unavailable with only %1.").arg(minorityVotersText(running, m_membership));
         if (elected) return electedText(elected);
+        const auto hasNoticed = [this](NodeId id) {
+            return !isRaftPhase(m_state.node(id).phase) || m_state.node(id).phase == trace::Phase::PreCandidate ||
+                   m_state.node(id).phase == trace::Phase::Candidate;
+        };
+        if (hasConnectedQuorum && std::ranges::none_of(running.nodes(), hasNoticed))
+            return tr("Writes are unavailable until a node times out and wins an election.");
         if (hasConnectedQuorum) return tr("Writes are unavailable during leader election.");
         if (!m_membership.weights.empty() || !m_membership.groups.empty())
             return tr("Writes are unavailable: no quorum can communicate.");

@@ -17,6 +17,10 @@ MessageCategory messageCategoryOf(MessageKind kind) {
         case MessageKind::Prepare:
         case MessageKind::Promise:
         case MessageKind::Reject:
+        case MessageKind::PreVoted:
+        case MessageKind::RequestVote:
+        case MessageKind::Voted:
+        case MessageKind::Denied:
             return MessageCategory::Vote;
         case MessageKind::FollowerInfo:
         case MessageKind::ObserverInfo:
@@ -30,14 +34,18 @@ MessageCategory messageCategoryOf(MessageKind kind) {
         case MessageKind::UpToDate:
         case MessageKind::Entries:
         case MessageKind::Snapshot:
+        case MessageKind::Rejected:
+        case MessageKind::InstallSnapshot:
             return MessageCategory::Sync;
         case MessageKind::Proposal:
         case MessageKind::Inform:
         case MessageKind::Accept:
+        case MessageKind::AppendEntries:
         case MessageKind::Write:
             return MessageCategory::Proposal;
         case MessageKind::Ack:
         case MessageKind::Accepted:
+        case MessageKind::Appended:
         case MessageKind::Kept:
             return MessageCategory::Ack;
         case MessageKind::Commit:
@@ -125,6 +133,12 @@ QString messageLabel(const trace::MessageSent& message) {
         using enum MessageKind;
         if (message.kind == Prepare || message.kind == Promise || message.kind == Reject)
             return name + u' ' + toQString(content->ballot);
+        if (message.kind == AppendEntries && content->count == 0)
+            return QCoreApplication::translate("MessageLabel", "%1 (empty)").arg(name);
+        if (message.kind == AppendEntries && content->count > 1)
+            return QStringLiteral("%1 #%2-%3").arg(name).arg(content->slot + 1 - content->count).arg(content->slot);
+        if (message.kind == Heartbeat && !content->ballot.proposer() && content->slot != 0)
+            return QCoreApplication::translate("MessageLabel", "%1 reply").arg(name);
         const bool namesSlot = content->slot != 0 && message.kind != PreVote && message.kind != Heartbeat;
         return namesSlot ? QStringLiteral("%1 #%2").arg(name).arg(content->slot) : name;
     }

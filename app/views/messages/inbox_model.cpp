@@ -145,7 +145,8 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
         case FromColumn:
             return nodeDisplayName(item->sender, m_index.tables());
         case ZxidColumn:
-            return message.zxid() == Zxid{} ? QString() : toQString(message.zxid());
+            return message.zxid() == Zxid{} ? QString()
+                                            : toQString(formatPosition(m_index.settings().protocol, message.zxid()));
         default:
             break;
     }
@@ -157,7 +158,8 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
 
 QVariant InboxModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return QStringList{tr("Type"), tr("From"), tr("Zxid"), tr("Time"), tr("Detail")}.value(section);
+    const QString position = traitsOf(m_index.settings().protocol).hasRequestLog ? tr("Entry") : tr("Zxid");
+    return QStringList{tr("Type"), tr("From"), position, tr("Time"), tr("Detail")}.value(section);
 }
 
 }  // namespace qs::app

@@ -222,7 +222,7 @@ CaptionController::CaptionParts CaptionController::stepText(const Caption& lates
         const auto* sent = trace::as<trace::MessageSent>(records.at(received->sent));
         out.title = tr("Node %1 receives %2 from node %3.")
                         .arg(node, sent ? messageLabel(*sent) : messageName(received->kind), toQString(received->from));
-    } else if (isOneOf<trace::Persisted, trace::SlotAccepted, trace::VersionStored>(input.event)) {
+    } else if (isOneOf<trace::Persisted, trace::SlotAccepted, trace::VoteSaved, trace::VersionStored>(input.event)) {
         out.title = tr("Node %1 finishes a disk write.").arg(node);
     } else if (trace::as<trace::ClientCall>(input)) {
         out.title = tr("Node %1 receives a client's request.").arg(node);

@@ -295,6 +295,12 @@ void PlaybackController::step() {
     if (!canControlTime()) return;
     if (!speedSetting().paused) return setPaused(true);
     if (speedSetting().manualDelivery && traitsOf(m_index.settings().protocol).hasRoles) return stepManually();
+    // The backend's step skips heartbeats, so it would never reach those that the user has asked to see.
+    const ClusterState& live = m_index.liveState();
+    if (m_state.arePingsShown() && live.leader() && !live.node(live.leader()).isFrozen &&
+        reachableVoters(live.leader(), live).size() > 1 && live.faults().of(FaultKind::Hold).empty() &&
+        live.faults().of(FaultKind::Timers).empty())
+        return runUntil(stopAtNextEvent<trace::MessageReceived>());
     emit stepMessageRequested();
 }
 

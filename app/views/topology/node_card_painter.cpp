@@ -141,7 +141,10 @@ private:
     QRectF paintField(const NodeCardData::Field& field, QRectF line) {
         QRectF label = line;
         write(label, field.label, uiFont(FontSize::Small), m_theme.mutedText);
-        line.setLeft(line.left() + FieldLabelWidth * m_scale);
+        qreal labelWidth = FieldLabelWidth * m_scale;
+        for (const NodeCardData::Field& each : m_node.data.fields)
+            labelWidth = std::max(labelWidth, widthOf(each.label, uiFont(FontSize::Small)) + 8 * m_scale);
+        line.setLeft(line.left() + labelWidth);
         const QColor color = !m_node.alive ? m_theme.mutedText : field.isCommitPoint ? m_theme.statusOk : m_theme.text;
         write(line, field.value, uiFont(FontSize::Small, true), color, Qt::ElideMiddle);
         return line;

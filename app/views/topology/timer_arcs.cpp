@@ -34,8 +34,9 @@ QColor colorOf(TimerKind kind, const Theme& theme) {
         case TimerKind::SessionTick:
             return theme.request;
         case TimerKind::LeaderTimeout:
-        case TimerKind::Election:
             return theme.followerNode;
+        case TimerKind::Election:
+            return theme.accent;
     }
     return theme.mutedText;
 }
@@ -63,7 +64,12 @@ void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, const Topolo
     qreal inset = layout.hasCards() ? 3 : 5;
     p.setBrush(Qt::NoBrush);
     for (const TimerArc& arc : arcs) {
-        p.setPen(QPen(colorOf(arc.kind, theme), layout.hasCards() ? 1.6 : 2.2, Qt::SolidLine, Qt::FlatCap));
+        const bool isProminent = arcs.size() == 1 && arc.kind == TimerKind::Election;
+        p.setPen(QPen(colorOf(arc.kind, theme),
+                      isProminent         ? 3.5 * layout.scale
+                      : layout.hasCards() ? 1.6
+                                          : 2.2,
+                      Qt::SolidLine, Qt::FlatCap));
         if (layout.hasCards()) {
             const QPointF start = box.bottomLeft() + QPointF(8, -inset);
             p.drawLine(start, start + QPointF((box.width() - 16) * arc.remainingFraction, 0));

@@ -10,13 +10,14 @@ QString TimerLayer::partitionAgeText(const TopologyScene& scene, VirtualTime now
 }
 
 /// Returns the timer arcs to draw on the node. The selected node shows all its timers. Other nodes show only the timer
-/// that ends an election.
+/// that ends a ZAB election, or that starts a Raft election.
 std::vector<TimerArc> TimerLayer::visibleArcs(const TopologyScene& scene, const NodeState& node,
                                               VirtualTime now) const {
     if (scene.paxos) return {};  // For Paxos, only the tooltip lists the timers.
     std::vector<TimerArc> arcs = timerArcs(node, now);
+    const TimerKind shown = isRaftPhase(node.phase) ? TimerKind::Election : TimerKind::FinalizeWait;
     if (node.id != m_state.selectedNode())
-        std::erase_if(arcs, [](const TimerArc& arc) { return arc.kind != TimerKind::FinalizeWait; });
+        std::erase_if(arcs, [shown](const TimerArc& arc) { return arc.kind != shown; });
     return arcs;
 }
 

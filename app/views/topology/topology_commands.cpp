@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/model/run/manual_delivery.h"
+#include "app/model/state/role_timers.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
 #include "app/views/common/message_style.h"
@@ -86,6 +87,12 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
         nodeMenuCallback(menu, node.id);
         if (menu.actions().size() > before) menu.addSeparator();
     }
+    if (node.isVoter && isTimerActiveInRole(TimerKind::Election, node))
+        addCommand(menu, tr("Time out now"), command::FireTimer{TimerKind::Election, command::selectNode(node.id)},
+                   !node.isFrozen);
+    if (isRaftPhase(node.phase))
+        addCommand(menu, tr("Time out all followers"), command::FireTimer{TimerKind::Election, {NodeSelector::all()}},
+                   true);
     for (const FaultMenuItem& fault : faultMenuItems(node, m_index.shownState()))
         addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(lineIcon(fault.icon));
     menu.addSeparator();

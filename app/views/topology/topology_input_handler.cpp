@@ -201,7 +201,7 @@ void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (const auto client = m_commands.clientMenuCallback ? m_canvas.clientOf(hit) : std::nullopt) {
         m_commands.fillClientMenu(*menu, *client);
-    } else if (hit.message && traitsOf(m_index.settings().protocol).hasRoles) {
+    } else if (hit.message && trace::isLossy(hit.message->message.channel)) {
         m_commands.fillMessageMenu(*menu, *hit.message);
     } else if (const auto item = hit.nodeOrLink(); item || byKey) {
         if (item) setFocused(*item);

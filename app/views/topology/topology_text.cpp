@@ -58,7 +58,7 @@ QString TopologyText::describeTimer(TimerKind kind) {
         case TimerKind::Heartbeat:
             return tr("sends heartbeats and resends unanswered messages");
         case TimerKind::Election:
-            return tr("gives up on the current ballot");
+            return tr("gives up on the current leader or candidate");
     }
     return {};
 }

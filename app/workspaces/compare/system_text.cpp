@@ -12,7 +12,7 @@ struct SystemTexts {
 
 public:
     static SystemTexts forZab(const compare::SystemPlan& system);
-    static SystemTexts forMultiPaxos(const compare::SystemPlan& system);
+    static SystemTexts forRequestLog(const compare::SystemPlan& system);
     static SystemTexts forStore(const StoreRules& rules);
 
     QString name;
@@ -41,16 +41,16 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
             zab + tr("Reads are served by the client's local node and may be stale.")};
 }
 
-SystemTexts SystemTexts::forMultiPaxos(const compare::SystemPlan& system) {
-    const QString common =
-        tr("A leader assigns each request to a log slot, and a quorum must accept it, so a side without a quorum "
-           "accepts no writes.") +
-        u' ';
+SystemTexts SystemTexts::forRequestLog(const compare::SystemPlan& system) {
+    const QString name = QString::fromUtf8(traitsOf(system.config.protocol).name);
+    const QString common = tr("A leader puts each request into the log, and a quorum must store it, so a side without "
+                              "a quorum accepts no writes.") +
+                           u' ';
     if (system.syncsBeforeReads)
-        return {tr("Multi-Paxos with sync"), tr("Multi-Paxos with sync", "within a sentence"), tr("linearizable (CP)"),
-                common + tr("In this variant, each client calls sync before it reads. A sync takes a slot, so every "
+        return {tr("%1 with sync").arg(name), tr("%1 with sync").arg(name), tr("linearizable (CP)"),
+                common + tr("In this variant, each client calls sync before it reads. A sync is a log entry, so every "
                             "read needs a quorum and is never stale. Unlike ZAB with sync, this is linearizable.")};
-    return {tr("Multi-Paxos"), tr("Multi-Paxos", "within a sentence"), tr("needs a majority (CP for writes)"),
+    return {name, name, tr("needs a majority (CP for writes)"),
             common + tr("Reads are served by the client's local node and may be stale.")};
 }
 
@@ -85,7 +85,8 @@ SystemTexts textsOf(const compare::SystemPlan& system) {
         case Protocol::Zab:
             return SystemTexts::forZab(system);
         case Protocol::MultiPaxos:
-            return SystemTexts::forMultiPaxos(system);
+        case Protocol::Raft:
+            return SystemTexts::forRequestLog(system);
         case Protocol::Eventual:
             return SystemTexts::forStore(system.config.eventualSettings.rules);
         case Protocol::Paxos:  // It has no znodes to compare.

@@ -50,6 +50,8 @@ ChapterHeading headingOf(const QString& chapter) {
     if (chapter == u"multipaxos")
         return {LessonList::tr("Multi-Paxos"), LessonList::tr("How Paxos replicates a whole log."),
                 u"new_leader_fills_gaps"_s, 600};
+    if (chapter == u"raft")
+        return {u"Raft"_s, LessonList::tr("How a strong leader keeps logs identical."), u"raft_election"_s, 1500};
     if (chapter == u"cap")
         return {LessonList::tr("CAP and consistency"), LessonList::tr("What a read can guarantee."),
                 u"minority_partition"_s, 4000};

@@ -33,6 +33,10 @@ void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view
             EnsembleForm::tr("%1: enter a value such as %2.").arg(field.accessibleName(), field.placeholderText()));
 }
 
+bool hasOptionalPreVote(const ProtocolTraits& traits) {
+    return supportsVariant(parseProtocol(traits.keyword).value(), ProtocolVariant::NoPreVote);
+}
+
 /// Returns true if a setting other than the protocol, the size and the port number differs from its default.
 bool hasCustomSettings(const EnsembleOptions& options) {
     const simulator::SimulatorConfig& config = options.simulatorConfig;
@@ -74,6 +78,14 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
                                             tr("A node without a leader serves reads to clients that allow "
                                                "read-only mode. Scenario option: readonly="),
                                             &ProtocolTraits::hasReadOnlyMode})),
+      m_preVote(m_page->addCheckBox(
+          Right, {tr("Pr&eVote"), u"newPreVote"_s,
+                  tr("A node starts a term only if a majority would vote for it. Scenario option: variant="),
+                  hasOptionalPreVote})),
+      m_checkQuorum(m_page->addCheckBox(Right, {tr("C&heckQuorum"), u"newCheckQuorum"_s,
+                                                tr("A leader steps down without a quorum, and a node that hears its "
+                                                   "leader does not vote. Scenario option: variant="),
+                                                hasOptionalPreVote})),
       m_tick(m_page->addDurationField(
           Right,
           {tr("&tickTime"), u"newTick"_s,
@@ -188,6 +200,9 @@ void EnsembleForm::setOptions(const EnsembleOptions& value) {
     m_port.checkBox->setChecked(value.clientPort != 0);
     if (value.clientPort != 0) m_port.spinBox->setValue(value.clientPort);
     m_readOnly->setChecked(simulator.isReadOnlyModeEnabled);
+    using enum ProtocolVariant;
+    m_preVote->setChecked(simulator.variant != BasicRaft && simulator.variant != NoPreVote);
+    m_checkQuorum->setChecked(simulator.variant != BasicRaft && simulator.variant != NoCheckQuorum);
     m_simulator.setOptions(value);
     m_tick->setValue(simulator.tickTime);
     m_initLimit->setValue(simulator.initLimit);
@@ -225,6 +240,10 @@ EnsembleFormResult EnsembleForm::readOptions() const {
 
 void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
+    using enum ProtocolVariant;
+    if (hasOptionalPreVote(traitsOf(protocol())))
+        simulator.variant = m_preVote->isChecked() ? (m_checkQuorum->isChecked() ? None : NoCheckQuorum)
+                                                   : (m_checkQuorum->isChecked() ? NoPreVote : BasicRaft);
     simulator.observerCount = m_observers->value();
     out.readDuration(*m_tick, simulator.tickTime);
     simulator.initLimit = m_initLimit->value();

@@ -45,6 +45,8 @@ private:
     QSpinBox* m_observers;
     FormPage::OptionalNumberField m_port;
     QCheckBox* m_readOnly;
+    QCheckBox* m_preVote;
+    QCheckBox* m_checkQuorum;
     DurationSpinBox* m_tick;
     QSpinBox* m_initLimit;
     QSpinBox* m_syncLimit;

@@ -3,15 +3,16 @@
 #pragma once
 
 #include "engine/protocols/multipaxos/consensus.h"
+#include "engine/protocols/raft/consensus.h"
 
 /// Calls a macro with each module. The templates of the driver use this for their explicit instantiations.
-#define QS_FOR_EACH_CONSENSUS_MODULE(MACRO) MACRO(qs::multipaxos::Consensus)
+#define QS_FOR_EACH_CONSENSUS_MODULE(MACRO) MACRO(qs::multipaxos::Consensus) MACRO(qs::raft::Consensus)
 
 namespace qs::registry {
 
 /// Instantiates a template with all modules as its arguments.
 template <template <class...> class Template>
-using WithConsensusModules = Template<multipaxos::Consensus>;
+using WithConsensusModules = Template<multipaxos::Consensus, raft::Consensus>;
 
 /// Selects a module at run time, for use with std::visit().
 using AnyConsensusModule = WithConsensusModules<std::variant>;

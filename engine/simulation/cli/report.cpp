@@ -81,6 +81,13 @@ std::string totalsText(const fuzz::FuzzTotals& t, Protocol protocol) {
             t.faultCommandCount, size);
     // Omit the total if it is 0, as in recipe runs, which do not count submitted requests.
     const std::string ofTotal = t.submittedOperations == 0 ? "" : fmt::format(" of {}", t.submittedOperations);
+    if (protocol == Protocol::Raft)
+        return fmt::format(
+            "  client writes: {}{} acknowledged, {} with unknown outcome\n"
+            "  entries committed: {}; {}\n"
+            "  faults: {}; term changes: {}; leader changes: {}; logs truncated: {}; snapshots received: {}\n",
+            t.acknowledgedOperations, ofTotal, t.connectionLosses, t.committedOperations, size, t.faultCommandCount,
+            t.epochChanges, t.leaderChanges, syncCount(t, trace::SyncMode::Trunc), syncCount(t, trace::SyncMode::Snap));
     if (protocol == Protocol::MultiPaxos)
         return fmt::format(
             "  client writes: {}{} acknowledged, {} with unknown outcome\n"

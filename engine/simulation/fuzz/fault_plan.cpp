@@ -133,16 +133,15 @@ std::string drawMessageFault(const Membership& membership, Rng& rng) {
     return drawInjection(typeOf(FaultKind::Clog), link, rng);
 }
 
-std::string drawMultiPaxosMessageFault(const Membership& membership, Zxid lastExecuted, Rng& rng) {
-    static constexpr const char* Kinds[] = {"PREVOTE",  "PREPARE", "PROMISE",   "REJECT", "FORWARD", "ACCEPT",
-                                            "ACCEPTED", "CHOSEN",  "HEARTBEAT", "ASK",    "ENTRIES", "SNAPSHOT"};
+std::string drawRequestLogMessageFault(const Membership& membership, std::span<const char* const> kinds,
+                                       const char* proposal, Zxid lastExecuted, Rng& rng) {
     const std::uint64_t roll = rng.uniformBelow(16);
     if (roll < 3) return "release all";
     if (roll < 4) return drawDelay(membership, rng);
     if (roll < 7)
-        return fmt::format("hold ACCEPT leader->all zxid={}", Zxid{lastExecuted.value + 1 + rng.uniformBelow(8)});
+        return fmt::format("hold {} leader->all zxid={}", proposal, Zxid{lastExecuted.value + 1 + rng.uniformBelow(8)});
     const std::string link = rng.withProbability(1, 3) ? std::string("all->all") : randomLink(membership, rng);
-    if (roll < 10) return fmt::format("hold {} {}", Kinds[rng.uniformBelow(std::size(Kinds))], link);
+    if (roll < 10) return fmt::format("hold {} {}", kinds[rng.uniformBelow(kinds.size())], link);
     if (roll < 12) return "drop " + link;
     if (roll < 13) return rng.withProbability(1, 2) ? "reset " + link : fmt::format("reset {} after 5", link);
     if (roll < 14) return "duplicate " + link;

@@ -26,9 +26,10 @@ std::string drawDiskFault(const Membership& membership, Rng& rng);
 /// Returns a random network fault: a held or manually delivered message, a delay, a stalled link, a connection reset,
 /// or a dropped vote.
 std::string drawMessageFault(const Membership& membership, Rng& rng);
-/// Like drawMessageFault(), but also loses and duplicates messages. Some faults block a single slot soon after
-/// `lastExecuted`, which leaves a gap in the log.
-std::string drawMultiPaxosMessageFault(const Membership& membership, Zxid lastExecuted, Rng& rng);
+/// Like drawMessageFault() for messages of these `kinds`, which are also lost and duplicated. Some faults block the
+/// `proposal` of a single entry soon after `lastExecuted`.
+std::string drawRequestLogMessageFault(const Membership& membership, std::span<const char* const> kinds,
+                                       const char* proposal, Zxid lastExecuted, Rng& rng);
 /// Returns a random machine fault: power loss, slow processing, or clock skew or drift.
 std::string drawMachineFault(const Membership& membership, Rng& rng);
 /// Returns a command that kills the leader or clears faults, to encourage a leader change.

@@ -6,8 +6,11 @@ namespace qs::fuzz {
 
 void drawServerSettings(simulator::SimulatorConfig& config, const SeedOptions& options, Rng& rng) {
     static constexpr std::size_t SmallSlices[] = {256, 1024, 4096};
-    config.isProduction = config.protocol == Protocol::Zab && (options.isProductionOnly || rng.withProbability(3, 4));
-    config.isReconfigEnabled = !config.isProduction || rng.withProbability(1, 2);
+    config.isProduction =
+        config.protocol != Protocol::MultiPaxos && (options.isProductionOnly || rng.withProbability(3, 4));
+    config.isReconfigEnabled = !config.isProduction || config.protocol != Protocol::Zab || rng.withProbability(1, 2);
+    if (config.protocol == Protocol::Raft && !config.isProduction && rng.withProbability(1, 2))
+        config.variant = ProtocolVariant::BasicRaft;
     if (!options.isProductionOnly && rng.withProbability(1, 3)) config.sliceBudget = SmallSlices[rng.uniformBelow(3)];
 }
 
@@ -50,7 +53,15 @@ std::string FuzzRun::drawPeerMessageFault() {
     const Membership& membership = m_simulator.membership();
     if (m_config.protocol == Protocol::Zab) return drawMessageFault(membership, m_rng);
     const NodeId leader = m_simulator.leader();
-    return drawMultiPaxosMessageFault(membership, leader ? m_simulator.treeOf(leader)->lastZxid() : Zxid{}, m_rng);
+    const Zxid last = leader ? m_simulator.treeOf(leader)->lastZxid() : Zxid{};
+    static constexpr const char* MultiPaxos[] = {"PREVOTE",  "PREPARE", "PROMISE",   "REJECT", "FORWARD", "ACCEPT",
+                                                 "ACCEPTED", "CHOSEN",  "HEARTBEAT", "ASK",    "ENTRIES", "SNAPSHOT"};
+    static constexpr const char* Raft[] = {"PREVOTE",     "FORWARD",  "HEARTBEAT",      "PREVOTED",
+                                           "REQUESTVOTE", "VOTED",    "DENIED",         "APPENDENTRIES",
+                                           "APPENDED",    "REJECTED", "INSTALLSNAPSHOT"};
+    return m_config.protocol == Protocol::Raft
+               ? drawRequestLogMessageFault(membership, Raft, "APPENDENTRIES", last, m_rng)
+               : drawRequestLogMessageFault(membership, MultiPaxos, "ACCEPT", last, m_rng);
 }
 
 void FuzzRun::advance(VirtualTime span) {

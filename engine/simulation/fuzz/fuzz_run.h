@@ -16,8 +16,8 @@
 
 namespace qs::fuzz {
 
-/// Draws the settings of ZAB or Multi-Paxos in which a server process differs from a lesson. The limits of a replica
-/// are multiples of its time slice, so some seeds use a small slice, which makes it cheap to reach them.
+/// Draws the settings of a protocol with a leader in which a server process differs from a lesson. The limits of a
+/// replica are multiples of its time slice, so some seeds use a small slice, which makes it cheap to reach them.
 void drawServerSettings(simulator::SimulatorConfig& config, const SeedOptions& options, Rng& rng);
 
 class FuzzRun {
@@ -44,7 +44,7 @@ protected:
     void reportViolation(const std::string& what, const std::string& text);
     /// Executes a command. Returns false if the simulator rejects it, in which case nothing changes.
     bool execute(const std::string& text);
-    /// Returns a command that disturbs the messages of ZAB or Multi-Paxos.
+    /// Returns a command that disturbs the messages of a protocol with a leader.
     std::string drawPeerMessageFault();
     void advance(VirtualTime span);
     void collectOutput();

@@ -1,5 +1,5 @@
-// One fuzz run of ZAB or Multi-Paxos: a burst of large writes if the limits allow it, a fault phase under client load,
-// a recovery phase in which all or some of the nodes must converge, and a final verification.
+// One fuzz run of a protocol with a leader: a burst of large writes if the limits allow it, a fault phase under client
+// load, a recovery phase in which all or some of the nodes must converge, and a final verification.
 #include <algorithm>
 #include <optional>
 #include <set>
@@ -139,8 +139,13 @@ private:
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncCountsByMode[sync->mode];
         if (const auto* received = trace::as<trace::MessageReceived>(r)) {
             if (received->kind == MessageKind::Entries) ++t.syncCountsByMode[trace::SyncMode::Diff];
-            if (received->kind == MessageKind::Snapshot) ++t.syncCountsByMode[trace::SyncMode::Snap];
+            if (received->kind == MessageKind::Snapshot || received->kind == MessageKind::InstallSnapshot)
+                ++t.syncCountsByMode[trace::SyncMode::Snap];
         }
+        if (const auto* e = trace::as<trace::EntriesAppended>(r); e && e->removed > 0)
+            ++t.syncCountsByMode[trace::SyncMode::Trunc];
+        if (const auto* e = trace::as<trace::RoleChanged>(r); e && e->phase == trace::Phase::Elected)
+            m_elected = r.node;
         if (trace::establishesLeader(r)) {
             if (m_leader) ++t.epochChanges;
             if (m_leader && m_leader != r.node) ++t.leaderChanges;
@@ -334,6 +339,25 @@ private:
         m_pauseUntil = m_simulator.now() + VirtualTime::ofMs(m_rng.uniformBetween(2000, 6000));
     }
 
+    /// Isolates several leaders in a row within a few round trips of their elections, and so leaves the logs with
+    /// uncommitted entries of many terms. Faults at random times hardly ever hit those moments.
+    void interruptLeaders() {
+        execute("restart all");
+        m_elected = m_simulator.leader();
+        for (std::int64_t left = m_rng.uniformBetween(3, 8); left > 0 && m_elected; --left) {
+            if (m_rng.withProbability(1, 2)) advance(VirtualTime{m_rng.uniformBetween(0, 6 * m_config.latency.us)});
+            generateLoad();
+            execute("heal all");
+            execute(fmt::format("cut {}<->all", m_elected));
+            if (m_rng.withProbability(3, 4)) execute(fmt::format("drop {}->all", m_elected));
+            ++m_result.totals.faultCommandCount;
+            m_elected = {};
+            const VirtualTime deadline = m_simulator.now() + m_simulator.timeLimits().initTimeout();
+            while (!hasFailed() && !m_elected && m_simulator.now() < deadline)
+                advance(m_config.latency);
+        }
+    }
+
     void runFaultPhase() {
         if (hasFailed()) return;
         startClients();
@@ -345,7 +369,7 @@ private:
                 damageDisk();
             if (m_hostileClients && m_rng.withProbability(1, 40)) sendMalformedRequests();
             if (m_simulator.now() >= nextFault) {
-                injectFault();
+                m_interruptsLeaders&& m_rng.withProbability(1, 8) ? interruptLeaders() : injectFault();
                 nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.uniformBetween(100, 2500));
             }
             advance(StepDuration);
@@ -533,6 +557,7 @@ private:
     // Paxos is not safe if an acceptor loses its votes, whereas a ZAB follower can recover from its leader.
     const bool m_allowCorruption = m_rng.withProbability(1, 3) && m_config.protocol == Protocol::Zab;
     const bool m_hostileClients = m_rng.withProbability(1, 4);
+    const bool m_interruptsLeaders = m_config.protocol == Protocol::Raft && m_rng.withProbability(1, 2);
     const bool m_misbehavingClients;
     const bool m_hasLargeWrites = m_config.bandwidth != 0 || m_config.sliceBudget < replica::WorkBudget::DefaultSlice;
     bool m_isInBurst = false;
@@ -540,6 +565,7 @@ private:
     std::uint32_t m_lastMalformedConnection =
         1000001;  ///< Always odd, because simulated clients use even connection IDs.
     NodeId m_leader;
+    NodeId m_elected;                ///< The latest Raft leader, which may not be established.
     NodeSet m_core;                  ///< The nodes that take part in the recovery phase.
     std::vector<NodeSet> m_servers;  ///< The servers that each client knows.
     VirtualTime m_pauseFrom;

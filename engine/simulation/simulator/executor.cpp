@@ -206,7 +206,8 @@ public:
 
     Response run(const command::SetFault& c) {
         const bool hasPath = c.fault.kind == FaultKind::Hold && c.fault.on && !c.fault.text.empty();
-        if (hasPath && !carriesPath(c.fault.messageKind().value_or(trace::MessageKind::Proposal)))
+        const MessageKind kind = c.fault.messageKind().value_or(MessageKind::Proposal);
+        if (hasPath && !carriesPath(kind) && kind != MessageKind::Accept && kind != MessageKind::AppendEntries)
             return reject(makeText<Phrase::KindHasNoPath>());
         return CommandExecutor::run(c);
     }

@@ -251,8 +251,9 @@ bool isElectionMessage(trace::MessageKind kind) {
     using enum trace::MessageKind;
     const bool isDiscovery = kind == FollowerInfo || kind == ObserverInfo || kind == LeaderInfo || kind == AckEpoch;
     const bool isTransfer = kind == Diff || kind == Trunc || kind == Snap || kind == SnapData;
-    return kind == Notification || isDiscovery || isTransfer || kind == NewLeader || kind == UpToDate ||
-           kind == PreVote;
+    const bool isVote = kind == Notification || kind == PreVote || kind == PreVoted || kind == RequestVote ||
+                        kind == Voted || kind == Denied;
+    return isVote || isDiscovery || isTransfer || kind == NewLeader || kind == UpToDate;
 }
 
 bool isRetransmitTimer(TimerKind timer) {

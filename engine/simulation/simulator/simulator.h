@@ -62,7 +62,7 @@ struct SimulatorConfig {
     std::uint64_t seed = 1;
     /// The mean one-way latency. Each message takes 80% to 120% of this time.
     VirtualTime latency = VirtualTime::ofMs(10);
-    /// The bytes per second that each direction of a link between ZAB or Multi-Paxos replicas carries. 0 is unlimited.
+    /// The bytes per second that each direction of a link between replicas with a leader carries. 0 is unlimited.
     std::uint32_t bandwidth = 0;
     VirtualTime fsyncTime = VirtualTime::ofMs(2);   ///< The mean fsync time. Each fsync takes 80% to 120% of this time.
     VirtualTime tickTime = VirtualTime::ofMs(500);  ///< ZooKeeper's tickTime, the unit of initLimit and syncLimit.
@@ -81,7 +81,7 @@ struct SimulatorConfig {
     /// See replica::ReplicaConfig::sliceBudget. A lower value lets a small workload reach the limits of a server.
     std::size_t sliceBudget = std::size_t{128} * 1024;
     /// Enables the parts of a ZAB server that are not in the protocol's paper: the ensemble ID, /zookeeper/config, the
-    /// backoff after failed elections, and elections that do not wait for a crashed peer.
+    /// backoff after failed elections, and elections that do not wait for a crashed peer. Raft uses the last of these.
     bool isProduction = false;
     bool isReconfigEnabled = true;  ///< ZooKeeper's reconfigEnabled, which add-server and remove-server require.
     /// Wall clock at virtual time 0, in milliseconds since 1970: 2026-01-01T00:00:00Z. It determines ctime and mtime.

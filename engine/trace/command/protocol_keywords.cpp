@@ -18,6 +18,7 @@ constexpr unsigned Zab = bitOf(Protocol::Zab);
 constexpr unsigned Paxos = bitOf(Protocol::Paxos);
 constexpr unsigned Store = bitOf(Protocol::Eventual);
 constexpr unsigned Multi = bitOf(Protocol::MultiPaxos);
+constexpr unsigned Raft = bitOf(Protocol::Raft);
 
 struct Row {
     unsigned protocols;  ///< A bit mask of the protocols that support the keywords.
@@ -27,38 +28,40 @@ struct Row {
 
 constexpr Row Table[] = {
     {Zab, KeywordKind::CommandVerb, "add-server remove-server"},
-    {Zab | Multi, KeywordKind::CommandVerb, "reset recipe lock holder expire response inject"},
-    {Zab | Multi | Store, KeywordKind::CommandVerb, "client conn name skew"},
+    {Zab | Multi | Raft, KeywordKind::CommandVerb, "reset recipe lock holder expire response inject"},
+    {Zab | Multi | Raft | Store, KeywordKind::CommandVerb, "client conn name skew"},
     {Paxos, KeywordKind::CommandVerb, "propose"},
-    {Zab | Multi, KeywordKind::NodeRoleSelector, "observers"},
-    {Zab | Multi | Store, KeywordKind::NodeRoleSelector, "leader follower followers"},
+    {Zab | Multi | Raft, KeywordKind::NodeRoleSelector, "observers"},
+    {Zab | Multi | Raft | Store, KeywordKind::NodeRoleSelector, "leader follower followers"},
     {Paxos, KeywordKind::NodeRoleSelector, "proposers acceptors learners"},
     {Zab, KeywordKind::Message,
      "NOTIFICATION FOLLOWERINFO OBSERVERINFO LEADERINFO ACKEPOCH DIFF TRUNC SNAP SNAPDATA NEWLEADER ACK UPTODATE "
      "PROPOSAL COMMIT INFORM REQUEST PING REVALIDATE SYNC END"},
     {Paxos | Multi, KeywordKind::Message, "PREPARE PROMISE REJECT ACCEPT ACCEPTED CHOSEN ASK"},
-    {Multi, KeywordKind::Message, "PREVOTE FORWARD HEARTBEAT ENTRIES SNAPSHOT"},
+    {Multi | Raft, KeywordKind::Message, "PREVOTE FORWARD HEARTBEAT"},
+    {Multi, KeywordKind::Message, "ENTRIES SNAPSHOT"},
+    {Raft, KeywordKind::Message, "PREVOTED REQUESTVOTE VOTED DENIED APPENDENTRIES APPENDED REJECTED INSTALLSNAPSHOT"},
     {Store, KeywordKind::Message, "WRITE KEPT READ DIGEST LIST"},
     {Zab, KeywordKind::Timer, "notification finalizeWait initLimit leaderTick syncLimit redial readOnlyWait"},
-    {Zab | Multi, KeywordKind::Timer, "sessionTick containers"},
+    {Zab | Multi | Raft, KeywordKind::Timer, "sessionTick containers"},
     {Paxos, KeywordKind::Timer, "ask"},
     {Paxos | Multi, KeywordKind::Timer, "backoff"},
-    {Multi, KeywordKind::Timer, "heartbeat election"},
+    {Multi | Raft, KeywordKind::Timer, "heartbeat election"},
     {Paxos | Store, KeywordKind::Timer, "repeat"},
     {Store, KeywordKind::Timer, "compare"},
-    {Zab | Multi | Store, KeywordKind::MessageFilter, "path zxid"},
+    {Zab | Multi | Raft | Store, KeywordKind::MessageFilter, "path zxid"},
     {Zab, KeywordKind::Event, "logged acked"},
-    {Zab | Multi, KeywordKind::Event, "proposed durable committed applied looking established"},
-    {Zab | Multi | Store, KeywordKind::Event, "serving snapshot"},
+    {Zab | Multi | Raft, KeywordKind::Event, "proposed durable committed applied looking established"},
+    {Zab | Multi | Raft | Store, KeywordKind::Event, "serving snapshot"},
     {Paxos, KeywordKind::Event, "accepted chosen learned"},
     {Paxos | Multi, KeywordKind::Event, "promised"},
     {Zab, KeywordKind::Expectation, "epoch sync voters"},
-    {Zab | Multi, KeywordKind::Expectation, "leader committed fired"},
-    {Zab | Multi | Store, KeywordKind::Expectation, "response responses present absent converged"},
+    {Zab | Multi | Raft, KeywordKind::Expectation, "leader committed fired"},
+    {Zab | Multi | Raft | Store, KeywordKind::Expectation, "response responses present absent converged"},
     {Paxos, KeywordKind::Expectation, "chosen learned"},
     {Paxos | Multi, KeywordKind::Expectation, "ballots"},
-    {Zab | Multi, KeywordKind::Role, "looking leading observing"},
-    {Zab | Multi | Store, KeywordKind::Role, "following"},
+    {Zab | Multi | Raft, KeywordKind::Role, "looking leading observing"},
+    {Zab | Multi | Raft | Store, KeywordKind::Role, "following"},
 };
 
 /// Returns the bit mask of protocols that support the keyword, or 0 if all do.
@@ -76,8 +79,11 @@ unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
 
 Text namesOf(unsigned protocols) {
     Text out;
-    const std::pair<unsigned, Text> names[] = {
-        {Zab, "ZAB"}, {Paxos, "Paxos"}, {Multi, "Multi-Paxos"}, {Store, makeText<Phrase::ApStoreName>()}};
+    const std::pair<unsigned, Text> names[] = {{Zab, "ZAB"},
+                                               {Paxos, "Paxos"},
+                                               {Multi, "Multi-Paxos"},
+                                               {Raft, "Raft"},
+                                               {Store, makeText<Phrase::ApStoreName>()}};
     for (const auto& [bit, name] : names) {
         if ((protocols & bit) == 0) continue;
         const bool isLast = protocols == bit;

@@ -74,6 +74,14 @@ void ensureContentMatchesKind(MessageSent& message) {
         case MessageKind::Heartbeat:
         case MessageKind::Entries:
         case MessageKind::Snapshot:
+        case MessageKind::PreVoted:
+        case MessageKind::RequestVote:
+        case MessageKind::Voted:
+        case MessageKind::Denied:
+        case MessageKind::AppendEntries:
+        case MessageKind::Appended:
+        case MessageKind::Rejected:
+        case MessageKind::InstallSnapshot:
             return ensureContent(SentSlot{});
     }
 }

@@ -33,8 +33,9 @@ std::string formatNodeStatus(Protocol protocol, NodeId node, const NodeProgress&
 }
 
 std::string_view toString(Phase v) {
-    static constexpr std::string_view Names[] = {"none",     "election", "discovery", "synchronization", "broadcast",
-                                                 "pre-vote", "prepare",  "recovery",  "accept"};
+    static constexpr std::string_view Names[] = {
+        "none",     "election", "discovery", "synchronization", "broadcast", "pre-vote", "prepare",
+        "recovery", "accept",   "waiting",   "pre-candidate",   "candidate", "elected",  "replication"};
     return enumName(v, Names);
 }
 
@@ -104,8 +105,8 @@ bool isHeartbeat(MessageKind kind) {
 
 bool establishesLeader(const Record& record) {
     const auto* changed = as<RoleChanged>(record);
-    return as<EpochEstablished>(record) ||
-           (changed && changed->role == Role::Leading && changed->phase == Phase::Accept);
+    return as<EpochEstablished>(record) || (changed && changed->role == Role::Leading &&
+                                            (changed->phase == Phase::Accept || changed->phase == Phase::Replication));
 }
 
 std::string opcodeName(std::int32_t opcode) {

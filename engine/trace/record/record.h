@@ -51,7 +51,18 @@ enum class Phase : std::uint8_t {
     Prepare,   ///< Phase 1, as the candidate or as an acceptor.
     Recovery,  ///< The leader is proposing the entries of earlier ballots again.
     Accept,    ///< Phase 2.
+    // Raft
+    Waiting,  ///< The replica is a follower that knows no leader.
+    PreCandidate,
+    Candidate,
+    Elected,  ///< The leader's no-op is not committed yet.
+    Replication,
 };
+
+constexpr bool isRaftPhase(Phase phase) {
+    return phase >= Phase::Waiting;
+}
+
 using qs::MessageKind;
 using qs::TimerKind;
 enum class PersistedKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
@@ -608,8 +619,9 @@ using ZabEvents = EventFamily<RoleChanged, VoteChanged, EpochProposed, EpochEsta
                               PacketRejected, ReadOnlyChanged>;
 using PaxosEvents = EventFamily<ValueSubmitted, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised,
                                 ValueAccepted, ValueChosen, ValueLearned, VotesRead>;
-/// Multi-Paxos also emits RoleChanged, and the Paxos events for ballots.
-using SlotEvents = EventFamily<SlotProposed, SlotAccepted, SlotExecuted, RequestExecuted>;
+/// Multi-Paxos and Raft also emit RoleChanged. Multi-Paxos emits the Paxos events for ballots.
+using SlotEvents = EventFamily<SlotProposed, SlotAccepted, SlotExecuted, RequestExecuted, VoteSaved, EntriesAppended,
+                               FollowerProgressed, SnapshotInstalled>;
 using RecipeEvents =
     EventFamily<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
 using StoreEvents = EventFamily<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
@@ -688,7 +700,7 @@ constexpr bool isLossy(Channel channel) {
 /// slow down playback for them.
 bool isHeartbeat(MessageKind kind);
 
-/// Whether the record shows that a ZAB or Multi-Paxos leader has completed its recovery.
+/// Whether the record shows that a leader has completed its recovery.
 bool establishesLeader(const Record& record);
 
 /// Returns the name of a client opcode, such as "getData", or "opcode 77" if it is unknown.

@@ -1,7 +1,10 @@
-// Events and message contents of Multi-Paxos. Included by record.h.
+// Events and message contents of Multi-Paxos and Raft. Included by record.h.
 //
 // An `entry` is a fingerprint that distinguishes the entries of one slot, and a `label` summarizes the entry in
 // untranslated protocol terms, such as "setData /a". Executing a slot yields a transaction whose zxid is the slot.
+//
+// In Raft, a slot is an index, and a ballot is a term and has no proposer. SlotAccepted has the term of the entry, and
+// also removes the entries that followed on that disk.
 #pragma once
 
 #include "engine/base/ballot.h"
@@ -18,7 +21,8 @@ enum class EntryKind : std::uint8_t {
     Cleanup,     ///< The leader's decision to delete a container or a TTL znode.
 };
 
-/// The content of a Multi-Paxos message.
+/// The content of a Multi-Paxos or Raft message. In Raft, `slot` is the last entry that the message carries or
+/// acknowledges, `count` is the number of entries, and `label` is a phrase that describes all fields.
 struct SentSlot {
     Ballot ballot;  ///< For PREVOTE and REJECT, the highest ballot that the sender has seen.
     /// For ACCEPT and ACCEPTED, their slot. For CHOSEN, SNAPSHOT and a leader's HEARTBEAT, the last executed slot. For
@@ -63,5 +67,35 @@ struct RequestExecuted {
     std::uint64_t number;
 };
 QS_FIELDS(RequestExecuted, slot, server, boot, number);
+
+/// A Raft server persisted its currentTerm and its vote, which may be unset.
+struct VoteSaved {
+    std::uint32_t term;
+    NodeId voteFor;
+};
+QS_FIELDS(VoteSaved, term, voteFor);
+
+/// A Raft follower appended entries of `term` in place of `removed` conflicting ones. They are not durable yet.
+struct EntriesAppended {
+    std::uint32_t term;
+    std::uint64_t first;
+    std::uint64_t last;
+    std::uint64_t removed;
+};
+QS_FIELDS(EntriesAppended, term, first, last, removed);
+
+/// A reply changed what the Raft leader knows about the log of a follower.
+struct FollowerProgressed {
+    NodeId follower;
+    std::uint64_t nextIndex;
+    std::uint64_t matchIndex;
+};
+QS_FIELDS(FollowerProgressed, follower, nextIndex, matchIndex);
+
+/// A Raft follower persisted the leader's snapshot in place of its whole log.
+struct SnapshotInstalled {
+    std::uint64_t lastIndex;
+};
+QS_FIELDS(SnapshotInstalled, lastIndex);
 
 }  // namespace qs::trace

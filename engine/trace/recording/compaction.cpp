@@ -14,9 +14,10 @@ namespace {
 using Records = std::vector<const Record*>;
 
 /// Events that set the state of a node, so that only the latest one of each type and node matters.
-using NodeStateEvents = EventFamily<NodeStarted, DiskLost, DiskDamaged, VoteChanged, ReadOnlyChanged, ServingStarted,
-                                    ServingStopped, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised,
-                                    ValueAccepted, ValueLearned, VotesRead, ServerAdded, ServerRemoved>;
+using NodeStateEvents =
+    EventFamily<NodeStarted, DiskLost, DiskDamaged, VoteChanged, ReadOnlyChanged, ServingStarted, ServingStopped,
+                BallotStarted, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted, ValueLearned, VotesRead,
+                ServerAdded, ServerRemoved, VoteSaved, SnapshotInstalled, EntriesAppended>;
 /// Events that set the state of a recipe client, so that only the latest one of each type and client matters.
 using ClientStateEvents = EventFamily<ClientLearned, ClientChanged>;
 /// Events that a checkpoint does not need, or whose effect is in its log positions.
@@ -175,7 +176,10 @@ void Compactor::on([[maybe_unused]] const E& e) {
         onCommitted(e);
     } else if constexpr (OneOf<E, SlotProposed, SlotAccepted, SlotExecuted>) {
         if (OneOf<E, SlotExecuted>) m_lastExecutedSlot = std::max(m_lastExecutedSlot, e.slot);
+        if (!OneOf<E, SlotExecuted>) retainAs(keyOf());  // The end of a log that has fallen behind.
         addToSlot(e.slot, m_record);
+    } else if constexpr (OneOf<E, FollowerProgressed>) {
+        retainAs(keyOf(e.follower.toByte()));
     } else if constexpr (OneOf<E, VersionStored>) {
         m_versions.erase({m_record->node, e.replaced});
         m_versions[{m_record->node, m_segment.tables.zxid(e.txn)}] = m_record;
@@ -240,7 +244,7 @@ void Compactor::onReceived(const MessageReceived& e) {
             if (std::ranges::count(m_committed, proposal->first) == 0)
                 proposal->second.records.insert(proposal->second.records.end(), {message.mapped().sent, m_record});
     }
-    if (sent.vote() || sent.ballot() || sent.kind == MessageKind::Ack)
+    if (sent.vote() || sent.ballot() || sent.kind == MessageKind::Ack || sent.kind == MessageKind::Voted)
         retainAs(keyOf(e.from.toByte(), static_cast<std::uint64_t>(e.kind))).push_back(message.mapped().sent);
 }
 

@@ -170,6 +170,7 @@ public:
     }
     Description slotMessage(MessageKind kind, const SentSlot& s) const {
         using enum MessageKind;
+        if (m_tables.translatableText(s.label).phrase != Phrase{}) return concat(kind, " [", phrase(s.label), "]");
         const Description head = s.ballot && kind != PreVote ? concat(kind, " ", s.ballot) : concat(kind);
         if (kind == Forward) return concat(head, " ", text(s.label));
         if (kind == Accept) return tr("%1 for slot %2: %3", head, s.slot, text(s.label));
@@ -250,6 +251,7 @@ public:
     // --- ZAB -------------------------------------------------------------------------------------------------------
 
     Description operator()(const RoleChanged& e) const {
+        if (isRaftPhase(e.phase)) return raftRole(e);
         if (e.phase >= Phase::PreVote) return multiPaxosRole(e);
         switch (e.role) {
             case Role::Down:
@@ -293,7 +295,7 @@ public:
     Description operator()(const Committed& e) const {
         // A ZAB leader commits in an epoch from 1 on. A Multi-Paxos zxid has no epoch.
         if (const tree::TxnPtr& content = m_tables.txn(e.txn); content && e.zxid.epoch() == Epoch{0})
-            return tr("learned from the votes of %1 that slot %2 is chosen: %3", names(e.acks, ","), e.zxid.value,
+            return tr("committed entry %1, which nodes %2 have stored: %3", e.zxid.value, names(e.acks, ","),
                       describeTxn(content->body));
         return tr("committed %1 with acks from %2", txnWithClient(e.txn), names(e.acks, ","));
     }
@@ -315,6 +317,32 @@ public:
         return e.on ? tr("has no leader and entered read-only mode at %1", e.zxid) : tr("left read-only mode");
     }
 
+    // --- Raft ------------------------------------------------------------------------------------------------------
+
+    static Description raftRole(const RoleChanged& e) {
+        if (e.phase == Phase::Waiting) return tr("has no leader in term %1", e.epoch);
+        if (e.phase == Phase::PreCandidate) return tr("asks for pre-votes in term %1", e.epoch);
+        if (e.phase == Phase::Candidate) return tr("is a candidate in term %1", e.epoch);
+        if (e.phase == Phase::Elected) return tr("was elected in term %1", e.epoch);
+        if (e.role == Role::Leading) return tr("is leading term %1", e.epoch);
+        return e.role == Role::Observing ? tr("is observing node %1 in term %2", e.leader, e.epoch)
+                                         : tr("is following node %1 in term %2", e.leader, e.epoch);
+    }
+    Description operator()(const VoteSaved& e) const {
+        return e.voteFor ? tr("persisted its vote for %1 in term %2", e.voteFor, e.term)
+                         : tr("persisted term %1", e.term);
+    }
+    Description operator()(const EntriesAppended& e) const {
+        if (e.removed == 0) return tr("appended the leader's entries up to index %1", e.last);
+        return tr("removed its conflicting entries from index %1 on", e.first);
+    }
+    Description operator()(const FollowerProgressed& e) const {
+        return tr("node %1 has nextIndex %2 and matchIndex %3", e.follower, e.nextIndex, e.matchIndex);
+    }
+    Description operator()(const SnapshotInstalled& e) const {
+        return tr("replaced its log with a snapshot up to index %1", e.lastIndex);
+    }
+
     // --- Paxos and Multi-Paxos -------------------------------------------------------------------------------------
 
     static Description multiPaxosRole(const RoleChanged& e) {
@@ -328,15 +356,19 @@ public:
                                          : tr("is following node %1 in ballot %2", e.leader, ballot);
     }
     Description operator()(const SlotProposed& e) const {
+        if (!e.ballot.proposer()) return tr("appended entry %1 in term %2: %3", e.slot, e.ballot, text(e.label));
         if (e.from)
             return tr("proposed slot %1 again in ballot %2, as accepted in ballot %3: %4", e.slot, e.ballot, e.from,
                       text(e.label));
         return tr("proposed slot %1 in ballot %2: %3", e.slot, e.ballot, text(e.label));
     }
     Description operator()(const SlotAccepted& e) const {
+        if (!e.ballot.proposer()) return tr("persisted entry %1 of term %2: %3", e.slot, e.ballot, text(e.label));
         return tr("accepted slot %1 in ballot %2: %3", e.slot, e.ballot, text(e.label));
     }
     Description operator()(const SlotExecuted& e) const {
+        if (!e.origin.proposer())
+            return e.hasEffect ? tr("executed entry %1", e.slot) : tr("skipped entry %1, which is out of date", e.slot);
         if (e.hasEffect) return tr("executed slot %1", e.slot);
         if (e.kind == EntryKind::Request)
             return tr("skipped slot %1, whose request is a duplicate or out of order", e.slot);

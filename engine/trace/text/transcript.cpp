@@ -15,11 +15,12 @@ bool isShownByDefault(const Record& record) {
                     SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode,
                     WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired, Notice, DiskFailed, DiskLost,
                     SnapshotStarted, ReadOnlyChanged, DiskDamaged, MessageDuplicated, RequestAbandoned,
-                    ClientLockChanged, ClientLearned, ClientChanged, SlotProposed>;
-    using Never = EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped,
-                              ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked,
-                              Applied, TreeReset, ServingStarted, ServingStopped, ClientConnected, ResponseReceived,
-                              Authenticated, WatchRestored, SessionNamed, RecipeChanged, SlotAccepted, RequestExecuted>;
+                    ClientLockChanged, ClientLearned, ClientChanged, SlotProposed, SnapshotInstalled>;
+    using Never =
+        EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped, ConnectionOpened,
+                    ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked, Applied, TreeReset,
+                    ServingStarted, ServingStopped, ClientConnected, ResponseReceived, Authenticated, WatchRestored,
+                    SessionNamed, RecipeChanged, SlotAccepted, RequestExecuted, FollowerProgressed>;
     return std::visit(
         overload{
             [](const InFamily<Always> auto&) { return true; },
@@ -37,6 +38,8 @@ bool isShownByDefault(const Record& record) {
             // stale token.
             [](const ResourceWritten& e) { return e.token != e.highest; },
             [](const SlotExecuted& e) { return !e.hasEffect; },
+            [&record](const VoteSaved& e) { return e.voteFor && e.voteFor != record.node; },
+            [](const EntriesAppended& e) { return e.removed > 0; },
             [](const VersionsRead& e) { return e.count > 0; },
         },
         record.event);

@@ -132,7 +132,7 @@ private slots:
         QTest::newRow("too many replicas") << u"--replicas 10"_s << u"'10'"_s;
         QTest::newRow("replicas not a number") << u"--replicas three"_s << u"'three'"_s;
         QTest::newRow("negative seed") << u"--seed -4"_s << u"--seed"_s;
-        QTest::newRow("unknown protocol") << u"run - --protocol raft"_s << u"'raft'"_s;
+        QTest::newRow("unknown protocol") << u"run - --protocol pbft"_s << u"'pbft'"_s;
         QTest::newRow("protocol with a scenario") << u"a --protocol eventual"_s << u"--protocol"_s;
         QTest::newRow("AP store on a local cluster")
             << u"run - --protocol eventual --backend local"_s << u"--backend sim"_s;

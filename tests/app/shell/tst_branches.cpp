@@ -80,7 +80,7 @@ private slots:
 
     void actionInHistoryStartsBranch_data() {
         QTest::addColumn<QString>("ensemble");
-        for (const char* protocol : {"zab", "multipaxos", "paxos", "eventual"})
+        for (const char* protocol : {"zab", "multipaxos", "raft", "paxos", "eventual"})
             QTest::newRow(protocol) << u"ensemble %1\n"_s.arg(QLatin1String(protocol));
     }
     void actionInHistoryStartsBranch() {
@@ -301,6 +301,21 @@ private slots:
                      qPrintable(caption().description));
         seek(1500);
         QVERIFY(!caption().description.contains(u"no longer"));
+    }
+
+    void stepReachesARaftElection() {
+        open("ensemble raft tick=2s\nexpect converged\nwait 100ms\nkill leader\nview\n");
+        const VirtualTime crash = index().now();
+        m_session->window().playbackController().step();
+        QTRY_VERIFY_WITH_TIMEOUT(index().now() > crash + VirtualTime::ofMs(2000), TimeoutMs);
+    }
+
+    void stepReachesHeartbeatsIfTheyAreShown() {
+        open("ensemble raft variant=basic\nexpect converged\nwait 100ms\nview\n");
+        const VirtualTime before = index().now();
+        m_session->window().playbackController().step();
+        QTRY_VERIFY_WITH_TIMEOUT(index().now() > before && context().live.speedSetting().paused, TimeoutMs);
+        QVERIFY(index().now() < before + VirtualTime::ofMs(300));
     }
 
     void nextCaptionStopsForBothProtocols() {

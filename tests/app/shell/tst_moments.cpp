@@ -101,7 +101,7 @@ private slots:
         QTest::addColumn<quint32>("seed");
         quint32 seed = 0;
         for (const Protocol protocol : {Protocol::Zab, Protocol::Zab, Protocol::Zab, Protocol::MultiPaxos,
-                                        Protocol::MultiPaxos, Protocol::Eventual}) {
+                                        Protocol::MultiPaxos, Protocol::Eventual, Protocol::Raft, Protocol::Raft}) {
             ++seed;
             QTest::addRow("%u", seed) << static_cast<int>(protocol) << seed;
         }

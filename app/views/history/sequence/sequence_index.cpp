@@ -22,11 +22,14 @@ bool isInEventFamily(const trace::Record& record) {
     return std::visit([]<class E>(const E&) { return trace::InFamily<E, Family>; }, record.event);
 }
 
-/// Whether the record is a vote that became durable, a step of a leader's recovery, or a skipped slot.
+/// Whether the record is a durable write, a truncation, a step of a leader's recovery, or a skipped slot.
 bool isNotableSlotEvent(const trace::Record& record) {
     const auto* proposed = trace::as<trace::SlotProposed>(record);
     const auto* executed = trace::as<trace::SlotExecuted>(record);
-    return trace::as<trace::SlotAccepted>(record) || (executed && !executed->hasEffect) ||
+    const auto* appended = trace::as<trace::EntriesAppended>(record);
+    return isInEventFamily<trace::EventFamily<trace::SlotAccepted, trace::VoteSaved, trace::SnapshotInstalled>>(
+               record) ||
+           (appended && appended->removed > 0) || (executed && !executed->hasEffect) ||
            (proposed && (proposed->from || proposed->kind == trace::EntryKind::Gap));
 }
 
@@ -96,7 +99,8 @@ void SequenceIndex::apply(const trace::Record& r) {
         setRole(r.node, trace::Role::Down);
         addRow(r.seq, Note, SequencePhase::None);
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
-        if (setRole(r.node, role->role)) addRow(r.seq, Note, m_phases.roleChange.value_or(lastPhase()));
+        if (setRole(r.node, role->role) || role->phase == trace::Phase::Candidate)
+            addRow(r.seq, Note, m_phases.roleChange.value_or(lastPhase()));
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
         const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
                              persisted->what == trace::PersistedKind::CurrentEpoch;
@@ -168,8 +172,11 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
     using enum MessageKind;
     switch (message.kind) {
         case Notification:
+        case RequestVote:
+        case Voted:
             return SequencePhase::Election;
         case PreVote:
+        case PreVoted:
             return SequencePhase::PreVote;
         case FollowerInfo:
         case ObserverInfo:
@@ -200,10 +207,15 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
         case Prepare:
         case Promise:
             return SequencePhase::Prepare;
-        case Forward:
+        case AppendEntries:
+        case Appended:
+        case Rejected:
+        case InstallSnapshot:
+            return SequencePhase::Replication;
         case Accept:
         case Accepted:
             return SequencePhase::Accept;
+        case Forward:
         case Chosen:
             return m_phases.decision.value_or(lastPhase());
         case Ask:
@@ -213,6 +225,7 @@ SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
         case Ping:
         case Heartbeat:
         case Reject:
+        case Denied:
         case End:
         case Write:
         case Kept:

@@ -35,6 +35,7 @@ QColor colorOf(SequencePhase phase, const Theme& theme) {
             return theme.sync;
         case SequencePhase::Broadcast:
         case SequencePhase::Accept:
+        case SequencePhase::Replication:
             return theme.proposal;
         case SequencePhase::Learn:
             return theme.commit;

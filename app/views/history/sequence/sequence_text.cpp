@@ -126,7 +126,7 @@ PhaseText SequenceText::phaseText(SequencePhase phase) {
         case SequencePhase::None:
             break;
         case SequencePhase::Election:
-            return {tr("Election"), tr("Nodes vote for the most up-to-date log")};
+            return {tr("Election"), tr("Nodes elect a leader with an up-to-date log")};
         case SequencePhase::Discovery:
             return {tr("Discovery"), tr("Followers accept the leader's epoch")};
         case SequencePhase::Synchronization:
@@ -141,6 +141,8 @@ PhaseText SequenceText::phaseText(SequencePhase phase) {
             return {tr("Phase 2: accept"), tr("Acceptors vote on a value")};
         case SequencePhase::Learn:
             return {tr("Learning"), tr("Nodes learn the chosen value")};
+        case SequencePhase::Replication:
+            return {tr("Log replication"), tr("Followers copy the leader's log")};
     }
     return {};
 }

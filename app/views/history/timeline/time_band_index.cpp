@@ -131,7 +131,7 @@ LeaderSpan TimeBandIndex::leaderAt(std::uint64_t seq) const {
     LeaderSpan now{0, {}, {}};
     for (const NodeId id : m_membership.servers().allMembers().nodes()) {
         const NodeSpan& node = m_intervals->spanAt(id, seq);
-        const bool leads = node.isServing && !node.isFrozen && node.role == trace::Role::Leading;
+        const bool leads = node.leads() && !node.isFrozen;
         if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
     }
     return now;

@@ -2,6 +2,7 @@
 
 #include <QStaticText>
 #include <algorithm>
+#include <array>
 
 #include "app/model/store/text.h"
 #include "app/model/text/role_text.h"
@@ -25,21 +26,30 @@ QStaticText plainStaticText(const QString& text, const QFont& font) {
     return out;
 }
 
+/// Consecutive terms get hues that are far apart, and none is red like an error. Returns an invalid color for term 0.
+QColor termColor(std::uint32_t term, const Theme& theme) {
+    constexpr std::array Hues{55, 212, 140, 280, 28, 182, 325};
+    const int hue = Hues[term % Hues.size()];
+    return term == 0 ? QColor() : QColor::fromHsl(hue, 200, theme.surface.lightness() < 128 ? 175 : 80);
+}
+
 /// In a narrow cell, the height of the bar tells the states apart.
-void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme) {
+void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme, const QColor& hue) {
     if (state == CellState::Gap) return;
     if (state == CellState::Truncated) box.adjust(0, box.height() * 0.4, 0, -box.height() * 0.4);
     if (state < CellState::Committed) box.setTop(box.bottom() - box.height() * static_cast<int>(state) / 4);
-    p.fillRect(box, state == CellState::Committed   ? theme.commit
+    p.fillRect(box, hue.isValid()                   ? hue
+                    : state == CellState::Committed ? theme.commit
                     : state == CellState::Truncated ? theme.statusError
                                                     : theme.proposal);
 }
 
 }  // namespace
 
-QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme) {
+QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme, const QColor& hue) {
     const bool isPending = state != CellState::Committed && state != CellState::Truncated;
-    const QColor color = state == CellState::Gap         ? theme.mutedText
+    const QColor color = hue.isValid()                   ? hue
+                         : state == CellState::Gap       ? theme.mutedText
                          : isPending                     ? theme.proposal
                          : state == CellState::Committed ? theme.statusOk
                                                          : theme.statusError;
@@ -118,9 +128,22 @@ void GridPainter::paintColumns(QPainter& p) const {
     const auto [first, last] = m_grid.visibleColumns();
     for (std::size_t column = first; column < last; ++column)
         paintColumn(p, column);
-    for (std::size_t row = 0; row < m_grid.rowCount; ++row)
-        if (const auto column = m_frame.rows[m_rows[row].front()].commitColumn)
-            paintCommitMark(p, m_grid.cellRect({row, *column}), m_theme);
+    p.setClipRect(m_grid.bodyRect().adjusted(0, 0, 3 * CellPadding, 0));
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
+        const LogFrame::Row& marks = m_frame.rows[m_rows[row].front()];
+        const auto cellAt = [&](std::size_t column) { return QRectF(m_grid.cellRect({row, column})); };
+        const qreal size = scaled(7);
+        if (marks.commitColumn) paintCommitMark(p, cellAt(*marks.commitColumn), m_theme);
+        // The marks stay clear of the term and of the commit mark. The column after the last one is not fully visible.
+        const auto markAt = [&](std::size_t column) {
+            const QRectF cell = cellAt(column);
+            const bool isPastEnd = column >= m_content.shownColumnCount();
+            return QRectF(isPastEnd ? cell.left() + 4 : std::max(cell.left(), cell.right() - size - 6),
+                          cell.center().y() - size / 2, size, size);
+        };
+        if (marks.matchColumn) drawEllipse(p, Qt::NoPen, m_theme.text, markAt(*marks.matchColumn));
+        if (marks.nextColumn) paintArrowhead(p, markAt(*marks.nextColumn).center(), -M_PI_2, size, m_theme.text);
+    }
 }
 
 /// The cells of a column usually have the same text, which is then laid out only once.
@@ -149,12 +172,12 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         if (state == CellState::Absent) continue;
         const QRectF cell = m_grid.cellRect({row, column});
         if (!isLabeled) {
-            paintCellBar(p, state, cell.adjusted(0, 2, -1, -2), m_theme);
+            paintCellBar(p, state, cell.adjusted(0, 2, -1, -2), m_theme, termColor(entry.term, m_theme));
             continue;
         }
         if (!laidOut || laidOut->heading != entry.heading || laidOut->content != entry.content) layOut(entry);
         const QRectF box = cell.adjusted(3.5, 1.5, -3.5, -1.5);
-        p.setPen(paintCellFrame(p, state, box, m_theme));
+        p.setPen(paintCellFrame(p, state, box, m_theme, termColor(entry.term, m_theme)));
         p.setFont(m_boldFont);
         const QPointF start(box.left() + CellPadding, box.center().y());
         p.drawStaticText(start - QPointF(0, heading.size().height() / 2), heading);
@@ -209,8 +232,9 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         // Without this note, a log that ends before the visible columns would look empty.
         if (const QString& note = content.endNote; !note.isEmpty())
             p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter, note);
-        if (hasOneStatus && p.fontMetrics().horizontalAdvance(content.status) < status.width())
-            drawTextLine(p, status, content.status, Qt::ElideNone);
+        const auto fits = [&](const QString& text) { return p.fontMetrics().horizontalAdvance(text) < status.width(); };
+        const QString& text = fits(content.status) ? content.status : content.shortStatus;
+        if (hasOneStatus && fits(text)) drawTextLine(p, status, text, Qt::ElideNone);
     }
     p.setClipping(false);
     if (const int hidden = static_cast<int>(m_rows.size()) - body.height() / m_grid.metrics.rowHeight; hidden > 0)

@@ -20,7 +20,8 @@ struct ColumnHeader {
 };
 
 /// Paints the fill and the outline that identify a cell's state, and returns the color for its text.
-QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme);
+/// A valid `hue` replaces the color of the state.
+QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme, const QColor& hue = {});
 /// Paints the mark of a commit point along the right edge of `cell`.
 void paintCommitMark(QPainter& p, const QRectF& cell, const Theme& theme);
 

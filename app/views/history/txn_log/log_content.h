@@ -1,4 +1,4 @@
-// What LogGrid shows at the cursor. A column is a transaction for ZAB, and a slot for Multi-Paxos.
+// What LogGrid shows at the cursor. A column is a ZAB transaction, a Multi-Paxos slot or a Raft index.
 #pragma once
 
 #include <QStringList>
@@ -12,8 +12,9 @@ namespace qs::app {
 struct LogFrame {
     struct Cell {
         CellState state = CellState::Absent;
-        QString heading = {};  ///< The zxid or the ballot.
+        QString heading = {};  ///< The zxid, the ballot or the term.
         QString content = {};
+        std::uint32_t term = 0;  ///< Selects the color, unless it is 0.
         bool operator==(const Cell&) const = default;
     };
     struct Row {
@@ -21,6 +22,10 @@ struct LogFrame {
         std::optional<std::size_t> commitColumn;  ///< The last column that the node has committed or executed.
         QString status;                           ///< What the node's log is waiting for. May be empty.
         QString endNote;                          ///< Set if the node's log ends before the range.
+        QString shortStatus = {};                 ///< Replaces a status that does not fit.
+        /// The leader's matchIndex and nextIndex for this node. The latter may be just past the last column.
+        std::optional<std::size_t> matchColumn = {};
+        std::optional<std::size_t> nextColumn = {};
     };
     /// A heading above the columns [begin, end).
     struct Heading {
@@ -53,6 +58,8 @@ class LogContent {
 public:
     virtual ~LogContent() = default;
 
+    /// Whether colors stand for terms instead of states. Such cells are narrower, so that their pattern shows.
+    virtual bool isColoredByTerm() const { return false; }
     virtual LogLegend legend() const = 0;
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     virtual bool readNewRecords() = 0;

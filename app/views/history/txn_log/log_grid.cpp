@@ -17,6 +17,7 @@
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/views/common/catching_up.h"
+#include "app/views/history/txn_log/raft_log_content.h"
 #include "app/views/history/txn_log/slot_log_content.h"
 #include "app/views/history/txn_log/zab_log_content.h"
 
@@ -26,15 +27,19 @@ namespace {
 
 /// Cell width for each zoom level, in unscaled pixels: a bar, the zxid, and the zxid with short or long content.
 constexpr std::array<int, 4> CellWidths{6, 64, 150, 280};
+constexpr int TermCellWidth = 90;  ///< Replaces the third width if LogContent::isColoredByTerm().
 constexpr int MaxRowHeight = 20;
 constexpr int MinRowHeight = 16;
 constexpr int RowStatusWidth = 210;
-constexpr int MinWidthForRowStatus = 800;
+constexpr int ShortRowStatusWidth = 84;
+constexpr int MinWidthForRowStatus = 900;
 
 std::unique_ptr<LogContent> makeLogContent(const TraceIndex& index) {
     switch (index.settings().protocol) {
         case Protocol::MultiPaxos:
             return std::make_unique<SlotLogContent>(index);
+        case Protocol::Raft:
+            return std::make_unique<RaftLogContent>(index);
         case Protocol::Zab:
         case Protocol::Paxos:  // These two have no log, and show other grids instead.
         case Protocol::Eventual:
@@ -110,10 +115,13 @@ GridGeometry LogGrid::gridGeometry() const {
 void LogGrid::updateMetrics() {
     const QFontMetrics metrics(uiFont(FontSize::Small, true));
     m_metrics.cellWidth = scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
+    if (m_zoom == 2 && m_content->isColoredByTerm()) m_metrics.cellWidth = scaled(TermCellWidth);
     const bool isWidest = m_zoom + 1 == std::ssize(CellWidths);
     m_metrics.narrowCellWidth = isWidest ? m_metrics.cellWidth : std::min(m_metrics.cellWidth, scaled(CellWidths[1]));
     m_metrics.headerHeight = scaled(19);
-    m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? scaled(8) : scaled(RowStatusWidth);
+    m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? scaled(12) : scaled(RowStatusWidth);
+    if (m_content->isColoredByTerm() && width() >= scaled(MinWidthForRowStatus) * 2 / 3)
+        m_metrics.statusWidth = std::max(m_metrics.statusWidth, scaled(ShortRowStatusWidth));
     m_metrics.rowHeaderWidth = 0;
     for (const QString& role : allRoleLabels())
         m_metrics.rowHeaderWidth = std::max(m_metrics.rowHeaderWidth, metrics.horizontalAdvance(role) + scaled(46));
@@ -125,6 +133,11 @@ void LogGrid::updateMetrics() {
 int LogGrid::heightFor(std::size_t rows) const {
     return m_metrics.headerHeight + static_cast<int>(rows) * scaled(MaxRowHeight) +
            horizontalScrollBar()->sizeHint().height();
+}
+
+QSize LogGrid::minimumSizeHint() const {
+    const int rows = m_content->isColoredByTerm() ? std::min(5, static_cast<int>(m_content->replicas().size())) : 0;
+    return {m_metrics.rowHeaderWidth, std::max(heightFor(1), heightFor(0) + rows * scaled(MinRowHeight))};
 }
 
 void LogGrid::findSessionColumns() {
@@ -149,7 +162,8 @@ void LogGrid::updateRows() {
     const auto looksOf = [&](std::size_t replica) {
         const NodeState& node = m_index.node(replicas[replica]);
         const LogFrame::Row& row = frame.rows[replica];
-        return std::tie(node.role, node.isFrozen, row.cells, row.commitColumn, row.endNote);
+        return std::tie(node.role, node.isFrozen, row.cells, row.commitColumn, row.endNote, row.matchColumn,
+                        row.nextColumn);
     };
     m_rows.clear();
     for (std::size_t replica = 0; replica < replicas.size(); ++replica) {

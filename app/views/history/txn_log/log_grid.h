@@ -35,9 +35,10 @@ public:
     /// Returns the cell with keyboard focus, or nullopt if none has been selected.
     std::optional<GridCell> currentCell() const;
 
-    /// The preferred height fits all rows, and the minimum height fits one.
+    /// The preferred height fits all rows, and the minimum height fits one. Rows that are colored by term are rarely
+    /// equal, so up to five of them always fit.
     QSize sizeHint() const override { return {700, heightFor(m_content->replicas().size())}; }
-    QSize minimumSizeHint() const override { return {m_metrics.rowHeaderWidth, heightFor(1)}; }
+    QSize minimumSizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;

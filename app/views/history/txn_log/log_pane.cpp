@@ -72,7 +72,8 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
         if (state == Absent) {
             paintCommitMark(p, symbol.adjusted(0, -3, -4, 3), theme);
         } else {
-            paintCellFrame(p, state, symbol, theme);
+            paintCellFrame(p, state, symbol, theme,
+                           log && log->content().isColoredByTerm() ? theme.mutedText : QColor());
         }
         p.setPen(theme.mutedText);
         p.drawText(QRect(x + symbolWidth, area.top(), widthOf(name), area.height()), Qt::AlignVCenter, name);

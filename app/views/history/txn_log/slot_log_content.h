@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-class SlotLogContent final : public LogContent {
+class SlotLogContent : public LogContent {
     Q_DECLARE_TR_FUNCTIONS(SlotLogContent)
 public:
     explicit SlotLogContent(const TraceIndex& index);
@@ -28,6 +28,11 @@ public:
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;
     LogCellDetails details(GridCell cell) const override;
 
+protected:
+    const SlotState& shownLog() const { return *m_index.shownState().slotLog(); }
+
+    const TraceIndex& m_index;
+
 private:
     /// A cell's state, and the proposal that it shows, if that is known.
     struct Entry {
@@ -35,14 +40,12 @@ private:
         const SlotProposal* proposal = nullptr;
     };
 
-    const SlotState& shownLog() const { return *m_index.shownState().slotLog(); }
     std::uint64_t firstSlot() const;
     std::size_t columnsUpTo(std::uint64_t slot) const;
     /// Ignores the messages in flight.
     Entry entryAt(NodeId node, std::uint64_t slot) const;
     QString statusText(NodeId node) const;
 
-    const TraceIndex& m_index;
     std::vector<NodeId> m_replicas;
     std::uint64_t m_lastRead = 0;
     std::uint64_t m_lastActivity = 0;

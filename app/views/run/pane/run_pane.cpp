@@ -104,7 +104,7 @@ void RunPane::resizeEvent(QResizeEvent*) {
     if (!m_log) return;
     const int limit =
         std::min(height() - scaled(PreferredTopologyHeight), static_cast<int>(height() * MaxLogHeightRatio));
-    m_log->setMaximumHeight(std::max(scaled(MinLogHeight), limit));
+    m_log->setMaximumHeight(std::max({scaled(MinLogHeight), m_log->minimumSizeHint().height(), limit}));
 }
 
 }  // namespace qs::app

@@ -216,6 +216,12 @@ private:
             for (const auto kind : upTo(trace::EntryKind::Cleanup))
                 add(trace::SlotExecuted{5, 0, ballot, kind, hasEffect});
         add(trace::RequestExecuted{5, Two, 1, 7});
+        for (const NodeId vote : {NodeId(), Two})
+            add(trace::VoteSaved{3, vote});
+        for (const std::uint64_t removed : {0U, 2U})
+            add(trace::EntriesAppended{3, 4, 5, removed});
+        add(trace::FollowerProgressed{Two, 5, 4});
+        add(trace::SnapshotInstalled{5});
     }
 
     void versions() {

@@ -772,7 +772,7 @@ private slots:
         QMenu* menu = name->menu();
         emit menu->aboutToShow();
         const QList<QAction*> entries = menu->actions();
-        QVERIFY(entries.first()->isChecked() && !entries.at(5)->isEnabled());  // the other pane has the AP store
+        QVERIFY(entries.first()->isChecked() && !entries.at(7)->isEnabled());  // the other pane has the AP store
         entries.at(1)->trigger();
         QCOMPARE(name->text(), u"ZAB"_s);  // unchanged until the pane shows the new system
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->systems[0].plan.syncsBeforeReads; }, TimeoutMs));

@@ -9,6 +9,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
 #include "app/views/history/txn_log/log_snapshot.h"
+#include "app/views/history/txn_log/raft_log_content.h"
 #include "app/views/history/txn_log/slot_log_content.h"
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/client_card_layer.h"
@@ -69,6 +70,28 @@ QString checkLog(const TraceIndex& index, const TxnLogIndex& logIndex, const Top
             if (node.id == tally.leader && tally.isCommitted != (state == CellState::Committed))
                 return u"the leader's row contradicts \"%1\""_s.arg(tally.title);
         }
+    }
+    return {};
+}
+
+/// The same for a Raft log. In addition, each row must equal the leader's up to its matchIndex.
+QString checkRaftLog(const TraceIndex& index, const TopologyScene& scene) {
+    const RaftLogContent log(index);
+    const LogFrame frame = log.frame(0, log.shownColumnCount(), true);
+    const RaftState& raft = index.shownState().raft();
+    const RaftNodeState& leader = raft.node(raft.newestLeader(index.membership().voters));
+    for (std::size_t row = 0; row < frame.rows.size(); ++row) {
+        const NodeState& node = index.node(log.replicas()[row]);
+        const auto& cells = frame.rows[row].cells;
+        const auto committed =
+            static_cast<std::uint64_t>(std::ranges::count(cells, CellState::Committed, &LogFrame::Cell::state));
+        const QString onCard = std::ranges::find(scene.nodes, node.id, &NodeItem::id)->data.fields[1].value;
+        if (node.isAlive && (onCard.toULongLong() != committed || node.tree.lastZxid() != Zxid{committed}))
+            return u"row %1 has %2 committed entries, but its card has %3"_s.arg(row).arg(committed).arg(onCard);
+        for (std::size_t column = 0; column <= frame.rows[row].matchColumn && node.term == leader.currentTerm();
+             ++column)
+            if (cells[column].state < CellState::Logged || !leader.log.covers(column + 1, cells[column].term))
+                return u"row %1 differs from the leader at index %2"_s.arg(row).arg(column + 1);
     }
     return {};
 }
@@ -275,7 +298,8 @@ private:
         }
         Canvas canvas(run, size);
         const bool hasSlots = index.settings().protocol == Protocol::MultiPaxos;
-        bool hasGuarantees = hasSlots || index.settings().protocol == Protocol::Zab;
+        const bool isRaft = index.settings().protocol == Protocol::Raft;
+        bool hasGuarantees = hasSlots || isRaft || index.settings().protocol == Protocol::Zab;
         for (std::uint64_t seq = 1; seq < std::min(MaxRecords, index.records().lastSeq()); ++seq) {
             const trace::Record& record = index.records().at(seq);
             // Logs can disagree once a disk has lost durable data, or a deliberately broken protocol has lost a write.
@@ -289,6 +313,7 @@ private:
             TopologyScene scene = buildScene(index, run.viewState, {}, run.clients.requests);
             if (!scene.paxos) addNodeCardData(scene, index, run.viewState);
             QString problem = !hasGuarantees ? QString()
+                              : isRaft       ? checkRaftLog(index, scene)
                               : hasSlots     ? checkSlots(index, scene)
                                              : checkLog(index, logIndex, scene);
             const Caption* caption = index.captions().unmergedCaptionAt(seq);

@@ -39,7 +39,7 @@ private slots:
         m_page->setContinueEntries({{Icon::File, u"a & b"_s, u"run"_s, note(u"file"_s)}});
         const EnterKeyFilter filter(nullptr);
         const QStringList expected =
-            u"lesson list zab multipaxos paxos eventual local test connect file open"_s.split(u' ');
+            u"lesson list zab multipaxos raft paxos eventual local test connect file open"_s.split(u' ');
         m_page->setFocus();
         for (qsizetype i = 0; i < expected.size(); ++i) {
             QTest::keyClick(m_page->focusWidget(), Qt::Key_Return);

@@ -489,12 +489,12 @@ private slots:
                                << "f: all systems must have the same number of nodes";
         QTest::newRow("paxos")
             << "system paxos\n" + two + "at 1s\n"
-            << "f:1:13: Paxos cannot be compared because it serves no clients; use zab, multipaxos or eventual, "
+            << "f:1:13: Paxos cannot be compared because it serves no clients; use zab, multipaxos, raft or eventual, "
                "found the end of the line";
         QTest::newRow("read") << "system zab read=fast replicas=3\nsystem zab\nat 1s\n"
                               << "f:1:12: expected read=sync, found \"read=fast\"";
         QTest::newRow("no sync") << "system zab\nsystem eventual replicas=3 read=sync\nat 1s\n"
-                                 << "f:2:28: read=sync is supported only by zab and multipaxos";
+                                 << "f:2:28: read=sync is supported only by zab, multipaxos or raft";
         QTest::newRow("load") << two + "load size=3\nat 1s\n"
                               << "f:3:6: expected rate=, reads=, keys=, deadline=, from= or until=, found \"size=3\"";
         QTest::newRow("waits")

@@ -32,11 +32,14 @@ replica::ReplicaConfig comparable(replica::ReplicaConfig settings, Protocol prot
     settings.peer.ensemble = nullptr;
     settings.clockOriginMs = settings.peer.configMtimeMs = 0;
     settings.peer.newEnsembleId = settings.peer.newEnsembleId == 0 ? 0 : 1;
+    settings.randomSeed = 0;
     // The simulator allows more: all four-letter words, and passwords that are hashed to keep them out of recordings.
     settings.fourLetterWordWhitelist.reset();
     settings.acceptsHashedAuth = false;
     if (protocol == Protocol::Zab) return settings;
-    // See ReplicaConfig::peer.
+    if (protocol == Protocol::MultiPaxos)
+        settings.isProduction = false;  // Only Raft reads it.
+                                        // See ReplicaConfig::peer.
     settings.peer.reconfigEnabled = settings.peer.publishesEnsemble = settings.peer.electionBackoffEnabled = false;
     settings.peer.newEnsembleId = 0;
     return settings;
@@ -55,6 +58,8 @@ private slots:
                                                   << "reconfigEnabled=true";
         QTest::newRow("Multi-Paxos") << "multipaxos"
                                      << "";
+        QTest::newRow("Raft") << "raft"
+                              << "";
     }
     void fuzzerDrawsSettingsOfServer() {
         QFETCH(QString, protocol);

@@ -92,7 +92,7 @@ private slots:
         QCOMPARE(scenario::formatEnsembleLine(*read), scenario::formatEnsembleLine(config));
         for (const auto& [line, error] :
              {std::pair("", "1:1: expected ensemble, found the end of the line"),
-              {"ensemble raft", "1:10: expected zab, paxos, multipaxos or eventual, found \"raft\""},
+              {"ensemble pbft", "1:10: expected zab, paxos, multipaxos, raft or eventual, found \"pbft\""},
               {"ensemble paxos replicas=3 learners=1",
                "1:37: replicas= gives each node every role and cannot be combined with proposers=, acceptors= or "
                "learners=, found the end of the line"},
@@ -315,8 +315,8 @@ private slots:
             "f.scenario:1:14: finalizeWait must be a duration from 0s to 60s, found \"2m\"");
         row("invalid flag value", "ensemble zab readonly=maybe\n",
             "f.scenario:1:14: readonly must be on or off, found \"maybe\"");
-        row("another protocol", "ensemble raft\n",
-            "f.scenario:1:10: expected zab, paxos, multipaxos or eventual, found \"raft\"");
+        row("another protocol", "ensemble pbft\n",
+            "f.scenario:1:10: expected zab, paxos, multipaxos, raft or eventual, found \"pbft\"");
         row("latency of zero", "ensemble zab latency=0ms\n",
             "f.scenario:1:14: latency must be a duration such as 10ms, found \"0ms\"");
         row("ensemble too late", "wait 1s\nensemble zab\n",
@@ -360,21 +360,24 @@ private slots:
         row("node of another protocol", "cut 1->A2\n",
             "f.scenario:1:5: A2 applies only to Paxos, but this ensemble runs ZAB");
         row("command of other protocols", "ensemble paxos\nclient c at 1\n",
-            "f.scenario:2:1: client applies only to ZAB, Multi-Paxos and the AP store, but this ensemble runs Paxos");
+            "f.scenario:2:1: client applies only to ZAB, Multi-Paxos, Raft and the AP store, but this ensemble runs "
+            "Paxos");
         row("task of another protocol", "ensemble paxos\ntask \"t\"\n  kill leader\n",
-            "f.scenario:3:8: leader applies only to ZAB, Multi-Paxos and the AP store, but this ensemble runs Paxos");
+            "f.scenario:3:8: leader applies only to ZAB, Multi-Paxos, Raft and the AP store, but this ensemble runs "
+            "Paxos");
         row("event of another protocol", "on any chosen\n",
             "f.scenario:1:8: chosen applies only to Paxos, but this ensemble runs ZAB");
         row("node of an event", "ensemble eventual\non any observers died\n",
-            "f.scenario:2:8: observers applies only to ZAB and Multi-Paxos, but this ensemble runs the AP store");
+            "f.scenario:2:8: observers applies only to ZAB, Multi-Paxos and Raft, but this ensemble runs the AP store");
         row("message of an event", "on 1 received WRITE\n",
             "f.scenario:1:15: WRITE applies only to the AP store, but this ensemble runs ZAB");
         row("content of an event", "ensemble paxos\non P1 sent ACCEPT path=/a\n",
-            "f.scenario:2:19: path applies only to ZAB, Multi-Paxos and the AP store, but this ensemble runs Paxos");
+            "f.scenario:2:19: path applies only to ZAB, Multi-Paxos, Raft and the AP store, but this ensemble runs "
+            "Paxos");
         row("expectation of another protocol", "ensemble eventual\nexpect no leader\n",
-            "f.scenario:2:11: leader applies only to ZAB and Multi-Paxos, but this ensemble runs the AP store");
+            "f.scenario:2:11: leader applies only to ZAB, Multi-Paxos and Raft, but this ensemble runs the AP store");
         row("role of another protocol", "ensemble eventual\nexpect role 1 leading\n",
-            "f.scenario:2:15: leading applies only to ZAB and Multi-Paxos, but this ensemble runs the AP store");
+            "f.scenario:2:15: leading applies only to ZAB, Multi-Paxos and Raft, but this ensemble runs the AP store");
         row("no such node", "expect role 7 following\n", "f.scenario:1:13: node 7 does not exist");
         row("no such peer", "on any sent PING to 8\n", "f.scenario:1:21: node 8 does not exist");
         row("no observers", "on observers died\n", "f.scenario:1:4: there are currently no observers");

@@ -17,12 +17,13 @@ class TestProtocolKeywords : public QObject {
     }
 
 private slots:
-    /// Only Paxos and Multi-Paxos share message types. Every new type must be added to the table.
+    /// Only Multi-Paxos shares message types with others. Every new type must be added to the table.
     void everyMessageAndTimerHasItsProtocol() {
         for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i) {
             const std::string_view word = toString(static_cast<MessageKind>(i));
             const auto isOwner = [&](Protocol each) { return supportsKeyword(each, KeywordKind::Message, word); };
-            const bool isShared = isOwner(Protocol::Paxos) && isOwner(Protocol::MultiPaxos);
+            const bool isShared =
+                (isOwner(Protocol::Paxos) || isOwner(Protocol::Raft)) && isOwner(Protocol::MultiPaxos);
             QVERIFY2(std::ranges::count_if(AllProtocols, isOwner) == (isShared ? 2 : 1), word.data());
         }
         for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i) {

@@ -1,0 +1,51 @@
+#include "app/model/state/raft_state.h"
+
+namespace qs::app {
+
+trace::FollowerProgressed RaftNodeState::progressOf(NodeId follower) const {
+    const auto found = progress.find(follower);
+    return found != progress.end() ? found->second : trace::FollowerProgressed{follower, noOpIndex, 0};
+}
+
+void RaftState::apply(const trace::Record& r) {
+    if (!r.node) return;
+    RaftNodeState& node = m_nodes[r.node];
+    node.disk.apply(r);
+    if (const auto* e = trace::as<trace::RoleChanged>(r)) {
+        node.role = *e;
+        if (e->role != trace::Role::Leading) node.votes = NodeSet::of(r.node);
+        if (e->role != trace::Role::Leading || e->phase == trace::Phase::Elected) node.progress.clear();
+        if (e->phase == trace::Phase::Elected) node.noOpIndex = node.log.lastIndex() + 1;
+    }
+    if (const auto* e = trace::as<trace::FollowerProgressed>(r)) node.progress.insert_or_assign(e->follower, *e);
+    if (const auto* e = trace::as<trace::SlotProposed>(r)) node.log.replaceFrom(e->slot, e->slot, e->ballot.round());
+    if (const auto* e = trace::as<trace::EntriesAppended>(r)) node.log.replaceFrom(e->first, e->last, e->term);
+    if (const auto* e = trace::as<trace::TreeReset>(r)) node.log.replaceFrom(1, e->zxid.value, 0);
+    if (trace::as<trace::NodeKilled>(r)) node.role.reset();
+    if (!node.role) node.log = node.disk.log;
+}
+
+void RaftState::onMessageReceived(NodeId id, NodeId from, const trace::MessageSent& message) {
+    RaftNodeState& node = m_nodes[id];
+    const bool isPreVote = node.role && node.role->phase == trace::Phase::PreCandidate;
+    if (message.kind == (isPreVote ? MessageKind::PreVoted : MessageKind::Voted) &&
+        message.slot()->ballot.round() == node.currentTerm() + (isPreVote ? 1 : 0))
+        node.votes.insert(from);
+}
+
+const RaftNodeState& RaftState::node(NodeId id) const {
+    static const RaftNodeState initial;
+    const auto found = m_nodes.find(id);
+    return found == m_nodes.end() ? initial : found->second;
+}
+
+NodeId RaftState::newestLeader(NodeSet nodes) const {
+    NodeId out;
+    for (const auto& [id, each] : m_nodes)
+        if (nodes.contains(id) && each.role && each.role->role == trace::Role::Leading &&
+            each.currentTerm() > node(out).currentTerm())
+            out = id;
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,108 @@
+#include "app/views/history/txn_log/raft_log_content.h"
+
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/model/text/slot_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+LogLegend RaftLogContent::legend() const {
+    using enum CellState;
+    return {{Committed, tr("Committed")},
+            {Logged, tr("On disk")},
+            {Absent, u"commitIndex    \u25cf matchIndex    \u25b2 nextIndex"_s},
+            {InFlight, stateName(InFlight)},
+            {Unsynced, stateName(Unsynced)}};
+}
+
+CellState RaftLogContent::stateAt(NodeId node, std::uint64_t index) const {
+    const RaftNodeState& state = m_index.shownState().raft().node(node);
+    if (index <= shownLog().node(node).lastExecutedSlot) return CellState::Committed;
+    if (index > state.log.lastIndex()) return CellState::Absent;
+    const std::uint32_t term = state.log.termAt(index);
+    return term == 0 || state.disk.log.covers(index, term) ? CellState::Logged : CellState::Unsynced;
+}
+
+const SlotProposal* RaftLogContent::entryOf(NodeId node, std::uint64_t index) const {
+    const SlotInfo& info = shownLog().slot(index);
+    if (const std::uint32_t term = m_index.shownState().raft().node(node).log.termAt(index))
+        return info.proposalIn(Ballot::of(term, {}));
+    // A snapshot has the committed entries.
+    const auto found = std::ranges::find(info.proposals, info.executedEntry, &SlotProposal::entry);
+    return found != info.proposals.end() && stateAt(node, index) == CellState::Committed ? &*found : nullptr;
+}
+
+LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText) const {
+    const RaftState& raft = m_index.shownState().raft();
+    const NodeId leader = raft.newestLeader(m_index.membership().voters);
+    std::map<NodeId, trace::SentSlot> inFlight;
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        const trace::MessageSent& m = flight.message;
+        if (m.kind == MessageKind::AppendEntries && m.slot()->count > 0 && flight.from == leader && !flight.isBlocked &&
+            m_index.node(m.to).isAlive)
+            inFlight[m.to] = *m.slot();
+    }
+    LogFrame out;
+    for (std::size_t column = first; column < std::min(last, shownColumnCount()) && hasText; ++column)
+        out.headings.push_back(
+            {column, column + 1, {tr("Index %1").arg(keyOf(column)), QString::number(keyOf(column))}});
+    for (const NodeId node : replicas()) {
+        const std::uint64_t commitIndex = shownLog().node(node).lastExecutedSlot;
+        LogFrame::Row& row = out.rows.emplace_back(LogFrame::Row{{}, columnOf(commitIndex), {}, {}});
+        if (const auto p = raft.node(leader).progressOf(node); leader && node != leader && p.nextIndex != 0) {
+            row.status = u"matchIndex %1, nextIndex %2"_s.arg(p.matchIndex).arg(p.nextIndex);
+            row.shortStatus = u"\u25cf %1   \u25b2 %2"_s.arg(p.matchIndex).arg(p.nextIndex);
+            row.matchColumn = columnOf(p.matchIndex);
+            if (p.nextIndex >= keyOf(0)) row.nextColumn = p.nextIndex - keyOf(0);
+        }
+        const std::uint64_t end = std::max(raft.node(node).log.lastIndex(), commitIndex);
+        if (end != 0 && first < last && end < keyOf(first)) row.endNote = tr("\u2190 Log ends at index %1").arg(end);
+        const trace::SentSlot& arriving = inFlight[node];
+        for (std::uint64_t index = keyOf(first); index < keyOf(last); ++index) {
+            const bool isArriving = index > end && index <= arriving.slot && index + arriving.count > arriving.slot;
+            LogFrame::Cell& cell =
+                row.cells.emplace_back(LogFrame::Cell{isArriving ? CellState::InFlight : stateAt(node, index)});
+            const SlotProposal* entry = entryOf(isArriving ? leader : node, index);
+            if (entry && hasText)
+                cell = {cell.state, toQString(entry->ballot), slotEntrySummary(entry->label, m_index.tables())};
+            if (entry && hasText && m_index.tables().text(entry->label).ends_with("Session") &&
+                !cell.content.contains(u'/'))
+                cell.content = tr("session");
+            if (entry) cell.term = entry->ballot.round();
+        }
+    }
+    return out;
+}
+
+LogCellDetails RaftLogContent::details(GridCell cell) const {
+    const NodeId node = replicas()[cell.row];
+    const std::uint64_t index = keyOf(cell.column);
+    const SlotInfo& info = shownLog().slot(index);
+    LogCellDetails out;
+    out.title = tr("Index %1").arg(index);
+    if (const SlotProposal* entry = entryOf(node, index)) {
+        out.title = tr("Index %1, term %2: %3")
+                        .arg(index)
+                        .arg(toQString(entry->ballot), abbreviated(toQString(m_index.tables().text(entry->label)), 80));
+        out.recordSeq = entry->progressOn(node).acceptedSeq;
+        const std::pair<std::uint64_t, QString> steps[] = {
+            {entry->proposedSeq, tr("appended by the leader")},
+            {out.recordSeq, tr("persisted by node %1").arg(node.value)},
+            {entry->entry == info.executedEntry ? info.firstExecutedSeq : 0, tr("committed")}};
+        for (const auto& [seq, what] : steps)
+            if (seq != 0) out.history.append({tr("%1 at %2").arg(what, toQString(m_index.records().at(seq).at)), seq});
+        std::ranges::sort(out.history, {}, &LogHistoryLine::seq);
+    }
+    QStringList lines{out.title};
+    if (stateAt(node, index) == CellState::Absent) lines << tr("Node %1 has no entry at this index.").arg(node.value);
+    for (const LogHistoryLine& line : out.history)
+        lines << line.text;
+    out.toolTip = lines.join(u'\n');
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,20 @@
+// Describes Raft to the request log (engine/protocols/request_log/consensus.h).
+#pragma once
+
+#include "engine/protocols/raft/formats.h"
+#include "engine/protocols/raft/peer.h"
+
+namespace qs::raft {
+
+struct Consensus : ConsensusModule<Peer, Message, DurableOp, DurableState> {
+    static constexpr const Formats& FileAndWireFormats = RaftFormats;
+    using SessionReport = AppendEntriesReply;
+
+    static Ballot termOf(const Peer& peer) { return Ballot::of(peer.currentTerm(), peer.leaderId()); }
+    /// The log file always continues the snapshot file.
+    static Slot firstRecoverableSlot(const Peer&) { return 1; }
+    static constexpr auto decodeMessage = raft::decodeMessage;
+    static constexpr auto decodeLog = raft::decodeLog;
+};
+
+}  // namespace qs::raft

@@ -1,0 +1,73 @@
+// The volatile state of a Raft leader (figure 2). It replicates the log, and finds out which entries are committed.
+//
+// The entries that arrive while a batch is in flight form the next one. Under load, batches are pipelined up to a
+// window.
+#pragma once
+
+#include <map>
+
+#include "engine/protocols/raft/effects.h"
+#include "engine/protocols/request_log/request_sequencer.h"
+
+namespace qs::raft {
+
+class Leader {
+public:
+    /// Requires: the log is durable.
+    Leader(const Config& config, Term term, const Log& log, VirtualTime now);
+
+    RequestSequencer& requests() { return m_requests; }
+    /// When this leader last knew that a quorum follows it.
+    VirtualTime quorumContact() const { return m_quorumContact; }
+    /// The followers that have replied within the last two heartbeat intervals.
+    NodeSet responsiveFollowers() const;
+    /// Returns the index up to which no follower that is still in contact needs the log.
+    Index replicatedIndex(VirtualTime now) const;
+    /// Returns the nodes that are known to have the entry on their disks.
+    NodeSet holdersOf(Index index) const;
+    /// Returns the highest index that the replies so far show to be committed, or 0 if there is none.
+    Index findCommitIndex(const Log& log) const;
+
+    /// Sends each idle follower the entries or the commitIndex that it lacks. `state` has all committed entries.
+    void replicate(const Log& log, const ReplicatedState& state, const Step& step);
+    void sendHeartbeats(const Log& log, Index commitIndex, const Step& step);
+    /// Requires: the reply is from this leader's term.
+    void onReply(NodeId from, const AppendEntriesReply& reply, const Log& log, const Step& step);
+    void onConnectionChanged(NodeId peer, bool isUp);
+    /// Records that the leader's next entry will be durable with the disk write `persistId`.
+    void onAppended(std::uint64_t persistId) { m_unsyncedIds.push_back(persistId); }
+    void onPersisted(std::uint64_t id);
+
+private:
+    struct Progress {
+        Index nextIndex = 1;
+        Index matchIndex = 0;
+        VirtualTime changedAt = {};  ///< When nextIndex last changed.
+        std::map<Index, std::size_t> inFlight =
+            {};                      ///< The size of each unanswered batch or snapshot, by its last entry.
+        VirtualTime lostAfter = {};  ///< They are lost if a message sent after this time is answered first.
+        Index sentCommit = 0;        ///< The latest leaderCommit.
+        VirtualTime heardAt = {};
+        std::optional<VirtualTime> echo = {};                  ///< See LeaderContact::echo.
+        std::shared_ptr<const ReplicatedState> snapshot = {};  ///< The snapshot that the follower is being sent.
+    };
+
+    bool isResponsive(const Progress& p) const;
+    /// Returns a message without entries that would continue with `next`.
+    AppendEntries makeAppend(NodeId to, Index next, const Log& log, Index commitIndex, VirtualTime now) const;
+    /// Sends the entries from `next` on, as far as they have one term and fit into the window.
+    void sendBatch(NodeId to, Index next, const Log& log, Index commitIndex, const Step& step);
+    void sendSnapshot(NodeId to, const Log& log, const ReplicatedState& state, const Step& step);
+    void updateQuorumContact(VirtualTime now);
+
+    Config m_config;
+    Term m_term;
+    std::map<NodeId, Progress> m_followers;   ///< Includes the observers.
+    Index m_durableIndex;                     ///< The leader's own matchIndex.
+    std::deque<std::uint64_t> m_unsyncedIds;  ///< The disk write of each entry after m_durableIndex.
+    VirtualTime m_quorumContact;
+    VirtualTime m_lastHeartbeat;
+    RequestSequencer m_requests;
+};
+
+}  // namespace qs::raft

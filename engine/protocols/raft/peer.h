@@ -1,0 +1,95 @@
+// A Raft server, with the state and the rules of figure 2. It also forwards the requests of its own clients.
+// raft/README.md lists the rules, and where this differs from the paper.
+// Source: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", cited by section; Ongaro,
+// "Consensus: Bridging Theory and Practice", cited as the dissertation.
+#pragma once
+
+#include "engine/base/rng.h"
+#include "engine/protocols/raft/leader.h"
+#include "engine/protocols/request_log/client_gateway.h"
+
+namespace qs::raft {
+
+/// multipaxos/peer.h documents the public functions, which every consensus module has.
+class Peer {
+public:
+    Peer(const Config& config, const DurableState& durable);
+
+    void start(const Step& step);
+    void step(const Input& input, const Step& step);
+    void submit(ClientRequest request, const Step& step);
+    void propose(Entry::Command command, const Step& step);
+
+    const Config& config() const { return m_config; }
+    const ReplicatedState& state() const { return m_state; }
+    const RequestId& lastRequestId() const { return m_clients.lastRequestId(); }
+    Term currentTerm() const { return m_currentTerm; }
+    /// The leader of the current term, or unset if this peer does not know it or has given up on it.
+    NodeId leaderId() const { return m_leaderId; }
+    trace::Role role() const;
+    trace::Phase phase() const { return m_phase; }
+    DurableState checkpoint() const;
+    NodeSet responsiveReplicas() const { return m_leader ? m_leader->responsiveFollowers() : NodeSet(); }
+
+private:
+    void on(NodeId from, const RequestVote& m, const Step& step);
+    void on(NodeId from, const RequestVoteReply& m, const Step& step);
+    void on(NodeId from, const AppendEntries& m, const Step& step);
+    void on(NodeId from, const AppendEntriesReply& m, const Step& step);
+    void on(NodeId from, const InstallSnapshot& m, const Step& step);
+    void on(NodeId from, const Forward& m, const Step& step);
+    void onConnectionChanged(NodeId peer, bool isUp, const Step& step);
+    void onPersisted(std::uint64_t id, const Step& step);
+    void onHeartbeatTimer(const Step& step);
+    void onElectionTimeout(const Step& step);
+    void afterStep(const Step& step);
+
+    /// An entry is applied as soon as it is known to be committed, so this is also lastApplied.
+    Index commitIndex() const { return lastIncludedIndex(m_state); }
+    std::uint64_t saveVote(const Step& step);
+    void append(const EntryPtr& entry, const Step& step);
+    void commitUpTo(Index index, const Step& step);
+    void discardOldEntries(VirtualTime now);
+    void forwardRequests(const Step& step);
+
+    void observeTerm(Term term, const Step& step);
+    void forgetLeader(const Step& step);
+    bool follow(NodeId leader, Term term, const Step& step);
+    void resetElectionTimer(const Step& step, bool isLeaderGone = false);
+    void startElection(trace::Phase phase, const Step& step);
+    Text reasonToDeny(NodeId candidate, const RequestVote& m) const;
+    void becomeLeader(const Step& step);
+    void appendAsLeader(Entry::Command command, const Step& step);
+    void traceRole(const Step& step);
+
+    Config m_config;
+    Rng m_rng;
+
+    // The persistent state.
+    Term m_currentTerm;
+    NodeId m_votedFor;
+    Log m_log;             ///< It also has recent entries that m_state includes, for followers that are behind.
+    SaveVote m_savedVote;  ///< The latest that was passed to the disk.
+    std::uint64_t m_votePersistId = 0;  ///< The disk write of m_savedVote.
+    std::uint64_t m_lastPersistId = 0;
+    std::uint64_t m_durablePersistId = 0;
+
+    // The volatile state.
+    ReplicatedState m_state;
+    trace::Phase m_phase = trace::Phase::Waiting;
+    NodeId m_leaderId;
+    std::optional<Leader> m_leader;  ///< Set while this peer leads.
+    NodeSet m_votesGranted;          ///< In this peer's current election or pre-vote, as is m_votesPending.
+    NodeSet m_votesPending;          ///< The voters that have not replied.
+    VirtualTime m_leaderHeardAt;
+    VirtualTime m_electionTimerSetAt;
+    trace::RoleChanged m_tracedRole{};
+
+    // Serving clients.
+    ClientGateway m_clients;
+    Index m_leaderCommit = 0;
+    /// When this peer last knew that both it and a quorum could exchange messages with the leader.
+    std::optional<VirtualTime> m_lastContact;
+};
+
+}  // namespace qs::raft
