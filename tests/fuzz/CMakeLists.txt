@@ -1,7 +1,7 @@
 # libFuzzer targets, one for each kind of external input. The "fuzz" preset builds them with clang. Other build trees
 # only define the tests, which run the targets in build/fuzz.
 set(targets fuzz_scenario fuzz_command fuzz_trace fuzz_recording fuzz_client_bytes fuzz_disk fuzz_peer_bytes
-            fuzz_zoo_config fuzz_multipaxos_bytes)
+            fuzz_zoo_config fuzz_request_log_bytes)
 
 if(QS_FUZZ)
   add_executable(make_corpus make_corpus.cpp)

@@ -17,6 +17,7 @@
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_record.h"
 #include "tests/engine/protocols/multipaxos/samples.h"
+#include "tests/engine/protocols/raft/samples.h"
 #include "tests/engine/zookeeper/codec/captured.h"
 #include "tests/support/recordings.h"
 
@@ -124,8 +125,8 @@ void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
     peers.add("\2" + codec::encodeElectionHandshake({3, "127.0.0.1:2888"}));
 }
 
-/// Adds Multi-Paxos frames and files, both as they are and as pieces without their checksums.
-void addMultiPaxos(Corpus& corpus) {
+/// Adds Multi-Paxos and Raft frames and files, both as they are and as pieces without their checksums.
+void addRequestLogs(Corpus& corpus) {
     using namespace multipaxos;
     const auto pieceOf = [](std::string_view write) { return piece(0, protocols::decodeRecordBatch(write)).substr(1); };
     const DurableState state = samples::withVotes();
@@ -145,6 +146,18 @@ void addMultiPaxos(Corpus& corpus) {
     writeSnapshot(state.snapshot, MultiPaxosFormats,
                   [&snapshot](std::string_view chunk) { return !snapshot.append(chunk).empty(); });
     corpus.add(snapshot);
+
+    const std::string election = pieceOf(raft::encodeFrame(raft::RequestVoteReply{3, true, true})) +
+                                 pieceOf(raft::encodeFrame(raft::RequestVoteReply{3, true, false}));
+    for (const raft::Message& message : raft::samples::messages())
+        for (const std::string& before : {std::string(), election})
+            corpus.add('\5' + before + pieceOf(encodeFrame(message)));
+    frames = '\5';
+    const auto installed = std::make_shared<const ReplicatedState>(raft::samples::withSnapshot({1, 3}).snapshot);
+    for (SnapshotEncoder encoder({installed, raft::toBallot(3)}); !encoder.isDone();)
+        frames += pieceOf(encoder.nextFrame());
+    corpus.add(frames);
+    corpus.add('\6' + pieceOf(encodeLog(raft::samples::withLog({1, 1, 2}), "owner").substr(8)));
 }
 
 void make(const std::filesystem::path& folder, const std::filesystem::path& root) {
@@ -172,8 +185,8 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
         if (batch.txns.size() < 20) addDisk(disk, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peerConnections, batch.txns);
     }
-    Corpus multiPaxos(folder, "fuzz_multipaxos_bytes");
-    addMultiPaxos(multiPaxos);
+    Corpus requestLogs(folder, "fuzz_request_log_bytes");
+    addRequestLogs(requestLogs);
     Corpus configs(folder, "fuzz_zoo_config");
     configs.add(
         "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\nserver.1=a:1:2\n"

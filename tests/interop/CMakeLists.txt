@@ -25,13 +25,13 @@ set(python ${QS_INTEROP_PYTHON} -B -W ignore)
 set(port 5100)
 
 # qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 200 ports for it. A
-# NAME that ends in "_multipaxos" runs the script of the shorter name against Multi-Paxos.
+# NAME that ends in "_multipaxos" or "_raft" runs the script of the shorter name against that protocol.
 macro(qs_interop_tests labels program)
   foreach(name ${ARGN})
-    string(REGEX REPLACE "_multipaxos$" "" script ${name})
+    string(REGEX REPLACE "_(multipaxos|raft)$" "" script ${name})
     set(protocol zab)
-    if(${name} MATCHES "multipaxos$")
-      set(protocol multipaxos)
+    if(${name} MATCHES "_(multipaxos|raft)$")
+      set(protocol ${CMAKE_MATCH_1})
     endif()
     qs_add_test(interop_${name} "${labels}" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${script}.py
                 $<TARGET_FILE:${program}> ENVIRONMENT QS_FIRST_PORT=${port} QS_PROTOCOL=${protocol})
@@ -55,7 +55,7 @@ qs_interop_tests("interop;full" inspect_external attach)
 
 qs_interop_tests(interop quorumscope kazoo_multipaxos kills_multipaxos)
 qs_interop_tests("interop;zookeeper" quorumscope c_client_multipaxos java_client_multipaxos)
-qs_interop_tests("interop;zookeeper" quorumscope-replica multipaxos)
+qs_interop_tests("interop;zookeeper" quorumscope-replica request_log_multipaxos)
 qs_interop_tests("interop;full" quorumscope code_multipaxos lock_multipaxos recipes_multipaxos oracle_multipaxos
                  faults_multipaxos clusters_multipaxos)
 qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_multipaxos)
@@ -80,6 +80,13 @@ qs_interop_tests("interop;full" quorumscope pytest_parallel)
 qs_interop_tests(interop quorumscope inject fault_test)
 qs_interop_tests("interop;full" quorumscope inject_multipaxos apache_inject fault_answers)
 
+qs_interop_tests(interop quorumscope kazoo_raft kills_raft)
+qs_interop_tests("interop;zookeeper" quorumscope c_client_raft java_client_raft)
+qs_interop_tests("interop;zookeeper" quorumscope-replica request_log_raft)
+qs_interop_tests("interop;full" quorumscope code_raft lock_raft recipes_raft oracle_raft faults_raft clusters_raft run_raft
+                 cluster_history_raft inject_raft)
+qs_interop_tests("interop;full" quorumscope-replica kazoo_suite_raft burst_raft)
+
 # These tests use only the subcommands "run", "fault-test", "cluster" and "znode".
 set(headless harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
@@ -87,7 +94,7 @@ set(headless harness headless kazoo lock recipes faults oracle kills monitoring 
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers)
 get_property(tests DIRECTORY PROPERTY TESTS)
 list(JOIN headless "|" headless)
-list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos)?$")
+list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos|_raft)?$")
 set_property(TEST ${tests} APPEND PROPERTY LABELS headless)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
@@ -96,7 +103,7 @@ qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}
 # These tests saturate the machine or compare response times. In kazoo's suite, test_lock hangs on a busy machine if its
 # main thread misses the moment between two lock holders.
 set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients interop_kazoo_suite
-                     interop_kazoo_suite_multipaxos interop_pytest_parallel PROPERTIES RUN_SERIAL ON)
+                     interop_kazoo_suite_multipaxos interop_kazoo_suite_raft interop_pytest_parallel PROPERTIES RUN_SERIAL ON)
 set_tests_properties(interop_examples PROPERTIES RUN_SERIAL ON)  # The examples use fixed ports.
 
 # qs_release_tests(NAME RELEASE...) runs test_NAME.py against a minimal system of each Debian release. Requires root.

@@ -17,7 +17,7 @@ PROGRAM = sys.argv[1] if len(sys.argv) > 1 else ""
 # CTest gives each script its own range of ports, so that scripts can run in parallel.
 FIRST_PORT = int(os.environ.get("QS_FIRST_PORT", 23100 + os.getpid() % 200 * 40))
 DEADLINE = 120.0
-# "multipaxos" runs a script against Multi-Paxos instead of ZAB.
+# "multipaxos" or "raft" runs a script against that protocol instead of ZAB.
 PROTOCOL = os.environ.get("QS_PROTOCOL", "zab")
 SKIPPED = 77  # exit status that CTest reports as a skipped test, see CMakeLists.txt
 

@@ -43,7 +43,7 @@ old() {
 # A pattern for the example after "quorumscope " or "quorumscope-", the commands that prepare for it, and those that check its effect.
 # The file "out" holds its output.
 EFFECTS = [
-    (r"cluster create (demo|multipaxos --protocol multipaxos|class --listen 0.0.0.0) --start", "",
+    (r"cluster create (demo|multipaxos --protocol multipaxos|raft --protocol raft|class --listen 0.0.0.0) --start", "",
      "serving 3 $(ls $QUORUMSCOPE_HOME/clusters)"),
     (r"cluster create demo --set admin.enableServer=true --set metricsProvider.httpPort=7000 --start", "",
      "http 8080/commands/monitor znode_count && http 7000/metrics znode_count"),

@@ -19,8 +19,8 @@ EXCLUDED = [
     "sasl",  # SASL authentication is not implemented
     "gevent", "eventlet",  # the same tests with different client event loops
 ]
-if PROTOCOL == "multipaxos":
-    EXCLUDED.append("TestReconfig")  # the members of a Multi-Paxos ensemble are fixed
+if PROTOCOL != "zab":
+    EXCLUDED.append("TestReconfig")  # only ZAB can change its members
 
 # A replacement for java. The kazoo harness passes some settings as Java system properties, and this script appends
 # them to the configuration file. It also disables fsync, because some tests allow only 0.1 s for a write.

@@ -342,7 +342,7 @@ class Oracle(unittest.TestCase):
             name = want.split(":")[0]
             accepted = [want, DIFFERENCES.get(name, ("",))[0]]
             has_synced = name.startswith("sync") or (has_synced and not name.startswith("#"))
-            if has_synced and PROTOCOL == "multipaxos":  # A sync takes a slot, so the script's later zxids are one higher.
+            if has_synced and PROTOCOL != "zab":  # A sync takes a slot, so the script's later zxids are one higher.
                 accepted = [re.sub(r" at (?:\+(\d+)|before)", lambda zxid: " at +%d" % (int(zxid[1] or 0) + 1), line)
                             for line in accepted]
             if have not in accepted:

@@ -72,8 +72,8 @@ private slots:
             bool established = false;  // a ZAB epoch, a Paxos ballot, or a started AP store server
             bool committed = false;    // a transaction, an accepted value, or a znode version
             for (const trace::Record& r : runner.takeBatch().records) {
-                established = established || trace::as<trace::EpochEstablished>(r) ||
-                              trace::as<trace::BallotStarted>(r) || trace::as<trace::VersionsRead>(r);
+                established = established || trace::establishesLeader(r) || trace::as<trace::BallotStarted>(r) ||
+                              trace::as<trace::VersionsRead>(r);
                 committed = committed || trace::as<trace::Committed>(r) || trace::as<trace::ValueAccepted>(r) ||
                             trace::as<trace::VersionStored>(r);
                 QVERIFY2(r.cause < r.seq, qPrintable(QString::number(r.seq)));

@@ -11,7 +11,8 @@ import tempfile
 
 # Events that every trace of a protocol must contain. Without them, the comparison would be vacuous.
 EVENTS = {"zab": (b"EpochEstablished", b"Committed"), "paxos": (b"BallotStarted", b"BallotPromised"),
-          "multipaxos": (b"BallotStarted", b"SlotExecuted"), "eventual": (b"VersionStored", b"ClientReturn")}
+          "multipaxos": (b"BallotStarted", b"SlotExecuted"), "raft": (b"VoteSaved", b"SlotExecuted"),
+          "eventual": (b"VersionStored", b"ClientReturn")}
 
 
 def branch_arguments(scenario):

@@ -1,6 +1,6 @@
 """Runs each tests/scenarios/mutants/NAME.scenario, a short schedule that exposes the mutant NAME. The unmodified engine
 must pass it. The mutant must violate the invariant that `list mutants` reports for it, unless the file names another
-one in a comment such as "# Detected by Z-08.".
+one in a comment such as "# Detected by Z-08.". If it reports "expect", the mutant must fail an expectation instead.
 
 usage: mutant_scenarios.py SIM SIM-MUTANTS FOLDER"""
 
@@ -30,6 +30,8 @@ def check_scenario(sim, mutants, file, name, check):
     if baseline.returncode != 0:
         return "the unmodified engine exited with code %d:\n%s" % (baseline.returncode, baseline.stdout)
     mutated = run([mutants, "run", file, "--mutant", name])
+    if check == "expect":
+        return "" if mutated.returncode == 1 else "the mutant exited with code %d" % mutated.returncode
     violated = [line.split(" ", 1)[0] for line in mutated.stdout.splitlines() if ": VIOLATED" in line]
     if mutated.returncode != VIOLATION or check not in violated:
         return "the mutant exited with code %d; expected a violation of %s, got %s" % (mutated.returncode, check, violated)

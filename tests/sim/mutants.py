@@ -22,7 +22,9 @@ FIRST_ROUND = 25
 # followed by a newer log file. StaleAckAfterTrunc needs an ack, a reset and a TRUNC while one proposal is outstanding.
 # SyncOutlivesLink needs a sync, a reset and another sync. VoteFileNotSynced needs a crash between two file operations,
 # followed by a power failure. MultiPaxosOldExpiryCounts needs an expiry that one ballot misses and the next recovers.
-SCENARIO_ONLY = {"MultiPaxosOldExpiryCounts", "RotIsEndOfFile", "StaleAckAfterTrunc", "SyncOutlivesLink", "VoteFileNotSynced"}
+# The Raft mutants only cost time or availability, which a scenario expects and no invariant does.
+SCENARIO_ONLY = {"MultiPaxosOldExpiryCounts", "RotIsEndOfFile", "StaleAckAfterTrunc", "SyncOutlivesLink", "VoteFileNotSynced",
+                 "RaftIgnoresHint", "RaftNeverForwardsAgain", "RaftSendsWithoutWindow", "RaftSkipsCheckQuorum", "RaftSkipsPreVote"}
 EQUIVALENT = re.compile(r"\(equivalent with (\d) voters, .*\)$")  # the mutant has no effect with this many voters
 SIZES = (3, 5)  # some mutants, such as ServesOnFirstAck, only change behavior in larger ensembles
 OPERATOR_PREFIX = "O-"  # ID prefix of the operator fuzzer's checkers
@@ -64,8 +66,8 @@ def kill(sim, name, check, description, folder):
     Writes the shrunk scenario to `folder`. An empty `folder` disables shrinking."""
     for replicas, seeds in campaigns(description):
         campaign = ["fuzz", "--replicas", str(replicas)]
-        if name.startswith("MultiPaxos"):
-            campaign += ["--protocol", "multipaxos"]
+        if prefix := re.match("MultiPaxos|Raft", name):
+            campaign += ["--protocol", prefix[0].lower()]
         elif check[:2] in PROTOCOLS:
             campaign += ["--protocol", PROTOCOLS[check[:2]]]
         command = [sim, *campaign, "--seeds", seeds, "--json", "--mutant", name]
@@ -112,7 +114,7 @@ def table(kills):
              "| Mutant | References | Injected bug | Killed by |",
              "|---|---|---|---|"]
     lines += ["| %s | %s | %s | %s |" % (name, references, description, check) for name, check, references, description, _ in kills]
-    lines += ["", "Fuzzing runs are too short for these mutants, so scenarios in `tests/scenarios/mutants` kill them: %s."
+    lines += ["", "Fuzzing does not expose these mutants, so scenarios in `tests/scenarios/mutants` kill them: %s."
               % ", ".join(sorted(SCENARIO_ONLY))]
     return "\n".join(lines) + "\n"
 

@@ -1,5 +1,5 @@
 // bench_servers measures quorumscope-replica and Apache ZooKeeper alternately and prints a table of the results. With
-// --multipaxos, it compares the replica's two protocols instead. Exit status: 0 on success, 1 if a server fails, 2 for
+// --protocol, it compares two of the replica's protocols instead. Exit status: 0 on success, 1 if a server fails, 2 for
 // invalid arguments.
 #include <unistd.h>
 
@@ -26,7 +26,7 @@ struct Options {
     std::vector<std::string> groups;
     int pairs = 5;
     bool withoutApache = false;
-    bool multiPaxos = false;
+    std::string protocol;  ///< The protocol to compare with ZAB, if any.
     Durations durations;
 };
 
@@ -57,9 +57,9 @@ void take(const Program& program, const Group& group, const Options& options, Sa
         into[key].push_back(value);
 }
 
-void print(const Samples& ours, const Samples& baseline, bool isMultiPaxos) {
+void print(const Samples& ours, const Samples& baseline, const std::string& protocol) {
     std::printf("| figure | unit | %s | ratio | bar |\n|---|---|---|---|---|---|\n",
-                isMultiPaxos ? "Multi-Paxos | ZAB" : "ours | Apache");
+                protocol.empty() ? "ours | Apache" : (protocol + " | zab").c_str());
     for (const Figure& f : allFigures()) {
         const auto mine = ours.find(f.key);
         if (mine == ours.end()) continue;
@@ -75,7 +75,7 @@ void print(const Samples& ours, const Samples& baseline, bool isMultiPaxos) {
         const std::string bar =
             f.targetRatio > 0 ? "at least " + number(f.targetRatio) + "x" : "at most " + number(f.limit);
         std::printf("| %s | %s | %s | %s | %s | %s |\n", f.description, f.unit, number(value).c_str(), other.c_str(),
-                    ratio.c_str(), isMultiPaxos ? "-" : bar.c_str());
+                    ratio.c_str(), protocol.empty() ? bar.c_str() : "-");
     }
 }
 
@@ -101,8 +101,9 @@ int measure(const Options& options) {
         if (!wanted.empty() && std::find(wanted.begin(), wanted.end(), group.name) == wanted.end()) continue;
         for (int pair = 0; pair < options.pairs; ++pair) {
             std::fprintf(stderr, "%s, pair %d of %d\n", group.description, pair + 1, options.pairs);
-            take({options.replica}, group, options, ours, options.multiPaxos ? "consensus=multipaxos\n" : "");
-            if (options.multiPaxos) {
+            take({options.replica}, group, options, ours,
+                 options.protocol.empty() ? "" : "consensus=" + options.protocol + "\n");
+            if (!options.protocol.empty()) {
                 take({options.replica}, group, options, baseline);
             } else if (apacheServer.empty()) {
                 ++skipped;
@@ -111,7 +112,7 @@ int measure(const Options& options) {
             }
         }
     }
-    print(ours, baseline, options.multiPaxos);
+    print(ours, baseline, options.protocol);
     if (skipped > 0)
         std::printf("\nApache: %d measurements skipped, %s\n", skipped,
                     options.withoutApache ? "as requested" : "Java or zookeeper.jar was not found");
@@ -156,7 +157,8 @@ int main(int argc, char** argv) {
                   qs::cli::appendedTo(options.groups))
         .repeatable();
     app.addFlag("--without-apache", "Measure only quorumscope-replica", options.withoutApache);
-    app.addFlag("--multipaxos", "Compare Multi-Paxos with ZAB, both in quorumscope-replica", options.multiPaxos);
+    app.addOption("--protocol", "NAME", "Compare multipaxos or raft with ZAB, both in quorumscope-replica",
+                  qs::cli::oneOf(options.protocol, {"multipaxos", "raft"}));
     if (const auto exitCode = line.parseOrReport(argc, argv)) return *exitCode;
     try {
         return measure(options);

@@ -1,5 +1,5 @@
-"""Tests quorumscope-replica with consensus=multipaxos: failover under unmodified recipes, catching up, and the refusal
-of foreign data and foreign peers. Run it with QS_PROTOCOL=multipaxos."""
+"""Tests quorumscope-replica with a request log: failover under unmodified recipes, catching up, and the refusal
+of foreign data and foreign peers. Run it with QS_PROTOCOL=multipaxos or raft."""
 
 import os
 import queue
@@ -11,14 +11,15 @@ import threading
 import unittest
 
 from curator import java, javac
-from harness import DEADLINE, main, require
+from harness import DEADLINE, PROTOCOL, main, require
 from kazoo_clients import client, stop, synced, write
 from servers import Servers, tree_of
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+SUFFIX, OTHER = (".raft", "multipaxos") if PROTOCOL == "raft" else (".paxos", "raft")
 
 
-class MultiPaxos(unittest.TestCase):
+class RequestLog(unittest.TestCase):
     def connect(self, hosts):
         zk = client(hosts)
         self.addCleanup(stop, zk)
@@ -124,6 +125,7 @@ class MultiPaxos(unittest.TestCase):
 
     def test_restart_does_not_propose_the_log_again(self):
         """Server 1 has to fetch entries, which interrupts the sequence of its own votes."""
+        unapplied = 1000 if PROTOCOL == "raft" else 0  # Raft keeps that many entries for other servers.
         with Servers("ooo") as servers:
             servers.start(2, 3)
             zk = self.connect(servers.hosts())
@@ -139,8 +141,8 @@ class MultiPaxos(unittest.TestCase):
             for each in servers.ids:
                 offset = len(servers.log(each))
                 servers.start(each)
-                found = require(lambda: re.search(r"last executed slot (\d+)", servers.log(each)[offset:]), "it starts")
-                self.assertGreater(int(found[1]), 1500)
+                found = require(lambda: re.search(r"last executed (?:slot|index) (\d+)", servers.log(each)[offset:]), "it starts")
+                self.assertGreater(int(found[1]), 1500 - unapplied)
                 servers.kill(each)
 
     def test_leader_resends_proposals_to_restarted_follower(self):
@@ -166,14 +168,16 @@ class MultiPaxos(unittest.TestCase):
             for each in servers.ids:
                 servers.terminate(each)
             servers.extra_settings[1] = ["consensus=zab"]
-            self.assert_refuses_to_start(servers, 1, "consensus=multipaxos")
+            self.assert_refuses_to_start(servers, 1, "consensus=" + PROTOCOL)
+            servers.extra_settings[1] = ["consensus=" + OTHER]
+            self.assert_refuses_to_start(servers, 1, "this is %s data" % ("Raft" if PROTOCOL == "raft" else "Multi-Paxos"))
             servers.wipe(3)
             shutil.copytree(os.path.join(servers.data(2), "version-2"), os.path.join(servers.data(3), "version-2"))
             self.assert_refuses_to_start(servers, 3, "the data belongs to server 2")
-            with open(os.path.join(servers.data(2), "version-2", "log.paxos"), "r+b") as log:
+            with open(os.path.join(servers.data(2), "version-2", "log" + SUFFIX), "r+b") as log:
                 log.seek(30)
                 log.write(b"?")
-            self.assert_refuses_to_start(servers, 2, "log.paxos")
+            self.assert_refuses_to_start(servers, 2, "log" + SUFFIX)
 
     def test_refuses_zab_members_and_zab_data(self):
         for kinds in "ooo", "aoo":
@@ -192,7 +196,7 @@ class MultiPaxos(unittest.TestCase):
         with Servers("ooo") as others, Servers("ooo") as servers:
             for ensemble in others, servers:  # Both use the same ports.
                 ensemble.start()
-                snapshot = os.path.join(ensemble.data(1), "version-2", "snapshot.paxos")
+                snapshot = os.path.join(ensemble.data(1), "version-2", "snapshot" + SUFFIX)
                 require(lambda: os.path.exists(snapshot), "server 1 has saved the ensemble ID")
                 ensemble.serving()
                 for each in others.ids if ensemble is others else [1]:
