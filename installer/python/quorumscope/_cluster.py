@@ -66,7 +66,7 @@ class ZooKeeperCluster:
 
         :param servers: The number of voters.
         :param observers: The number of observers, which are numbered after the voters.
-        :param protocol: "zab" or "multipaxos".
+        :param protocol: "zab", "multipaxos" or "raft".
         :param settings: Additional entries for each server's zoo.cfg.
         :param apache: True to run Apache ZooKeeper, or the directory of its installation.
         :param production_times: True to use production timeouts instead of short ones.

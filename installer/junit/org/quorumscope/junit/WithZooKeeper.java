@@ -31,7 +31,7 @@ public @interface WithZooKeeper {
     /** The number of observers, which are numbered after the voters. */
     int observers() default 0;
 
-    /** "zab" or "multipaxos". */
+    /** "zab", "multipaxos" or "raft". */
     String protocol() default "zab";
 
     /** Additional entries for each server's zoo.cfg, as KEY=VALUE. */
