@@ -51,10 +51,12 @@ def run_fault_test(item: Any, options: Sequence[str], output: Path) -> subproces
 def in_marker_terms(report: str) -> str:
     """Replaces the options that a report mentions with arguments of the marker, and omits those that the marker lacks."""
     def convert(line: re.Match[str]) -> str:
-        text = re.sub(r", --allow-errors|; raise --session-timeout|, or test it as a service .*", "", line[0])
-        return re.sub(r"--(faults|only|ignore|accepted|max-runs|jobs|timeout)\b",
-                      lambda option: option[1].replace("-", "_") + "=", text)
+        return re.sub(r" --(faults|only|ignore|accepted|max-runs|jobs|timeout)\b( (?=\d))?",
+                      lambda option: f" {option[1].replace('-', '_')}=", line[0])
 
+    for advice in (", --allow-errors", "; raise --session-timeout", " A longer --session-timeout prevents that.",
+                   ", or test it as a service with --ready or --znode"):
+        report = report.replace(advice, "")
     return re.sub(r"(?m)^\S.*", convert, report)  # The indented lines contain commands.
 
 
