@@ -4,6 +4,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
+#include "app/model/text/slot_text.h"
 
 namespace qs::app {
 
@@ -68,7 +69,7 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
             const SlotProposal* entry = entryOf(isArriving ? leader : node, index);
             if (entry && hasText) cell = {cell.state, toQString(entry->ballot), cellText(index, cell.state, *entry)};
             if (entry && hasText && m_index.tables().text(entry->label).ends_with("Session") &&
-                !cell.content.contains(u'/'))
+                !cell.content.contains(u'/') && cell.content == slotEntrySummary(entry->label, m_index.tables()))
                 cell.content = tr("session");
             if (entry) cell.term = entry->ballot.round();
         }
