@@ -139,7 +139,7 @@ class Bundle(unittest.TestCase):
              "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate)
         with Headless(3, backend="local") as ensemble:
             ensemble.serving()
-            self.assertEqual(len(running()), 4)
+            self.assertEqual(len(running()), 5, "the command, its cleanup process and three servers")
             zk = client(ensemble.servers)
             zk.create("/greetings", b"1")
             stop(zk)

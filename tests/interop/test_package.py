@@ -67,7 +67,7 @@ class Installed(unittest.TestCase):
         harness.PROGRAM = wrapper("gui", "quorumscope")
         with Headless(3, backend="local") as ensemble:
             ensemble.serving()
-            self.assertEqual(len(running()), 4)
+            self.assertEqual(len(running()), 5, "the command, its cleanup process and three servers")
             zk = client(ensemble.servers)
             zk.create("/written", b"1")
             stop(zk)
