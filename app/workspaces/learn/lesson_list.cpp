@@ -96,6 +96,7 @@ bool containsWords(const QString& text, const QStringList& words) {
 bool matchesSearch(const LessonEntry& lesson, const QStringList& words) {
     if (words.isEmpty()) return !lesson.isInGuide();
     if (lesson.isInGuide()) return containsWords(lesson.keywords, words);
+    if (words.join(u' ').compare(headingOf(lesson.chapter).title, Qt::CaseInsensitive) == 0) return true;
     return containsWords(lesson.question + u' ' + lesson.terms.join(u' ') + u' ' + lesson.keywords, words);
 }
 

@@ -233,6 +233,9 @@ private slots:
         QVERIFY(!list.findChild<LessonCard*>()->isVisible());
         QTest::keyClick(search, Qt::Key_Return);
         QCOMPARE(chosen.at(0), QVariantList({u"b.scenario"_s, 1}));
+        search->setText(u"paxos"_s);  // The title of its chapter.
+        QTest::keyClick(search, Qt::Key_Return);
+        QCOMPARE(chosen.value(1), chosen.at(0));
     }
 
     void recapListsTermsAndOffersNextLesson() {
