@@ -136,7 +136,12 @@ private slots:
             const std::uint64_t seq = 1 + rng.uniformBelow(run.index.extent().lastSeq);
             clock.start();
             run.viewState.setCursor(Cursor{{}, seq});
-            waitUntil([&] { return run.index.shownState().seq() == seq; });
+            // A cursor inside a step can move to the end of that step.
+            waitUntil([&] {
+                const std::uint64_t shown = run.index.shownState().seq();
+                return shown == seq ||
+                       (run.index.records().contains(seq) && shown == run.index.records().endOfStep(seq));
+            });
             times.push_back(clock.elapsed());
         }
         std::ranges::sort(times);
