@@ -5,6 +5,7 @@
 #include "engine/simulation/cli/trace_file.h"
 #include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/stream/stream_writer.h"
+#include "engine/trace_reader/trace_reader.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;
@@ -27,6 +28,8 @@ Result<void> copy(std::string_view stream, std::string& out) {
 }  // namespace
 
 void fuzz::run(std::string_view stream) {
+    // Any other file is read as a recording, which fuzz_recording covers.
+    if (!trace_reader::isTraceStream(stream)) return;
     std::string once;
     const auto error = copy(stream, once).failure();
     std::ostringstream words;
