@@ -120,8 +120,9 @@ class History(HistoryCase):
     def test_memory_is_bounded_in_bytes(self):
         if "libasan" in run("ldd", PROGRAM).stdout or "libtsan" in run("ldd", PROGRAM).stdout:
             self.skipTest("a sanitizer holds on to freed memory")
-        zk = self.client(self.create("--production-times"))
+        address = self.create("--production-times")
         self.cluster.ok("exec", "kill follower")
+        zk = self.client(address)
         write(zk, 400, size=1_000_000, window=4)
         self.assertEqual(len(zk.get("/load", watch=lambda event: None)[0]), 1_000_000)
         for command in "status", "restart":  # The servers then start with a log of 400 MB.
