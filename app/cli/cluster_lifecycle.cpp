@@ -22,6 +22,7 @@ namespace {
 
 constexpr int PollIntervalMs = 5;
 constexpr int ServingTimeoutMs = 60'000;
+constexpr int RejoinTimeoutMs = 20'000;
 constexpr int DaemonExitTimeoutMs = 20'000;
 
 NodeSet serversWhere(const ServersReport& report, const std::function<bool(const ServerStatus&)>& predicate) {
@@ -215,15 +216,23 @@ Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
     return *error;
 }
 
-/// Also waits for the election that follows the removal of a leader.
+/// Also waits for the election that follows the removal of a leader, and for the other servers to serve again. A cut
+/// link can prevent the latter, which is not an error.
 Result<void> ClusterLifecycle::removeServer(NodeId server) {
+    const auto before = report();
+    if (!before) return before.error();
+    const auto isRejoining = [serving = serversWhere(*before, &ServerStatus::isHealthy)](const ServerStatus& s) {
+        return serving.contains(s.id) && isUp(s) && !s.isServing;
+    };
+    const auto isLeader = [](const ServerStatus& s) { return s.isHealthy() && s.role == trace::Role::Leading; };
     QS_TRY(execute(command::RemoveServer{command::selectNode(server)}));
+    const QDeadlineTimer rejoinDeadline(RejoinTimeoutMs);
     for (const QDeadlineTimer deadline(ServingTimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
-        const auto isLeader = [](const ServerStatus& s) { return s.isHealthy() && s.role == trace::Role::Leading; };
         if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0 &&
-            std::ranges::any_of(now->servers, isLeader))
+            std::ranges::any_of(now->servers, isLeader) &&
+            (std::ranges::none_of(now->servers, isRejoining) || rejoinDeadline.hasExpired()))
             return {};
     }
     return plainError(
