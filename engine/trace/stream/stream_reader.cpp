@@ -40,8 +40,8 @@ Record readRecord(Decoder& c, FieldLimits& limits, const Record& before) {
     Record r;
     r.seq = c.integer<std::uint64_t>();
     if (r.seq != before.seq + 1) c.fail("record numbers are not consecutive");
-    r.at.us = c.integer<std::int64_t>();
-    if (r.at < before.at || r.at.isNever()) c.fail("timestamp is invalid or earlier than that of the previous record");
+    r.at = c.timestamp();
+    if (r.at < before.at) c.fail("timestamp is earlier than that of the previous record");
     r.cause = c.integer<std::uint64_t>();
     if (r.cause >= r.seq) c.fail("cause does not precede its effect");
     c.event(r, limits);

@@ -347,7 +347,9 @@ private slots:
         QTest::newRow("number") << record << record + 1 << QByteArray("\x02")
                                 << "byte 134: record numbers are not consecutive";
         QTest::newRow("time") << record << record + 9 << QByteArray("\xff\xff\xff\xff\xff\xff\xff\xff")
-                              << "byte 142: timestamp is invalid or earlier than that of the previous record";
+                              << "byte 142: invalid timestamp";
+        QTest::newRow("time beyond that of a recording")
+            << record << record + 9 << QByteArray(8, '\x01') << "byte 142: invalid timestamp";
         QTest::newRow("cause") << record << record + 17 << QByteArray("\x01")
                                << "byte 150: cause does not precede its effect";
         QTest::newRow("node") << record << record + 25 << QByteArray("\x05")
