@@ -39,12 +39,11 @@ Result<trace::Recording> open(std::string_view bytes) {
                                               : trace_reader::openRecording({std::make_shared<ViewedFile>(bytes)});
 }
 
-/// Uses the format of the servers' logs.
+/// Uses the format of the servers' logs. It is not thread-safe, because localtime_r() is not portable.
 std::string localTime(std::int64_t unixMs) {
     const auto seconds = static_cast<std::time_t>(unixMs / 1000);
-    std::tm local{};
-    localtime_r(&seconds, &local);
-    return fmt::format("{:%Y-%m-%d %H:%M:%S},{:03}", local, unixMs % 1000);
+    const std::tm* local = std::localtime(&seconds);
+    return local ? fmt::format("{:%Y-%m-%d %H:%M:%S},{:03}", *local, unixMs % 1000) : "?";
 }
 
 using BatchHandler = std::function<void(trace::Batch&, const trace::Tables&)>;
