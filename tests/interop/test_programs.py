@@ -15,6 +15,7 @@ from kazoo_clients import client, stop
 from window import Window
 
 from kazoo.exceptions import KazooException, LockTimeout, NodeExistsError
+from kazoo.version import __version__ as kazoo_version
 
 
 class Case(unittest.TestCase):
@@ -61,6 +62,10 @@ class Locks(Case):
         self.open_recipe("lock")
         self.window.has("recipeArrows", 2)
         first.release()
+        if tuple(map(int, kazoo_version.split(".")[:2])) >= (2, 9):  # The reader no longer waits for a later writer.
+            self.window.has("recipeCards", ['python3-2|data "reader"|holds a read lock', 'python3-3|data "second"|waiting'])
+            require(lambda: reader.is_acquired, "the reader acquires the lock")
+            return
         self.window.has("recipeCards", ['python3-2|data "reader"|deadlocked', 'python3-3|data "second"|deadlocked'])
         self.assertEqual(self.window.shown["recipeHeading"], "/table: deadlock: python3-2 and python3-3 wait for each other")
         self.assertEqual(self.window.shown["recipeArrows"], 2)
