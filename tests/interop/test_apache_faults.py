@@ -172,7 +172,7 @@ class Faults(ApacheCase):
         self.cluster.ok("add-server")
         self.assertEqual(self.reported(4)[0], "follower")
         self.cluster.ok("remove-server", self.leader())
-        self.assertEqual(self.states(), ["serving"] * 3)
+        self.assertEqual([server["state"] for server in self.cluster.servers()], ["serving"] * 3)
         self.assertIn("--rolling", self.cluster.ok("config", "maxBatchSize=10"))
         self.cluster.ok("restart", "--rolling")
         write(zk, "/later", b"2")
