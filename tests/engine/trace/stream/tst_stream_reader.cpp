@@ -383,6 +383,12 @@ private slots:
         QCOMPARE(problem(stream), error);
     }
 
+    void rejectsTimeThatGoesBackward() {
+        Batch batch = everything();
+        --batch.records.back().at.us;
+        QVERIFY(problem(written(batch)).endsWith(u"timestamp is earlier than that of the previous record"));
+    }
+
     void returnsRecordsBeforeCorruption() {
         std::string stream = written(everything());
         stream.back() = static_cast<char>(stream.back() ^ 1);
