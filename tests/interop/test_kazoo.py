@@ -167,8 +167,9 @@ class Sessions(WithEnsemble):
     def test_ephemeral_is_deleted_when_session_closes(self):
         owner = client(self.sim.server(1))
         other = client(self.sim.server(3))
-        self.addCleanup(stop, other)
+        self.addCleanup(stop, owner, other)
         owner.create("/closing", b"", ephemeral=True)
+        other.sync("/closing")
         self.assertEqual(other.exists("/closing").ephemeralOwner, owner.client_id[0])
         gone = threading.Event()
         other.exists("/closing", watch=lambda event: gone.set())
@@ -186,6 +187,7 @@ class Sessions(WithEnsemble):
         os.kill(owner.pid, signal.SIGKILL)
         owner.wait(20)
         killed = time.monotonic()
+        other.sync("/killed")
         self.assertIsNotNone(other.exists("/killed"), "a connection loss does not end the session")
         require(lambda: other.exists("/killed") is None, "the session expires")
         self.assertGreater(time.monotonic() - killed, 1.5, "the session must not expire before its timeout")
@@ -212,6 +214,7 @@ class Sessions(WithEnsemble):
         self.addCleanup(owner.wait)
         self.addCleanup(owner.kill)
         self.assertEqual(owner.stdout.readline(), b"ready\n")
+        other.sync("/stopped")
         os.kill(owner.pid, signal.SIGSTOP)
         require(lambda: other.exists("/stopped") is None, "the session of a stopped process expires")
 

@@ -167,7 +167,7 @@ class LostWrites(unittest.TestCase):
             with self.subTest(late=late), Servers("ooo") as servers:
                 servers.start()
                 servers.serving()
-                add(servers, numbered("old", 30))
+                add(servers, numbered("old", 30), 3)
                 for each in servers.ids:
                     servers.terminate(each)
                 servers.wipe(1)

@@ -35,6 +35,7 @@ class Znodes(ClusterCase):
         self.assertEqual(self.znode("set", "/a", "two words"), b"")
         shown = json.loads(self.znode("get", "/a", "--json"))
         self.assertEqual((shown["data"], shown["stat"]["version"]), ({"text": "two words"}, 1))
+        self.zk.sync("/a")
         self.assertIn(b"mzxid = %#x\n" % self.zk.exists("/a").mzxid, self.znode("stat", "/a"))
         self.fails(1, "does not have version 0", "set", "/a", "x", "--if-version", 0)
         self.znode("set", "/a", "", "--if-version", 1)
