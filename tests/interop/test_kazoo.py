@@ -1,6 +1,7 @@
 """Tests a healthy ensemble with python3-kazoo: data, watches, ephemerals, sequential znodes, sessions and
 four-letter words."""
 
+import contextlib
 import os
 import signal
 import socket
@@ -13,6 +14,7 @@ import unittest
 from harness import Headless, main, require
 from kazoo_clients import client, stop
 
+from kazoo.client import KazooClient
 from kazoo.exceptions import (BadVersionError, NoAuthError, NoChildrenForEphemeralsError, NodeExistsError,
                               NoNodeError, NotEmptyError, RolledBackError, RuntimeInconsistency)
 from kazoo.security import CREATOR_ALL_ACL, OPEN_ACL_UNSAFE, make_digest_acl
@@ -260,6 +262,28 @@ class Sessions(WithEnsemble):
             with zk.Lock("/lock", "me"):
                 inside.append(zk.get_children("/lock"))
         self.assertEqual([len(children) for children in inside], [1, 1])
+
+
+class SuccessiveRuns(unittest.TestCase):
+    def test_client_of_an_earlier_run_cannot_take_over_a_session(self):
+        with Headless() as sim:
+            sim.serving()
+            earlier = client(sim.server(1))
+            credentials = earlier.client_id
+            stop(earlier)
+        with Headless() as sim, contextlib.ExitStack() as cleanup:
+            sim.serving()
+            owner = client(sim.server(1))
+            cleanup.callback(stop, owner)
+            self.assertEqual(owner.client_id[0], credentials[0], "both runs issue the same session ID")
+            states = []
+            owner.add_listener(states.append)
+            leftover = KazooClient(sim.server(1), client_id=credentials)
+            cleanup.callback(stop, leftover)
+            leftover.start(timeout=30)
+            self.assertNotEqual(leftover.client_id[0], credentials[0])
+            owner.sync("/")
+            self.assertEqual(states, [])
 
 
 class FourLetterWords(WithEnsemble):

@@ -33,6 +33,16 @@ std::string pingReply(Zxid zxid) {
                               static_cast<std::int32_t>(codec::Opcode::Ping), {});
 }
 
+/// Applies the mask to the password of a connect request or response, or removes it again.
+template <class Handshake>
+Handshake withMaskToggled(Handshake handshake, std::uint64_t mask) {
+    for (char& byte : handshake.password) {
+        byte = static_cast<char>(static_cast<std::uint8_t>(byte) ^ mask);
+        mask >>= 8U;
+    }
+    return handshake;
+}
+
 /// Returns the auth request without its plaintext password. The replica responds as it would to the original request,
 /// with one exception. A client that authenticates with a password hash is rejected, because anyone could copy such a
 /// hash from a saved run.
@@ -154,8 +164,7 @@ void ExternalConnection::readFrames() {
         const auto payload = m_input.next();
         if (!payload) break;
         if (m_phase == Phase::Handshake) {
-            m_phase = Phase::Connecting;
-            forward(frameOf(*payload), false);
+            handleConnectRequest(*payload);
         } else {
             handleRequest(*payload);
         }
@@ -187,6 +196,13 @@ void ExternalConnection::forward(std::string bytes, bool keepAlive) {
     m_commands.push_back({command::SendClientBytes{m_id, std::move(bytes)}, keepAlive});
 }
 
+void ExternalConnection::handleConnectRequest(const std::string& payload) {
+    m_phase = Phase::Connecting;
+    const auto request = codec::decodeConnectRequest(payload);
+    if (!request || !request->session) return forward(frameOf(payload), false);
+    forward(codec::encodeConnectRequest(withMaskToggled(*request, m_passwordMask)), false);
+}
+
 void ExternalConnection::handleRequest(const std::string& payload) {
     if (payload.size() < RequestHeaderBytes) {
         end(makeText<Phrase::FrameTooShort>(payload.size()), true);
@@ -206,8 +222,10 @@ void ExternalConnection::handleRequest(const std::string& payload) {
 void ExternalConnection::handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow) {
     m_waitingSince = now;
     if (m_phase == Phase::Connecting) {
-        establish(payload, now, virtualNow);
-        m_toClient += frameOf(payload);
+        const auto response = codec::decodeConnectResponse(payload);
+        QS_CHECK(response.ok());
+        establish(*response, now, virtualNow);
+        m_toClient += codec::encodeConnectResponse(m_session ? withMaskToggled(*response, m_passwordMask) : *response);
         return;
     }
     const auto header = codec::decodeReplyHeader(payload);
@@ -222,12 +240,10 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
     m_toClient += frameOf(payload);
 }
 
-void ExternalConnection::establish(const std::string& payload, WallMs now, VirtualTime virtualNow) {
-    const auto response = codec::decodeConnectResponse(payload);
-    QS_CHECK(response.ok());
-    if (response->timeoutMs <= 0) return;  // The session was rejected, and the replica will close the connection.
-    m_timeoutMs = response->timeoutMs;
-    m_session = response->session;
+void ExternalConnection::establish(const codec::ConnectResponse& response, WallMs now, VirtualTime virtualNow) {
+    if (response.timeoutMs <= 0) return;  // The session was rejected, and the replica will close the connection.
+    m_timeoutMs = response.timeoutMs;
+    m_session = response.session;
     m_nextPingAt = virtualNow;  // Ping immediately to get the server's zxid, which ping responses must include.
     // Restart the client's timeout, because it was silent only while waiting for this response.
     m_lastReceived = now;

@@ -45,8 +45,10 @@ public:
     /// Estimated response size until the first response arrives.
     static constexpr std::size_t InitialResponseEstimate = ResponseBudgetBytes / 16;
 
-    ExternalConnection(ConnectionId id, NodeId node, WallMs now)
-        : m_id(id), m_node(node), m_opened(now), m_lastReceived(now) {}
+    /// The client sees session passwords XORed with `passwordMask`, which must be unique to the run. Every simulation
+    /// issues the same session IDs and passwords, so a client of an earlier run could otherwise take over a session.
+    ExternalConnection(ConnectionId id, NodeId node, WallMs now, std::uint64_t passwordMask = 0)
+        : m_id(id), m_node(node), m_opened(now), m_passwordMask(passwordMask), m_lastReceived(now) {}
 
     NodeId node() const { return m_node; }
     /// The client's session, or 0 until the replica has granted one.
@@ -107,15 +109,17 @@ private:
     /// Uses the first four bytes to distinguish a four-letter word, a possible connect request and invalid data.
     void detectProtocol();
     void forward(std::string bytes, bool keepAlive);
+    void handleConnectRequest(const std::string& payload);
     void handleRequest(const std::string& payload);
     void handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow);
-    void establish(const std::string& payload, WallMs now, VirtualTime virtualNow);
+    void establish(const codec::ConnectResponse& response, WallMs now, VirtualTime virtualNow);
     void respondToPings();
     void end(const Text& closeReason, bool isAbortiveClose);
 
     const ConnectionId m_id;
     const NodeId m_node;
     const WallMs m_opened;
+    const std::uint64_t m_passwordMask;
     Phase m_phase = Phase::Handshake;
     WallMs m_lastReceived;
     codec::FrameReader m_input;                              ///< unprocessed bytes from the client

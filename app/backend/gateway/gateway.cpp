@@ -208,8 +208,8 @@ void Gateway::accept(NodeId node) {
         m_nextConnection += 2;
         socket->setReadBufferSize(ReadBuffer);
         socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
-        Client& client = m_clients.emplace(id, Client{ExternalConnection(id, node, m_clock.elapsed()), socket, address})
-                             .first->second;
+        ExternalConnection logic(id, node, m_clock.elapsed(), m_passwordMask);
+        Client& client = m_clients.emplace(id, Client{std::move(logic), socket, address}).first->second;
         client.logic.setFrozen(port.silent);
         connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
         // Use a queued connection, because a failed write emits this signal from inside flushClient().

@@ -42,6 +42,8 @@ public:
     void closeAll();
     /// Reserves the connection IDs up to `upTo` for a scenario's connections.
     void reserveConnectionIds(ConnectionId upTo);
+    /// Sets the mask for the session passwords of later connections. See ExternalConnection.
+    void setPasswordMask(std::uint64_t mask) { m_passwordMask = mask; }
     QList<ReplicaEndpoint> endpoints() const;
     QList<ExternalClient> clients() const;
     /// Returns the program that owns the connection. See findPeerProgram().
@@ -116,6 +118,7 @@ private:
     void emitPendingSignals();
 
     const QHostAddress m_address;
+    std::uint64_t m_passwordMask = 0;
     std::vector<Port> m_ports;
     std::optional<PortReservation> m_reservation;  ///< Set if the kernel chooses the ports.
     std::map<ConnectionId, Client> m_clients;

@@ -18,7 +18,7 @@ public:
     /// Opens the ports that `options` asks for, and stores the first port there for other branches. Returns an error
     /// message, or an empty text on success.
     Text listen(SimulatorBackendOptions& options);
-    const Gateway& gateway() const { return m_gateway; }
+    Gateway& gateway() { return m_gateway; }
 
     std::optional<Result<Text>> intercept(const command::Command& command, trace::CommandSource source) override;
     bool executeRequests() override;

@@ -147,6 +147,7 @@ bool SimulatorBackend::openPorts() {
 #if QS_LOCAL_CLUSTERS
     auto bridge = std::make_unique<GatewayBridge>(*m_run, m_options, *this);
     connect(&bridge->gateway(), &Gateway::commandsAvailable, this, &SimulatorBackend::onRequestsPending);
+    bridge->gateway().setPasswordMask(m_passwordMask);
     error = bridge->listen(m_options);
     m_ports = std::move(bridge);
 #else

@@ -5,6 +5,7 @@
 
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
+#include <QRandomGenerator>
 #include <QTimer>
 #include <functional>
 #include <memory>
@@ -133,6 +134,8 @@ private:
     std::optional<SimulatorRun> m_run;
     std::optional<SimulatorReporter> m_reporter;
     std::unique_ptr<ClientPorts> m_ports;
+    /// See ExternalConnection. All branches share it, so that a client can resume its session in another branch.
+    std::uint64_t m_passwordMask = QRandomGenerator::system()->generate64();
     std::unique_ptr<QTimer> m_timer;
     QElapsedTimer m_wall;
     qint64 m_lastPumpUs = 0;
