@@ -43,8 +43,10 @@ ProposalState* ZabState::proposal(Zxid zxid, NodeId leader) {
 }
 
 void ZabState::advance(VirtualTime now) {
-    if (m_proposals.empty()) return;
-    const trace::TxnRef newest = m_proposals.back().txn;
+    // The newest commit stays, because its tally and its caption may still be shown.
+    const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(), [](const auto& p) { return p.isCommitted; });
+    if (it == m_proposals.rend()) return;
+    const trace::TxnRef newest = it->txn;
     std::erase_if(m_proposals, [&](const ProposalState& p) {
         return p.isCommitted && (p.isEpochOver || p.txn != newest) && now - p.committedAt > CommittedRetention;
     });

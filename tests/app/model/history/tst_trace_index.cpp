@@ -140,9 +140,11 @@ private slots:
         const auto next = b.create(Z2, "/b");
         b.add(VirtualTime::ofMs(5000), 1, trace::Proposed{next, Z2});
         index.append(b.take());
+        QCOMPARE(index.shownState().zab().proposals().size(), std::size_t{2});  // the caption still counts its ACKs
+        b.add(VirtualTime::ofMs(5005), 1, trace::Committed{next, Z2, 6});
+        index.append(b.take());
         QCOMPARE(index.shownState().zab().proposals().size(), std::size_t{1});
         QVERIFY(index.shownState().zab().proposals().front().txn == next);
-        b.add(VirtualTime::ofMs(5005), 1, trace::Committed{next, Z2, 6});
         b.add(VirtualTime::ofMs(5010), 1,
               trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}});
         b.add(VirtualTime::ofMs(9000), 1, trace::TimerFired{});
