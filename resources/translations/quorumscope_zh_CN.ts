@@ -13916,6 +13916,18 @@ token (czxid) %4</source>
         <source>%1 of %2 have it (%3)</source>
         <translation>%2中有 %1 个已持有（%3）</translation>
     </message>
+    <message>
+        <source>Node %1 now has entry %2</source>
+        <translation>节点 %1 现已持有第 %2 项</translation>
+    </message>
+    <message>
+        <source>That entry is from an earlier term, and the leader has not committed it.</source>
+        <translation>该项属于更早的任期，Leader 尚未提交它。</translation>
+    </message>
+    <message>
+        <source>Its log matches the leader&apos;s up to that entry.</source>
+        <translation>到该项为止，它的日志与 Leader 的一致。</translation>
+    </message>
 </context>
 <context>
     <name>RaftLogContent</name>

@@ -121,6 +121,8 @@ private:
         const QString reply = tr("It replied: \"%1.\"").arg(translated(fields));
         if (e.kind == MessageKind::Denied)
             return {tr("Node %1 refused to vote for node %2").arg(node(), other), reply, status()};
+        if (fields.phrase == Phrase::EntryIsMissing || fields.phrase == Phrase::EntryConflicts)
+            if (const auto text = repaired(e.to, toQString(fields.parts.at(0).english).toULongLong())) return *text;
         if (e.kind == MessageKind::Rejected)
             return {tr("Node %1 rejected a message from node %2").arg(node(), other), reply,
                     fields.phrase == Phrase::AlreadyInTerm
@@ -129,6 +131,19 @@ private:
         return {tr("Node %1 catches up").arg(other),
                 tr("Node %1 sends it a snapshot up to index %2.").arg(node()).arg(e.slot()->slot),
                 tr("The leader has discarded the entries that this node needs.")};
+    }
+
+    /// Describes a follower that has rejected the leader's entry at `rejected`. Returns nullopt until it has that
+    /// entry.
+    std::optional<CaptionText> repaired(NodeId leader, std::uint64_t rejected) const {
+        const RaftNodeState& state = raftStateOf(leader, m_index);
+        const std::uint64_t match = state.progressOf(m_c.node).matchIndex;
+        if (match < rejected || m_index.node(leader).role != trace::Role::Leading) return std::nullopt;
+        const bool awaitsNoOp = match > commitIndexOf(leader, m_index) && match < state.noOpIndex;
+        return {{tr("Node %1 now has entry %2").arg(node()).arg(match),
+                 awaitsNoOp ? tr("That entry is from an earlier term, and the leader has not committed it.")
+                            : tr("Its log matches the leader's up to that entry."),
+                 status()}};
     }
 
     CaptionText appended() const {

@@ -5,6 +5,7 @@
 #include "app/model/history/caption_causes.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/text/caption_text.h"
+#include "engine/base/phrases.h"
 #include "tests/support/batches.h"
 
 namespace tst_captions {
@@ -103,6 +104,32 @@ private slots:
         // The cause is a message, which does not reveal a reason. The caption must not invent one.
         f.startLooking(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
         QCOMPARE(f.last().summary, u"It no longer follows node 3."_s);
+    }
+
+    void raftRejectionGivesWayToRepair() {
+        trace::EnsembleSettings settings{Membership::ofSize(3, 0)};
+        settings.protocol = Protocol::Raft;
+        TraceIndex index(settings);
+        test::Batches b;
+        trace::Batch texts = b.take();
+        texts.texts.push_back(makeText<Phrase::EntryIsMissing>(3, 1));
+        index.append(texts);
+        const auto last = [&] {
+            index.append(b.take());
+            return captionText(index.captions().captions().back(), index, {});
+        };
+        b.add({}, 1, trace::NodeStarted{1});
+        b.add({}, 1, trace::RoleChanged{trace::Role::Following, trace::Phase::Replication, n(3), Epoch{1}, {}});
+        b.add({}, 1, trace::EntriesAppended{1, 1, 3, 0});
+        b.add({}, 1, trace::RoleChanged{trace::Role::Leading, trace::Phase::Elected, n(1), Epoch{2}, {}});
+        trace::MessageSent rejection = b.message(1, trace::MessageKind::Rejected, {}, {});
+        rejection.content = trace::SentSlot{{}, 0, 0, trace::TextRef{1}};
+        b.add({}, 2, rejection);
+        b.add({}, 1, trace::FollowerProgressed{n(2), 3, 2});
+        QCOMPARE(last().title, u"Node 2 rejected a message from node 1"_s);
+        b.add({}, 1, trace::FollowerProgressed{n(2), 4, 3});
+        QCOMPARE(last().title, u"Node 2 now has entry 3"_s);
+        QVERIFY(last().summary.contains(u"earlier term"_s));
     }
 
     void classifiesElectionCause_data() {
