@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QEvent>
+#include <mutex>
 
 #include "app/common/handoff.h"
 
@@ -53,11 +54,17 @@ BackendHandle::~BackendHandle() {
 void BackendHandle::stop() {
     if (!m_thread.isRunning()) return;
     m_thread.requestInterruption();  // Cancels a scenario that is in the middle of a long step.
-    m_backend->post([backend = m_backend.get()] {
+    // post() wakes the thread's event dispatcher last. The thread destroys that dispatcher when it exits, so it must
+    // not exit before post() has returned.
+    std::mutex postMutex;
+    std::unique_lock posting(postMutex);
+    m_backend->post([backend = m_backend.get(), &postMutex] {
         backend->stop();
+        { const std::lock_guard waitForPost(postMutex); }
         QThread::currentThread()->quit();
         handoff::releaseFence();
     });
+    posting.unlock();
     m_thread.wait();
     handoff::acquireFence();
 }
