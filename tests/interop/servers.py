@@ -1,7 +1,9 @@
 """Runs ensembles of server processes: quorumscope-replica, the distribution's Apache ZooKeeper, or a mix of both."""
 
+import contextlib
 import glob
 import os
+import pathlib
 import shutil
 import signal
 import subprocess
@@ -41,6 +43,19 @@ def value_of(name, response):
         if line.startswith(name + ": "):
             return line[len(name) + 2:]
     return None
+
+
+def describe_process(process):
+    """Returns the exit status of a process, or else the state of each thread and where it waits in the kernel. A log
+    that just ends does not show whether its server was killed, is suspended or hangs."""
+    if process.poll() is not None:
+        return "exit status %d" % process.returncode
+    threads = []
+    for task in pathlib.Path("/proc/%d/task" % process.pid).iterdir():
+        with contextlib.suppress(OSError):
+            state = (task / "stat").read_text().rpartition(")")[2].split()[0]
+            threads.append("%s in %s" % (state, (task / "wchan").read_text()))
+    return ", ".join(threads)
 
 
 class Servers:
@@ -174,7 +189,9 @@ class Servers:
         return self
 
     def __exit__(self, kind, *_):
-        for process in self.processes.values():
+        for server, process in self.processes.items():
+            if kind is not None:
+                print("server %d: %s" % (server, describe_process(process)))
             process.kill()
             process.wait()
         if kind is not None:
