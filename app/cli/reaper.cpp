@@ -45,7 +45,10 @@ int runReaper(int descriptor, char** program) {
     ::sigfillset(&all);
     ::sigprocmask(SIG_SETMASK, &all, &inherited);
     const ReaperReport started = startProgram(program, inherited);
-    ::setpgid(0, 0);  // The cleanup finds the orphans through this process, even after SIGKILL to the group.
+    // Leave the group, so that the cleanup finds the orphans through this process even after SIGKILL to the group.
+    // Leave the session too. Otherwise, the program's exit can orphan the caller's group, to which the kernel then
+    // sends SIGHUP if any member is suspended (POSIX, _exit()).
+    ::setsid();
     report(started);
     for (ReaperReport ended; (ended.pid = ::wait(&ended.status)) > 0;)
         report(ended);

@@ -156,6 +156,23 @@ class Rules:
 class Simulator(Case, Rules):
     backend = ["--backend", "sim"]
 
+    def test_exit_of_program_does_not_hang_up_the_job(self):
+        """A CI job is often one process group in its own session, in which another test may have suspended a process."""
+        job = """
+import os, signal, subprocess, sys
+other = subprocess.Popen(["sleep", "1000"])
+other.send_signal(signal.SIGSTOP)
+os.waitid(os.P_PID, other.pid, os.WSTOPPED)
+status = subprocess.call(sys.argv[1:])
+other.kill()
+print(status, signal.Signals(-other.wait()).name)
+"""
+        (self.folder / "job.scenario").write_text("wait client program within 100s\n")
+        done = subprocess.run([sys.executable, "-c", job, PROGRAM, "run", "job.scenario", *self.backend,
+                               *python("connect(); time.sleep(1)")], cwd=self.folder, env=self.environment,
+                              start_new_session=True, capture_output=True, text=True, timeout=DEADLINE, check=False)
+        self.assertEqual(done.stdout.splitlines()[-1:], ["0 SIGKILL"], done.stdout + done.stderr)
+
     def test_fault_that_ends_at_once(self):
         steps = REGISTERED + "wait 1s\ncut client program\nheal all\nwait 1s\nexpire client program\nexpect leader\n"
         self.fails('"cut client program" reached nobody: it lasted only 0 ms', steps, "--terminate", *python(SERVICE))
