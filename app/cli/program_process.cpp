@@ -159,8 +159,11 @@ void ProgramProcess::kill() {
     m_isTerminating = true;
     if (isRunning()) ::kill(m_firstPid, SIGKILL);
     const QDeadlineTimer deadline(ProgramExitTimeoutMs);
-    while (hasProcesses() && sendSignal(descendants(), SIGKILL) && !deadline.hasExpired())
+    // Only the reaper's exit shows that all processes are gone. A scan can miss a dying process and its children.
+    while (hasProcesses() && !deadline.hasExpired()) {
+        sendSignal(descendants(), SIGKILL);
         m_reaper.waitForFinished(ExitPollMs);
+    }
     m_reaper.kill();
     m_reaper.waitForFinished();
 }

@@ -1,6 +1,7 @@
 """Tests `quorumscope fault-test`: its reports, its limits, unsuitable programs, the pytest marker and the window."""
 
 import json
+import os
 import re
 import shlex
 import signal
@@ -117,6 +118,20 @@ class UnsuitablePrograms(FaultTestCase):
     def test_interrupt_prints_findings_so_far(self):
         status, lines = self.interrupt(signal.SIGINT)
         self.assertEqual((status, len(json.loads(lines[-1])["findings"])), (130, 1))
+
+    def test_ctrl_c_cleans_up_without_warnings(self):
+        """Ctrl+C also reaches the current run, whose own cleanup races with that of the test."""
+        marker = self.folder / "connected"
+        command = ["quorumscope", "fault-test", "--jobs=1", *python("connect(); os.mkdir('connected'); signal.pause()")]
+        for _ in range(15):
+            with subprocess.Popen(command, cwd=self.folder, env=self.environment, start_new_session=True,
+                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
+                require(marker.exists, "the program has connected")
+                os.killpg(process.pid, signal.SIGINT)
+                output = process.communicate(timeout=DEADLINE)[0]
+            self.assertEqual(process.returncode, 130, output)
+            self.assertNotIn("Unable to remove", output)
+            marker.rmdir()
 
     def test_kill_leaves_nothing(self):
         self.interrupt(signal.SIGKILL)
