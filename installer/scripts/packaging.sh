@@ -1,0 +1,69 @@
+# shellcheck shell=bash
+# Builds the release artifacts: the bundle, the wheel, the web site, the JUnit extension and the Debian package.
+
+# SOURCE_DATE_EPOCH sets the timestamps in an archive. Using the time of the last commit makes them reproducible.
+use_commit_time() {
+    SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || date +%s)}
+    export SOURCE_DATE_EPOCH
+}
+
+# make_relocatable SCRIPT TARGET...: builds the targets with the conda-forge toolchain, and packs them with the script.
+make_relocatable() {
+    local tree=$root/build/bundle
+    use_conda_toolchain
+    use_commit_time
+    build_tree "$tree" release -DCMAKE_INSTALL_LIBDIR=lib -- "${@:2}"
+    python3 -B "$root/installer/bundle/$1" "$conda" "$tree" "$root/build"
+}
+
+# Compiles Qt and the other libraries in build/web-libraries, unless they were compiled from the same inputs.
+install_web_libraries() {
+    local inputs log=$root/build/web-libraries.log
+    inputs=$(cd "$root/installer/web" && sha256sum environment.yml sources.txt build-libraries ./*.patch)
+    if [[ $(cat "$2/inputs" 2>/dev/null) != "$inputs" ]]; then
+        say 'compiling Qt for the browser, which takes about 15 minutes on two cores; later builds reuse it'
+        rm -rf "$2" "$root/build/web"
+        mkdir -p "$2"
+        printf '%s\n' "$inputs" >"$2/inputs"
+    fi
+    "$root/installer/web/build-libraries" "$1" "$2" "$jobs" 2>&1 | tee "$log" | sed -un 's/^library:/bootstrap: building/p' ||
+        fail "$(tail -n 20 "$log")"$'\n'"the libraries could not be built; see $log"
+}
+
+make_site() {
+    local tools=$root/build/web-toolchain libraries=$root/build/web-libraries
+    install_conda_environment "$root/installer/web/environment.yml" "$tools"
+    # Qt looks for Emscripten in the layout of its SDK.
+    (cd "$tools" && printf "EMSCRIPTEN_ROOT = '/%s'\n" lib/emscripten-* >.emscripten)
+    export EMSDK=$tools PATH=$tools/bin:$PATH
+    unset CC CXX CFLAGS CXXFLAGS LDFLAGS CMAKE_PREFIX_PATH PKG_CONFIG_PATH
+    install_web_libraries "$tools" "$libraries"
+    build_tree "$root/build/web" web -- quorumscope
+    python3 -B "$root/installer/web/make_site.py" "$tools" "$libraries" "$root/build/web" "$root/build/site"
+}
+
+make_jar() {
+    local version
+    install_packages default-jdk-headless junit5
+    use_commit_time
+    version=$(sed -n 's/^project(quorumscope VERSION \([0-9.]*\).*/\1/p' "$root/CMakeLists.txt")
+    mkdir -p "$root/build"
+    "$root/installer/junit/make-jar" "$root/build/quorumscope-junit-$version.jar"
+    say "created build/quorumscope-junit-$version.jar"
+}
+
+make_package() {
+    local made log=$build/package.log
+    QS_TOOLCHAIN=apt prepare "${build_packages[@]}" help2man dpkg-dev file
+    use_commit_time
+    build_tree "$build" release -- "${programs[@]}" manual
+    rm -rf "$build/package"
+    if ! cpack --config "$build/CPackConfig.cmake" -B "$build/package" >"$log" 2>&1; then
+        tail -n 30 "$log" >&2
+        fail "cpack failed; see $log"
+    fi
+    made=$(cd "$build/package" && printf '%s' quorumscope_*.deb)
+    mv "$build/package/$made" "$root/build/$made"
+    rm -rf "$build/package"
+    say "created build/$made; install it with: apt install ./build/$made"
+}
