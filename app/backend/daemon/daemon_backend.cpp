@@ -47,7 +47,8 @@ DaemonBackend::~DaemonBackend() {
 void DaemonBackend::start() {
     m_socket = std::make_unique<QLocalSocket>();
     m_socket->setReadBufferSize(ReadBufferBytes);
-    m_timer = std::make_unique<QTimer>();
+    m_timer = std::make_unique<QTimer>(this);
+    m_timer->setObjectName(u"retryTimer"_s);
     m_timer->setSingleShot(true);
     connect(m_socket.get(), &QLocalSocket::connected, this, &DaemonBackend::onConnected);
     connect(m_socket.get(), &QLocalSocket::readyRead, this, &DaemonBackend::read);

@@ -54,6 +54,9 @@ const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& option
 SimulatorBackend::SimulatorBackend(const SimulatorBackendOptions& options)
     : m_options(options), m_clock(configOf(options)) {
     m_clock.setSpeed(options.speed);
+    m_timer.setObjectName(QStringLiteral("tickTimer"));
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, &SimulatorBackend::tick);
 }
 
 template <class Work>
@@ -83,10 +86,7 @@ void SimulatorBackend::start() {
             m_run->skipFirstElection();
             propagate();
         }
-        m_timer = std::make_unique<QTimer>();
-        m_timer->setTimerType(Qt::PreciseTimer);
-        connect(m_timer.get(), &QTimer::timeout, this, &SimulatorBackend::tick);
-        m_timer->start(m_clock.speed().paused ? PausedTickMs : TickMs);
+        m_timer.start(m_clock.speed().paused ? PausedTickMs : TickMs);
         m_wall.start();
         m_reporter->reportSpeed(m_clock.speedReport(0));
         flush();
@@ -137,7 +137,7 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
         createRun(end, m_checkpoints->rewind(end ? end->recordSeq : 0));
         if (next && !next->file.empty()) m_run->limitReplayTraceSize();
         openPorts();
-        m_timer->start(TickMs);
+        m_timer.start(TickMs);
         pump();
     });
 }
@@ -164,17 +164,16 @@ bool SimulatorBackend::openPorts() {
 }
 
 void SimulatorBackend::stop() {
-    if (m_timer) m_timer->stop();
+    m_timer.stop();
     if (!std::exchange(m_stopped, true) && m_run) flush();
     m_ports.reset();
-    m_timer.reset();
     setCheckHook(nullptr);
 }
 
 void SimulatorBackend::fail(const Text& reason) {
     m_stopped = true;
     m_pumping = false;
-    if (m_timer) m_timer->stop();
+    m_timer.stop();
     if (m_ports) m_ports->closeAll();
     emit failed(reason);
 }
@@ -263,7 +262,7 @@ void SimulatorBackend::setSpeed(const SpeedSettings& speed) {
         m_loggedWaiting = 0;
         settle();
         if (m_clock.speed().paused) flush();  // The UI must show everything up to the pause.
-        m_timer->start(m_clock.speed().paused ? PausedTickMs : TickMs);
+        m_timer.start(m_clock.speed().paused ? PausedTickMs : TickMs);
         m_reporter->reportSpeed(m_clock.speedReport(0));
     });
 }
@@ -332,7 +331,7 @@ void SimulatorBackend::runUntil(const StopCondition& goal) {
         SpeedSettings speed = m_clock.speed();
         speed.paused = false;
         m_clock.setSpeed(speed);
-        m_timer->start(TickMs);
+        m_timer.start(TickMs);
         m_reporter->reportSpeed(m_clock.speedReport(0));
     });
 }
@@ -350,7 +349,7 @@ void SimulatorBackend::tick() {
         const bool quiet = !simulator().activity().isActive() && !animated && pending.narrations.empty() &&
                            std::ranges::all_of(pending.records, slow_motion::isHeartbeatOrTimerRecord);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
-        if (!speed.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
+        if (!speed.paused && m_timer.interval() != interval) m_timer.setInterval(interval);
         if (now - m_lastPublishUs < (quiet ? QuietFrameUs : FrameUs) && pending.records.size() < LargeBatchRecords)
             return;
         m_reporter->reportSpeed(m_clock.speedReport(now - std::exchange(m_lastPublishUs, now)));
@@ -523,7 +522,7 @@ void SimulatorBackend::stopAtGoal(quint64 record) {
     speed.manualDelivery = replaying() && m_options.speed.manualDelivery;
     m_goal.reset();
     m_clock.setSpeed(speed);
-    m_timer->start(PausedTickMs);
+    m_timer.start(PausedTickMs);
     m_reporter->reportSpeed(m_clock.speedReport(0));
     flush();
     emit timeSignals.goalReached(record);

@@ -136,7 +136,7 @@ private:
     std::unique_ptr<ClientPorts> m_ports;
     /// See ExternalConnection. All branches share it, so that a client can resume its session in another branch.
     std::uint64_t m_passwordMask = QRandomGenerator::system()->generate64();
-    std::unique_ptr<QTimer> m_timer;
+    QTimer m_timer{this};
     QElapsedTimer m_wall;
     qint64 m_lastPumpUs = 0;
     qint64 m_lastPublishUs = 0;

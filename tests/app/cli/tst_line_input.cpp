@@ -65,8 +65,8 @@ private slots:
         QTRY_COMPARE(ended.size(), 1);
         QCOMPARE(lines.size(), 1);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("quit"));
-        input.setEnabled(true);  // does not emit ended() again
-        QTest::qWait(20);
+        input.setEnabled(true);             // does not emit ended() again
+        QCoreApplication::processEvents();  // The pipe is readable, so an enabled reader would run here.
         QCOMPARE(ended.size(), 1);
     }
 
@@ -90,7 +90,7 @@ private slots:
         QSignalSpy lines(&input, &AsyncLineReader::lineRead);
         input.setEnabled(false);
         write("status\n");
-        QTest::qWait(50);
+        QCoreApplication::processEvents();  // The pipe is readable, so an enabled reader would run here.
         QVERIFY(lines.isEmpty());
         input.setEnabled(true);
         QTRY_COMPARE(lines.size(), 1);

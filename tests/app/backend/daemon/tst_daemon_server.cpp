@@ -12,6 +12,7 @@
 #include "engine/trace/recording/trace_window.h"
 #include "tests/support/batches.h"
 #include "tests/support/results.h"
+#include "tests/support/timers.h"
 
 namespace tst_daemon_server {
 
@@ -165,7 +166,9 @@ private slots:
         DaemonClient client(m_options);
         QSignalSpy failed(&client.backend, &Backend::failed);
         QVERIFY(failed.wait(10'000));
-        QTest::qWait(200);
+        QCoreApplication::processEvents();
+        test::fireTimer(client.backend, "retryTimer");
+        QCoreApplication::processEvents();  // The server would accept a second connection here.
         QCOMPARE(failed.count(), 1);
         QCOMPARE(connections, 1);
     }

@@ -11,6 +11,7 @@
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "engine/trace/stream/stream_hash.h"
+#include "tests/support/timers.h"
 
 namespace tst_simulator_backend {
 
@@ -71,6 +72,7 @@ public:
                 [this](const LessonPosition& now) { lesson = now; });
         connect(&backend->timeSignals, &TimeSignals::externalClientDelayed, this,
                 [this](bool on) { waits.append(on); });
+        connect(&test::timerOf(*backend, "tickTimer"), &QTimer::timeout, this, [this] { ++ticks; });
         handle.start();
     }
 
@@ -121,8 +123,22 @@ public:
             &handle.backend(), [] {}, Qt::BlockingQueuedConnection);
         QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
     }
+    /// Waits for `wanted` more ticks of the backend. Each tick advances the simulation, unless something holds it.
+    void waitForTicks(int wanted) {
+        catchUp();
+        ticks = 0;
+        QTRY_VERIFY_WITH_TIMEOUT(ticks >= wanted, WaitTimeoutMs);
+        catchUp();
+    }
+    /// Lets the backend run for a whole tick interval, then receives any progress that it has made.
+    void tickAndFlush() {
+        waitForTicks(2);
+        handle.call(&Backend::reportStatus);  // publishes the pending batch
+        catchUp();
+    }
 
     BackendHandle handle;
+    int ticks = 0;
     std::vector<trace::BatchPtr> batches;
     bool acknowledging = true;
     QStringList responses;
@@ -176,7 +192,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Backend::MaxUnackedBatches, WaitTimeoutMs);
         consumer.catchUp();
         const std::size_t received = consumer.batches.size();
-        QTest::qWait(300);
+        consumer.waitForTicks(60);  // Even an idle ensemble publishes a batch within 50 ticks.
         QCOMPARE(consumer.batches.size(), received);
         QVERIFY(received <= Backend::MaxUnackedBatches + 2);
         const VirtualTime stoppedAt = consumer.upTo();
@@ -184,14 +200,14 @@ private slots:
         for (std::size_t i = 0; i < received; ++i)
             consumer.handle.backend().acknowledge();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, WaitTimeoutMs);
-        // The backend does not make up for the 300 ms it waited, which would be 6 s of virtual time at 20x.
+        // The backend does not make up for those ticks, which would be at least 6 s of virtual time at 20x.
         QVERIFY(consumer.batches[received]->endTime - stoppedAt < VirtualTime::ofMs(3000));
     }
 
     void pauseStopsTime() {
         Consumer consumer(paused());
         QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
-        QTest::qWait(200);
+        consumer.tickAndFlush();
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
@@ -215,7 +231,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time advances
         consumer.executeAsUser("kill leader");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.count<trace::NodeKilled>(), 1, WaitTimeoutMs);
-        QTest::qWait(200);
+        consumer.tickAndFlush();
         std::vector<trace::Record> records;
         for (const auto& batch : consumer.batches)
             records.insert(records.end(), batch->records.begin(), batch->records.end());
@@ -412,7 +428,8 @@ private slots:
         socket.write("ruok");
         QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.isEmpty(), WaitTimeoutMs);
         QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 external connection is waiting")));
-        QTest::qWait(100);
+        consumer.tickAndFlush();
+        QCoreApplication::processEvents();  // The socket would read a response here.
         QCOMPARE(socket.bytesAvailable(), 0);
         consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{});
         QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, WaitTimeoutMs);
@@ -588,7 +605,7 @@ private slots:
         consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("paused"), WaitTimeoutMs);
         const VirtualTime stoppedAt = consumer.upTo();
-        QTest::qWait(150);
+        consumer.tickAndFlush();
         QCOMPARE(consumer.upTo().us, stoppedAt.us);
         QVERIFY(consumer.goals.isEmpty());
     }
@@ -609,9 +626,9 @@ private slots:
         options.lessonPage = 1;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Question}), WaitTimeoutMs);
-        consumer.catchUp();
+        consumer.tickAndFlush();
         const VirtualTime asked = consumer.upTo();
-        QTest::qWait(50);
+        consumer.tickAndFlush();
         QVERIFY(consumer.upTo() == asked);
         consumer.handle.call(&LessonControl::continueLesson);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
