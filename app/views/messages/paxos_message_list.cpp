@@ -125,6 +125,8 @@ PaxosMessageList::PaxosMessageList(const ViewContext& context, InboxModel& model
     setAccessibleName(tr("Pending messages and timers"));
     setFrameShape(QFrame::NoFrame);
     viewport()->setBackgroundRole(QPalette::Window);  // avoids an empty box when there are no messages
+    m_clickTimer.setObjectName(u"repeatClickTimer"_s);
+    m_clickTimer.setSingleShot(true);
     setModel(&model);
     setItemDelegate(new MessageDelegate(context, *this));
     setUniformItemSizes(true);
@@ -185,11 +187,11 @@ void PaxosMessageList::mouseReleaseEvent(QMouseEvent* event) {
 /// the messages in order. A quick repeat click is ignored as accidental if a timer or an earlier message has moved
 /// under the pointer.
 void PaxosMessageList::handleButtonClick(const InboxItem& item, const InboxAction& action, QPoint at) {
-    const bool isSoon = m_clickTimer.isValid() && m_clickTimer.elapsed() < RepeatClickMs;
+    const bool isSoon = m_clickTimer.isActive();
     const bool isSamePosition = (at - m_clickPos).manhattanLength() < rowHeight() / 2;
     if (isSoon && (item.isTimer() || (isSamePosition && item.sentSeq < m_clickedSent))) return;
     if (!item.isTimer()) {
-        m_clickTimer.start();
+        m_clickTimer.start(RepeatClickMs);
         m_clickedSent = item.sentSeq;
         m_clickPos = at;
     }

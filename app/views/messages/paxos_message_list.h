@@ -3,8 +3,8 @@
 // provide the same actions.
 #pragma once
 
-#include <QElapsedTimer>
 #include <QListView>
+#include <QTimer>
 
 #include "app/model/run/view_context.h"
 #include "app/views/messages/inbox_model.h"
@@ -49,7 +49,7 @@ private:
     const ViewContext m_context;
     const InboxModel& m_model;
     bool m_isCompact = false;
-    QElapsedTimer m_clickTimer;  ///< Time since the last click on a message's button. Invalid before the first click.
+    QTimer m_clickTimer{this};  ///< Runs after a click on a message's button, while another click may be a repeat.
     /// The sequence number of the MessageSent record of the last clicked message.
     std::uint64_t m_clickedSent = 0;
     QPoint m_clickPos;  ///< Position of the last button click, in viewport coordinates.

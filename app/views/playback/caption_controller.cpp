@@ -73,8 +73,10 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
     m_whyAction->setIcon(lineIcon(Icon::Cause));
     m_backAction->setToolTip(tr("Go to the previous caption (Alt+Left)"));
     m_goToLiveAction->setToolTip(tr("Return to the live view and follow new events (Ctrl+End)"));
+    m_sameActionTimer.setObjectName(u"sameActionTimer"_s);
+    m_sameActionTimer.setSingleShot(true);
+    m_timer.setObjectName(u"captionTimer"_s);
     m_timer.setSingleShot(true);
-    m_noticeTimer.setTimerType(Qt::PreciseTimer);  // the notice's age is derived from the remaining time
     connect(&m_timer, &QTimer::timeout, this, [this] {
         if (m_isStale) refreshThrottled();
     });
@@ -298,6 +300,7 @@ void CaptionController::showNotice(const QString& notice) {
     m_notice = asSentence(notice);
     m_noticeCaptionSeq = caption ? caption->record.seq : 0;
     m_noticeTimer.start(MinNoticeMs + NoticeMsPerChar * static_cast<int>(m_notice.size()));
+    m_sameActionTimer.start(SameActionMs);
     QCoreApplication::instance()->installEventFilter(this);
     emit noticeChanged();
 }
@@ -310,7 +313,7 @@ void CaptionController::dismissNotice() {
 }
 
 void CaptionController::dismissStaleNotice() {
-    if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameActionMs) dismissNotice();
+    if (!m_sameActionTimer.isActive()) dismissNotice();
 }
 
 /// Dismisses the status message when the user pauses or resumes the run.

@@ -96,9 +96,10 @@ private:
     quint64 m_noticeCaptionSeq = 0;
     /// Measures the notice's minimum display time, during which only the user can dismiss the notice.
     SingleShotTimer m_noticeTimer{this, &CaptionController::refreshNow};
+    QTimer m_sameActionTimer{this};  ///< Runs while events may still belong to the action that caused the notice.
     bool m_wasPaused;
     std::optional<VirtualTime> m_runningFrom;  ///< Set while Forward runs two live runs to their next caption.
-    QTimer m_timer;                            ///< Runs after each refresh until the next one is allowed.
+    QTimer m_timer{this};                      ///< Runs after each refresh until the next one is allowed.
     bool m_isStale = false;                    ///< Records have arrived since the last refresh.
 };
 

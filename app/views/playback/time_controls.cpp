@@ -38,6 +38,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     TimeControls::updateSizes();
     connect(&m_live, &LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
     connect(m_speedButton, &QToolButton::clicked, playback.realTimeAction(), &QAction::trigger);
+    m_throttleTimer.setObjectName(u"clockTimer"_s);
     m_throttleTimer.setSingleShot(true);
     connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
         if (m_isClockStale) refreshTimeSoon();

@@ -34,8 +34,8 @@ private:
     QToolButton* m_speedButton;
     QMenu* const m_speedMenu;
     bool m_showsCatchingUp = false;
-    QTimer m_throttleTimer;       ///< Runs after each clock update until the next one is due.
-    bool m_isClockStale = false;  ///< The time has changed since the last clock update.
+    QTimer m_throttleTimer{this};  ///< Runs after each clock update until the next one is due.
+    bool m_isClockStale = false;   ///< The time has changed since the last clock update.
 };
 
 }  // namespace qs::app

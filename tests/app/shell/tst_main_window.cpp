@@ -43,6 +43,7 @@
 #include "tests/support/dialogs.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/timers.h"
 
 namespace tst_main_window {
 
@@ -252,7 +253,7 @@ private slots:
 
     void switchingWorkspaceClearsNotice() {
         emit m_live->noticePosted(u"there is no leader"_s);
-        QTest::qWait(600);  // wait, so that the switch is not treated as the action that caused the notice
+        test::fireTimer(*m_window, "sameActionTimer");  // The switch is not the action that caused the notice.
         m_window->frame().open(u"learn"_s);
         QCOMPARE(m_window->findChild<NoticeBar*>()->notice(), QString());
     }

@@ -155,7 +155,6 @@ private slots:
         discard();
         QCOMPARE(closed.count(), 0);
         QCursor::setPos({});
-        QTest::qWait(QApplication::doubleClickInterval());
         QTRY_VERIFY(closed.count() == 1 || (discard(), closed.count() == 1));
     }
 

@@ -14,6 +14,7 @@
 #include "tests/support/sliced_work.h"
 #include "tests/support/small_ensemble.h"
 #include "tests/support/state_summary.h"
+#include "tests/support/timers.h"
 
 namespace tst_trace_index {
 
@@ -239,6 +240,7 @@ private slots:
 
     /// A different node may be the leader after the first click of a double click.
     void doubleClickCrashesOnlyOneLeader() {
+        const auto restoreInterval = test::extendDoubleClickInterval();
         struct Sink : CommandSink {
             void submit(const command::Command& command) override { received << commandText(command); }
             QStringList received;
@@ -258,8 +260,12 @@ private slots:
         sink.submitAll({command::HealAll{}, cut});
         QCOMPARE(target.received.join(u','), QStringLiteral("cut minority<->majority"));
         sink.submit(kill);
-        QTest::qWait(3 * QApplication::doubleClickInterval());
-        sink.submit(kill);
+        QApplication::setDoubleClickInterval(0);
+        const auto acceptsAnotherClick = [&] {
+            sink.submit(kill);
+            return target.received.size() > 2;
+        };
+        QVERIFY(QTest::qWaitFor(acceptsAnotherClick));
         QCOMPARE(target.received.join(u','), QStringLiteral("cut minority<->majority,kill leader,kill leader"));
     }
 

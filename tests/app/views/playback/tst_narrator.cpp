@@ -16,6 +16,7 @@
 #include "tests/support/batches.h"
 #include "tests/support/recording_sink.h"
 #include "tests/support/simulator_fixture.h"
+#include "tests/support/timers.h"
 
 namespace tst_narrator {
 
@@ -27,10 +28,9 @@ namespace {
 
 constexpr int TimeoutMs = 60'000;
 
-/// Lets the narrator's refresh timer fire, even if the process is suspended for a long time.
-void waitForRefresh() {
-    QTest::qWait(600);
-    QCoreApplication::processEvents();  // qWait() may end with a sleep during which the timer expired.
+/// Waits until no refresh is pending and the next one would be immediate.
+void waitForRefresh(const CaptionController& narrator) {
+    QTRY_VERIFY_WITH_TIMEOUT(!test::timerOf(narrator, "captionTimer").isActive(), TimeoutMs);
 }
 
 const ProposalState* proposalOf(trace::TxnRef txn, const ClusterState& state) {
@@ -297,7 +297,7 @@ private slots:
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
         b.run.append(b.b.take());
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
-        waitForRefresh();
+        waitForRefresh(*b.narrator);
         b.b.add(VirtualTime::ofMs(31'000), 3, trace::NodeKilled{1});
         b.run.append(b.b.take());
         QVERIFY2(b.captionText().contains(u"crashed"_s), qPrintable(b.captionText()));
@@ -328,7 +328,7 @@ private slots:
             found = std::ranges::any_of(batch.records, isAdoption);
             run.append(batch);
         }
-        waitForRefresh();
+        waitForRefresh(narrator);
         QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
     }
 
@@ -381,7 +381,7 @@ private slots:
         QTest::keyClick(&window, Qt::Key_Escape);
         QVERIFY(b.narrator->notice().isEmpty());
         noticed(b);
-        QTest::qWait(600);
+        test::fireTimer(*b.narrator, "sameActionTimer");
         b.live.reportCommandResult(u"kill leader"_s, true, u"killed 3"_s);
         QVERIFY(b.narrator->notice().isEmpty());
         // If one of two commands submitted together is rejected, the other one's success must not hide the notice.

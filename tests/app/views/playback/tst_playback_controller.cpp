@@ -3,7 +3,6 @@
 #include <QAction>
 #include <QActionGroup>
 #include <QComboBox>
-#include <QElapsedTimer>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -18,6 +17,7 @@
 #include "app/views/playback/time_controls.h"
 #include "engine/base/phrases.h"
 #include "tests/support/simulator_fixture.h"
+#include "tests/support/timers.h"
 
 namespace tst_playback_controller {
 
@@ -356,18 +356,17 @@ private slots:
     /// While running, the text updates immediately and then once per second.
     void updatesTimeOncePerSecondWhileRunning() {
         Fixture b;
-        QElapsedTimer time;
-        time.start();
         QSet<QString> texts;
         for (int ms = 0; ms < 900; ms += 30) {
             trace::Batch batch;
             batch.endTime = VirtualTime::ofMs(5000 + 10 * ms);
             b.index.append(batch);
             texts.insert(b.shown->text());
-            QTest::qWait(10);
         }
-        QVERIFY2(texts.size() <= 2 + time.elapsed() / 1000, qPrintable(QStringList(texts.values()).join(u' ')));
-        QTRY_COMPARE(b.shown->text(), u"13.700 s"_s);
+        QCOMPARE(texts.values(), QStringList{u"5.000 s"_s});
+        QCOMPARE(test::timerOf(b.row, "clockTimer").interval(), 1000);
+        test::fireTimer(b.row, "clockTimer");
+        QCOMPARE(b.shown->text(), u"13.700 s"_s);
     }
 
     void oneClickSwitchesToRealTimeForWaitingClient() {

@@ -10,6 +10,7 @@
 #include "app/views/messages/paxos_inbox_panel.h"
 #include "app/workspaces/explore/challenge_panel.h"
 #include "engine/simulation/simulator/simulator.h"
+#include "tests/support/timers.h"
 
 namespace tst_challenge {
 
@@ -150,13 +151,11 @@ private slots:
         const PaxosRules rules = rulesOf(ProtocolVariant::VolatilePromises);
         ChallengeSolver search;
         search.solve(model_check::PaxosCoach(rules));
-        search.cancel();
-        QTest::qWait(20);
-        QVERIFY(!search.result());
-        search.solve(model_check::PaxosCoach(rules));
         search.solve(model_check::PaxosCoach(rulesOf(ProtocolVariant::IgnoreAccepted)));
         QTRY_VERIFY(search.result());
         QCOMPARE(search.result()->size(), std::size_t{14});
+        search.cancel();
+        QVERIFY(!search.result());
     }
 
     /// Selecting another message means that the user is not following the hint.
@@ -275,7 +274,7 @@ private slots:
         QVERIFY(list.inboxModel().itemAt(list.model()->index(timer, 0))->isTimer());
         click(timer);
         QCOMPARE(fixture.moves, moves);
-        QTest::qWait(1100);
+        test::fireTimer(list, "repeatClickTimer");
         click(timer);
         QCOMPARE(fixture.moves, moves + 1);
     }

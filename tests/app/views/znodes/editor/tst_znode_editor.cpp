@@ -16,6 +16,7 @@
 
 #include "app/views/znodes/editor/merge_dialog.h"
 #include "app/views/znodes/editor/znode_editor.h"
+#include "tests/support/timers.h"
 
 namespace tst_znode_editor {
 
@@ -317,6 +318,7 @@ private slots:
     }
 
     void savesInvalidJsonOnSecondClick() {
+        const auto restoreInterval = test::extendDoubleClickInterval();
         Fixture b;
         b.open("[1]", 0);
         b.text->moveCursor(QTextCursor::End);
@@ -326,7 +328,7 @@ private slots:
         QVERIFY(b.notice->text().contains(u"syntax error"_s));
         b.editor.save();  // a double-click, before the user could have read the warning
         QCOMPARE(b.saved.size(), 0);
-        QTest::qWait(QApplication::doubleClickInterval() + 1);
+        QApplication::setDoubleClickInterval(0);
         b.editor.save();
         QCOMPARE(b.savedBytes(), std::string("[1"));
     }
