@@ -57,6 +57,7 @@ public:
     MainWindow& window() { return *m_window; }
     const Run& run() const { return m_run; }
     RunSaver& saver() { return m_saver; }
+    bool hasStarted() const { return m_started; }
     void saveLayout();
     /// Stops the ensemble and releases its ports. The window stays open but inactive.
     void stopEnsemble();

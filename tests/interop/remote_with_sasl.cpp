@@ -5,6 +5,7 @@
 #include <QPushButton>
 #include <QTemporaryDir>
 
+#include "app/remote/remote_client.h"
 #include "app/views/topology/topology_view.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/subtree_actions.h"
@@ -50,7 +51,18 @@ private slots:
         QTRY_VERIFY2_WITH_TIMEOUT(state().contains(u"rejected the SASL user name or password"), qPrintable(state()),
                                   WaitTimeoutMs);
         const QString refused = state();
-        QVERIFY(!QTest::qWaitFor([&] { return state() != refused; }, 2500));  // A retry would come after one second.
+
+        // The closed client rejects further requests with the reason for the refusal.
+        auto* remote = m_window->findChild<RemoteClient*>();
+        client::Request request;
+        request.verb = client::Verb::Get;
+        request.path = "/";
+        std::optional<qs::tree::ErrorCode> error;
+        QObject context;
+        remote->sendRequest(request, &context, [&error](const client::Response& response) { error = response.error; });
+        QTRY_VERIFY_WITH_TIMEOUT(error.has_value(), WaitTimeoutMs);
+        QVERIFY(error == qs::tree::ErrorCode::AuthFailed);
+        QCOMPARE(state(), refused);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     }
 

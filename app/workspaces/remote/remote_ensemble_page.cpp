@@ -53,7 +53,7 @@ QList<QPointer<QDialog>> openDialogsOf(const QWidget& window) {
 RemoteEnsemblePage::RemoteEnsemblePage(const SavedConnection& connection, const std::optional<TlsOptions>& tls)
     : m_connection(connection),
       m_ensemble(client::parseConnectString(connection.address.toStdString()).value()),
-      m_client(m_ensemble, tls),
+      m_client(m_ensemble, tls, this),
       m_servers(new ServerTableModel(m_ensemble.servers, tls, this)),
       m_state(named(new ElidedLabel(this), u"attachState"_s)),
       m_messageLabel(named(new ElidedLabel(this), u"attachSaid"_s)),

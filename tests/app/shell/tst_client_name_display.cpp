@@ -77,8 +77,8 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
     TextsByLocation out;
     const auto settle = [&live] {
         emit live.refreshRequested();
-        QTest::qWait(20);
-        test::finishSlicedWork();
+        test::finishLayout();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     };
     window.frame().open(u"debug"_s);
     settle();

@@ -16,6 +16,7 @@
 #include "app/shell/presenter_mode.h"
 #include "app/shell/theme_manager.h"
 #include "app/ui/frame/window_frame.h"
+#include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_live_session {
@@ -44,7 +45,7 @@ private slots:
             const QPointer<MainWindow> before = &session.window();
             language.setLanguage(name);
             QTRY_VERIFY(!before);
-            QTest::qWait(SettleMs);
+            test::finishLayout();
             QTRY_COMPARE(session.window().height(), Height);
             QTRY_COMPARE(tree()->currentIndex().data().toString(), u"zookeeper"_s);
         }
@@ -110,7 +111,8 @@ private slots:
         options.clientPort = 0;
         options.speed = app::SpeedSettings{false, false, 1};
         LiveSession session(options, m_host, m_theme, language, {}, LiveSession::StartMode::OnDemand);
-        QTest::qWait(3 * SettleMs);
+        test::finishLayout();
+        QVERIFY(!session.hasStarted());
         QCOMPARE(session.run().index.records().lastSeq(), std::size_t{0});
         session.window().frame().open(workspace);
         QTRY_VERIFY(session.run().index.liveState().leader());
@@ -201,8 +203,7 @@ private slots:
     }
 
 private:
-    static constexpr int Height = 690;    ///< window height on a 1280x720 screen
-    static constexpr int SettleMs = 100;  ///< time for a new window to finish its layout
+    static constexpr int Height = 690;  ///< window height on a 1280x720 screen
 
     test::TemporarySettings m_settings;
     ThemeManager m_theme;

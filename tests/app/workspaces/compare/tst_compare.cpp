@@ -278,8 +278,9 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         goToLive->trigger();
         QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
-        QTest::qWait(200);
-        QVERIFY(b.page.displayedState()->now == end);  // stays paused, because the user had paused it
+        b.catchUp();
+        QVERIFY(b.page.displayedState()->now == end);
+        QVERIFY(b.page.comparisonThread().liveState()->now == end);  // stays paused, because the user had paused it
     }
 
     /// The side of an isolated leader returns an unacknowledged write. The counterexample must end with such a read,
@@ -806,7 +807,7 @@ private slots:
         b.page.hide();
         b.catchUp();
         const ComparisonStatePtr hidden = b.page.comparisonThread().latestState();
-        QTest::qWait(400);
+        b.catchUp();  // A running comparison would advance between the two states that this requests.
         QVERIFY(b.page.comparisonThread().liveState()->now == hidden->now);
         b.page.show();
         QVERIFY(b.waitUntil(hidden->now + VirtualTime::ofMs(1000)));

@@ -361,7 +361,7 @@ private slots:
         b.advance(1000);
         b.run.viewState.selectClient("billing");
         QVERIFY(QTest::qWaitForWindowExposed(&b.page));
-        QTest::qWait(100);
+        test::finishPainting();
         b.page.findChild<QWidget*>(u"ensembleSketch"_s)->installEventFilter(&paints);
         b.run.viewState.selectClient("worker");
         QTRY_VERIFY(paints.count > 0);

@@ -458,7 +458,7 @@ private slots:
         signIn(u"bob"_s, u"secret"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), WaitTimeoutMs);
         QVERIFY(who->text().contains(u"bob"_s));
-        QTest::qWait(0);  // deletes the dialog
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the dialog
         who->trigger();
         m_window->findChild<QPushButton*>(u"signOut"_s)->click();
         QVERIFY(!who->text().contains(u"bob"_s));

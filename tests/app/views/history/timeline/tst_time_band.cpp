@@ -9,6 +9,7 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/views/history/timeline/time_band.h"
 #include "engine/simulation/simulator/simulator.h"
+#include "tests/support/sliced_work.h"
 
 namespace tst_time_band {
 
@@ -370,8 +371,7 @@ private slots:
 
     void doesNotRepaintWhenOnlyTimePasses() {
         Fixture b;
-        QTest::qWait(50);
-        QCoreApplication::processEvents();  // qWait() may end with a sleep during which a repaint became due.
+        test::finishPainting();
         const int before = b.band.paints;
         for (int i = 0; i < 40; ++i) {
             b.runFor(250);
