@@ -2,6 +2,7 @@
 // server at a time.
 #include <fcntl.h>
 #include <linux/magic.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/statfs.h>
 #include <sys/statvfs.h>
@@ -11,10 +12,12 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <array>
+#include <cerrno>
 #include <filesystem>
-#include <future>
+#include <functional>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "engine/server/files/data_directory.h"
@@ -22,13 +25,24 @@
 #include "tests/support/results.h"
 
 namespace {
-std::set<std::string> synced;  ///< files and directories passed to fsync()
-}
+std::set<std::string> synced;      ///< files and directories passed to fsync()
+std::function<void()> onLockBusy;  ///< called once, the next time that flock() finds a lock taken
+}  // namespace
 
 /// Interposes the libc function to record which files are synced.
 extern "C" int fsync(int fd) {
     synced.insert(std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(fd)).string());
     return static_cast<int>(::syscall(SYS_fsync, fd));
+}
+
+/// Interposes the libc function, so that a test can act between two attempts to take a lock.
+extern "C" int flock(int fd, int operation) noexcept {
+    const auto result = static_cast<int>(::syscall(SYS_flock, fd, operation));
+    if (result != 0 && errno == EWOULDBLOCK && onLockBusy) {
+        std::exchange(onLockBusy, nullptr)();
+        errno = EWOULDBLOCK;
+    }
+    return result;
 }
 
 namespace tst_data_directory {
@@ -363,12 +377,11 @@ private slots:
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         std::optional<DataDirectory> first = opened(data);
-        auto next = std::async(std::launch::async, [&data] {
-            return DataDirectory::open(data, {}, true, 0, std::chrono::minutes(1)).ok();
-        });
-        QCOMPARE(next.wait_for(std::chrono::milliseconds(50)), std::future_status::timeout);
-        first.reset();
-        QVERIFY(next.get());
+        onLockBusy = [&first] { first.reset(); };
+        const auto next = DataDirectory::open(data, {}, true, 0, std::chrono::minutes(1));
+        onLockBusy = nullptr;
+        QVERIFY(next.ok());
+        QVERIFY(!first);
     }
 
     void failuresNameTheFile() {

@@ -36,6 +36,24 @@ config::ZooConfig twoServers(asio::io_context& loop) {
     return out;
 }
 
+/// Runs the loops until `condition` returns true. Returns false on timeout.
+bool runUntil(std::initializer_list<asio::io_context*> loops, const std::function<bool()>& condition) {
+    const QDeadlineTimer deadline(60'000);
+    while (!condition() && !deadline.hasExpired()) {
+        for (asio::io_context* loop : loops)
+            loop->run_one_for(std::chrono::milliseconds(1));
+    }
+    return condition();
+}
+
+/// Real sockets with a manual clock, so that a connection's age does not depend on the machine's load.
+struct ManualClockTransport : SocketTransport {
+    using SocketTransport::SocketTransport;
+    std::chrono::microseconds now() const override { return time; }
+
+    std::chrono::microseconds time{0};
+};
+
 /// A server that already has a leader and replies to every vote from a LOOKING peer.
 class Voter {
 public:
@@ -56,6 +74,8 @@ public:
         links = std::make_unique<ElectionConnectionManager>(m_transport, m_config, m_speaker, m_members, m_faults,
                                                             std::move(reports));
     }
+    void advanceClock(std::chrono::microseconds by) { m_transport.time += by; }
+
     int received = 0;
     int connections = 0;
     std::string lastConfig;  ///< configuration in the last vote received
@@ -69,7 +89,7 @@ public:
     }
 
 private:
-    SocketTransport m_transport;
+    ManualClockTransport m_transport;
     config::ZooConfig m_config;
     wire::SenderInfo m_speaker;
     PeerAddressBook m_members;
@@ -90,22 +110,13 @@ private slots:
         QVERIFY(test::messageOf(observer.links->listen()).empty());
         QVERIFY(test::messageOf(voter.links->listen()).empty());
         observer.links->send(NodeId{2}, {});
-        const QDeadlineTimer deadline(5'000);
-        while (observer.received == 0 && !deadline.hasExpired())
-            loop.run_for(std::chrono::milliseconds(5));
-        QVERIFY2(observer.received > 0, "the observer received no reply");
+        QVERIFY2(runUntil({&loop}, [&] { return observer.received > 0; }), "the observer received no reply");
     }
 
     /// A vote that is resent on a new connection carries the currently active configuration.
     void resentVoteCarriesCurrentConfig() {
         asio::io_context loop;
         const config::ZooConfig config = twoServers(loop);
-        const auto until = [&loop](asio::io_context& other, auto condition) {
-            const QDeadlineTimer deadline(5'000);
-            for (; !condition() && !deadline.hasExpired(); other.run_for(std::chrono::milliseconds(1)))
-                loop.run_for(std::chrono::milliseconds(1));
-            return condition();
-        };
         Voter large(loop, NodeId{2}, config);
         QVERIFY(test::messageOf(large.links->listen()).empty());
         const auto before = std::make_shared<const zab::Ensemble>(config.ensemble);
@@ -117,15 +128,15 @@ private slots:
             zab::Notification vote = Voter::settled();
             vote.ensemble = before;
             large.links->send(NodeId{1}, vote);
-            QVERIFY(until(first, [&] { return small.lastConfig == before->text; }));
+            QVERIFY(runUntil({&loop, &first}, [&] { return small.lastConfig == before->text; }));
         }
-        loop.run_for(std::chrono::milliseconds(150));  // a more recent connection would not be replaced
+        large.advanceClock(std::chrono::seconds(1));  // a more recent connection would not be replaced
         large.links->updateEnsemble(after);
         asio::io_context second;
         Voter restarted(second, NodeId{1}, config);
         QVERIFY(test::messageOf(restarted.links->listen()).empty());
         restarted.links->send(NodeId{2}, Voter::settled());
-        QVERIFY(until(second, [&] { return restarted.received > 0; }));
+        QVERIFY(runUntil({&loop, &second}, [&] { return restarted.received > 0; }));
         QCOMPARE(restarted.lastConfig, after->text);
     }
 
@@ -147,13 +158,20 @@ private slots:
             looking.vote.leader = NodeId{2};
             large.links->send(NodeId{1}, looking);
             asio::steady_timer timer(loop, std::chrono::microseconds(later));
-            timer.async_wait([&](const asio::error_code&) { small.links->send(NodeId{2}, looking); });
-            const QDeadlineTimer deadline(5'000);
-            while ((small.received == 0 || large.received == 0) && !deadline.hasExpired())
-                loop.run_for(std::chrono::milliseconds(5));
-            QVERIFY2(small.received > 0 && large.received > 0, "the servers did not exchange votes");
-            // 30 ms are enough to exceed the limit if the servers keep replacing their connections.
-            loop.run_for(std::chrono::milliseconds(30));
+            bool haveBothSent = false;
+            timer.async_wait([&](const asio::error_code&) {
+                small.links->send(NodeId{2}, looking);
+                haveBothSent = true;
+            });
+            QVERIFY2(runUntil({&loop}, [&] { return haveBothSent && small.received > 0 && large.received > 0; }),
+                     "the servers did not exchange votes");
+
+            // Servers that keep replacing their connections exceed the limit during these round trips.
+            for (int trip = 0; trip < 25 * MaxConnections; ++trip) {
+                const int before = small.received;
+                small.links->send(NodeId{2}, looking);
+                QVERIFY(runUntil({&loop}, [&] { return small.received > before; }));
+            }
             QVERIFY2(small.connections <= MaxConnections, qPrintable(QString::number(small.connections)));
             QVERIFY2(large.connections <= MaxConnections, qPrintable(QString::number(large.connections)));
         }

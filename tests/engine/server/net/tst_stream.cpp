@@ -1,5 +1,7 @@
 // Tests for Stream, Dialer and Listener. Bytes are sent only when flushed. Injected faults delay or hold incoming bytes
 // but never reorder them.
+#include <poll.h>
+
 #include <QTest>
 #include <array>
 #include <asio/executor_work_guard.hpp>
@@ -19,6 +21,12 @@ using asio::ip::tcp;
 
 namespace {
 
+/// Blocks until the kernel has delivered bytes to the socket.
+void waitUntilReadable(int descriptor) {
+    pollfd wanted{.fd = descriptor, .events = POLLIN, .revents = 0};
+    QCOMPARE(::poll(&wanted, 1, 10'000), 1);
+}
+
 /// Two streams on one event loop. When the loop runs, both have a byte to read.
 struct TwoStreams {
     asio::io_context loop;
@@ -32,6 +40,7 @@ struct TwoStreams {
             tcp::socket own(loop);
             own.connect(acceptor.local_endpoint());
             acceptor.accept(others.at(i));
+            const int descriptor = own.native_handle();
             streams.at(i) = std::make_shared<Stream>(std::move(own));
             streams.at(i)->start(
                 [this, onReceived, i](std::string_view bytes) {
@@ -40,6 +49,7 @@ struct TwoStreams {
                 },
                 [](const std::string&) {});
             asio::write(others.at(i), asio::buffer("x", 1));
+            waitUntilReadable(descriptor);
         }
     }
 };
@@ -49,6 +59,7 @@ struct Pair {
     asio::executor_work_guard<asio::io_context::executor_type> runs{loop.get_executor()};
     tcp::socket other{loop};
     StreamPtr stream;
+    int descriptor = -1;  ///< the stream's socket
     std::string received;
     std::string ended;
 
@@ -57,6 +68,8 @@ struct Pair {
         tcp::socket own(loop);
         own.connect(acceptor.local_endpoint());
         acceptor.accept(other);
+        own.set_option(tcp::socket::send_buffer_size(1 << 20));  // A tuned kernel could buffer a whole large write.
+        descriptor = own.native_handle();
         stream = std::make_shared<Stream>(std::move(own));
         stream->start([this](std::string_view bytes) { received += bytes; },
                       [this](const std::string& why) { ended = why; });
@@ -65,7 +78,11 @@ struct Pair {
         if (stream) stream->close();
     }
 
-    void sendFromPeer(const std::string& bytes) { asio::write(other, asio::buffer(bytes)); }
+    /// Returns once the stream's socket is readable, so that loop.poll() lets the stream read.
+    void sendFromPeer(const std::string& bytes) {
+        asio::write(other, asio::buffer(bytes));
+        waitUntilReadable(descriptor);
+    }
     /// Reads `count` bytes sent by the stream. Returns fewer if they do not arrive within ten seconds.
     std::string readAtPeer(std::size_t count) {
         std::string out(count, '\0');
@@ -125,9 +142,9 @@ private slots:
         const Dialer dialer(
             loop, "127.0.0.1", at.port(), 20s, [&](const StreamPtr& stream) { connected = stream != nullptr; },
             std::chrono::milliseconds(again));
-        if (connects) loop.run_for(30ms);
-        while (!connects && !connected && loop.run_one_for(10s) > 0) {
-        }
+        constexpr int Handlers = 10;  // The lookup takes one handler, and each refused attempt takes two.
+        for (int i = 0; i < Handlers && !connected; ++i)
+            loop.run_one();
         QCOMPARE(connected.has_value(), !connects);
         acceptor.open(at.protocol());
         acceptor.set_option(tcp::acceptor::reuse_address(true));
@@ -181,14 +198,14 @@ private slots:
         const std::string large(std::size_t{16} << 20U, 'm');
         pair.stream->write(large);
         pair.stream->flush();
-        pair.loop.run_for(5ms);
+        pair.loop.poll();
         QVERIFY(pair.stream->unsentBytes() > 0);
         pair.stream->write("released");
         pair.stream->flush();
         pair.stream->write("not yet");
         pair.stream->closeGracefully();
         QVERIFY(pair.readAtPeer(large.size() + 8).ends_with("mreleased"));
-        pair.loop.run_for(20ms);
+        pair.loop.poll();
         QCOMPARE(pair.other.available(), std::size_t{0});
         pair.stream->flush();
         QCOMPARE(pair.readAtPeer(7), std::string("not yet"));
@@ -209,7 +226,7 @@ private slots:
         Pair pair;
         pair.stream->setReadDelay(1h);
         pair.sendFromPeer("a");
-        pair.loop.run_for(10ms);
+        pair.loop.poll();
         pair.stream->setReadDelay(0ms);
         pair.sendFromPeer("b");
         pair.other.shutdown(tcp::socket::shutdown_send);
@@ -220,12 +237,13 @@ private slots:
     /// setReadPaused() also holds bytes that have arrived and are still delayed.
     void holdsDelayedBytes() {
         Pair pair;
-        pair.stream->setReadDelay(1s);  // longer than a busy machine needs for the next three lines
+        pair.stream->setReadDelay(1h);
         pair.sendFromPeer("a");
-        pair.loop.run_for(5ms);
+        pair.loop.poll();
         pair.stream->setReadPaused(true);
         pair.sendFromPeer("b");
-        pair.loop.run_for(1100ms);
+        pair.stream->setReadDelay(0ms);  // The delayed bytes are now due.
+        pair.loop.poll();
         QCOMPARE(pair.received, std::string());
         pair.stream->setReadPaused(false);
         QVERIFY(pair.receives("ab"));
@@ -255,7 +273,7 @@ private slots:
         pair.sendFromPeer("a");
         pair.stream->write("b");
         pair.stream->flush();
-        pair.loop.run_for(50ms);
+        pair.loop.poll();
         QCOMPARE(pair.received, std::string());
         pair.other.non_blocking(true);
         asio::error_code error;
@@ -263,7 +281,7 @@ private slots:
         pair.other.read_some(asio::buffer(buffer), error);
         QVERIFY(error == asio::error::would_block);
         pair.stream->closeGracefully();
-        pair.loop.run_for(50ms);
+        pair.loop.poll();
         pair.other.read_some(asio::buffer(buffer), error);
         QVERIFY(error == asio::error::would_block);
         pair.stream->setLinkCut(false);
@@ -274,12 +292,13 @@ private slots:
     /// delivers the bytes and end of stream later.
     void eventLoopDeliversHeldBytes() {
         Pair pair;
-        pair.stream->setReadDelay(20ms);
+        pair.stream->setReadDelay(1h);
         pair.sendFromPeer("a");
         pair.other.shutdown(tcp::socket::shutdown_send);
-        pair.loop.run_for(5ms);
+        pair.loop.poll();
         pair.stream->setReadPaused(true);
-        pair.loop.run_for(60ms);
+        pair.stream->setReadDelay(0ms);  // The delayed bytes are now due.
+        pair.loop.poll();
         const std::string before = pair.received + pair.ended;
         pair.stream->setReadPaused(false);
         QCOMPARE(pair.received + pair.ended, before);
@@ -318,7 +337,7 @@ private slots:
         TwoStreams* both = nullptr;
         TwoStreams two([&both](std::size_t i) { both->streams.at(1 - i)->close(); });
         both = &two;
-        two.loop.run_for(20ms);
+        two.loop.poll();
         QCOMPARE(two.received, std::string("x"));
     }
 
@@ -333,7 +352,7 @@ private slots:
         });
         both = &two;
         QVERIFY(!ReadPoller::of(two.loop.get_executor()).runAfterPollRound([] { QFAIL("there was no round"); }));
-        two.loop.run_for(20ms);
+        two.loop.poll();
         QCOMPARE(receivedAfterRound, (std::vector<std::string>{"xx", "xx"}));
     }
 };
