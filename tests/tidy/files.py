@@ -1,5 +1,5 @@
 """Checks individual files. Sources in engine/ and app/ must not use unsafe Qt classes, and no text file may contain a
-machine-specific path or a merge conflict marker.
+machine-specific path or a merge conflict marker. C++ tests must not wait for a fixed time.
 
 usage: files.py ROOT"""
 
@@ -16,6 +16,9 @@ MACHINE_PATH = re.compile(r"(?<![\w.~<>*)}/-])/(?:home|Users|root|work|farm)/[\w
 # Qt classes that must not be used directly, and their replacements.
 UNSAFE = {re.compile(r"\b(QSaveFile|QImageWriter)\b"): "saveFile() from app/common/save_file.h",
           re.compile(r"\bnew (QLabel)\b"): "Label from app/ui/widgets/label.h"}
+FIXED_WAIT = re.compile(r"\b(qWait|qSleep|sleep_for|sleep_until|run_for|(?:m|u|nano)?sleep)\s*\(")
+# tests/bench is not listed, because its durations are measurements.
+TEST_FOLDERS = ("tests/app", "tests/engine", "tests/interop", "tests/portable", "tests/support")
 
 
 def check(root):
@@ -24,6 +27,11 @@ def check(root):
         code = sources.blank(sources.read(root, path), literals=True)
         findings += ["%s: use %s instead of %s" % (path, safe, match.group(1))
                      for pattern, safe in UNSAFE.items() for match in pattern.finditer(code)]
+    for path in sources.cpp_files(root, TEST_FOLDERS):
+        code = sources.blank(sources.read(root, path), literals=True)
+        for number, line in enumerate(code.splitlines(), 1):
+            findings += ["%s:%d: wait for a condition instead of calling %s()" % (path, number, name)
+                         for name in FIXED_WAIT.findall(line)]
     for path in sources.walk(root):
         text = sources.read(root, path) if not os.path.islink(os.path.join(root, path)) else None
         for number, line in enumerate((text or "").splitlines(), 1):

@@ -182,6 +182,12 @@ class Files(Tree):
     def test_unsafe_qt_class(self):
         self.assert_one_finding(self.findings(**{"app/shell/a.cpp": "QSaveFile out(file);\n"}), "app/shell/a.cpp: use saveFile()")
 
+    def test_fixed_wait(self):
+        for call in ("QTest::qWait(1)", "QTest::qSleep(1)", "sleep_for(1ms)", "QThread::msleep(1)", "loop.run_for(1ms)"):
+            self.assert_one_finding(self.findings(**{"tests/app/a.cpp": "\n" + call}), "tests/app/a.cpp:2: wait for")
+            self.assertEqual(self.findings(**{"tests/bench/a.cpp": call}), [])
+        self.assertEqual(self.findings(**{"tests/app/a.cpp": "QTest::qWaitFor(isDone);  // not qWait(1)"}), [])
+
     def test_machine_path_in_any_text(self):
         for folder in ("home", "root", "work"):
             text = "first\nsee /%s/somebody/checkout\n" % folder
