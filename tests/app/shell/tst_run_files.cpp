@@ -19,7 +19,6 @@
 #include <QTimer>
 #include <algorithm>
 
-#include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/shell/cluster_launcher_linux.h"
@@ -27,6 +26,7 @@
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/dialogs.h"
+#include "tests/support/ports.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_run_files {
@@ -129,8 +129,7 @@ private slots:
 
     /// The dialog suggests ports that are free, or that will be free once the current run ends.
     void suggestsFreePortsForLocalCluster() {
-        // Avoid an OS-assigned port, because clients of other tests may be using the ephemeral ports next to it.
-        const quint16 busy = findFreePortBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
+        const quint16 busy = test::firstOwnPort();
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost, busy));
         m_preferences->setClientPort(busy);

@@ -7,6 +7,7 @@
 #include "app/backend/gateway/gateway.h"
 #include "app/backend/net/listen_address.h"
 #include "app/backend/simulator/simulator_backend.h"
+#include "tests/support/ports.h"
 
 namespace tst_gateway {
 
@@ -16,11 +17,10 @@ using namespace qs::app;
 namespace {
 
 constexpr int Replicas = 3;
-constexpr quint16 Base = 24310;
 
-/// Listens on the first free port range at or above Base. Returns the first port of the range.
+/// Listens on a free port range. Returns the first port of the range.
 quint16 listening(Gateway& gateway) {
-    return gateway.listen(Base, BusyPortPolicy::NextBlock).firstPort;
+    return gateway.listen(test::firstOwnPort(), BusyPortPolicy::NextBlock).firstPort;
 }
 
 void connectTo(QTcpSocket& socket, quint16 port) {
@@ -53,7 +53,7 @@ private slots:
             QTcpSocket socket;
             socket.connectToHost(QStringLiteral("127.0.0.2"), port);
             const bool isOpen = address == QHostAddress::AnyIPv4;
-            QCOMPARE(socket.waitForConnected(2000), isOpen);
+            QCOMPARE(socket.waitForConnected(), isOpen);
             QCOMPARE(!exposureWarning(QHostAddress(address)).isEmpty(), isOpen);
         }
     }
@@ -142,7 +142,7 @@ private slots:
         QCOMPARE(gateway.endpoints().first().port, quint16{0});
         QTcpSocket late;
         late.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
-        QVERIFY(!late.waitForConnected(2000));
+        QVERIFY(!late.waitForConnected());
         QCOMPARE(late.error(), QAbstractSocket::ConnectionRefusedError);
         gateway.setNodeState(NodeId{1}, true, false);
         QCOMPARE(gateway.endpoints().first().port, port);

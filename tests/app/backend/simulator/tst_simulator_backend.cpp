@@ -11,6 +11,7 @@
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "engine/trace/stream/stream_hash.h"
+#include "tests/support/ports.h"
 #include "tests/support/timers.h"
 
 namespace tst_simulator_backend {
@@ -361,7 +362,7 @@ private slots:
     /// An external client runs in real time, so the user is notified when a low speed delays it.
     void reportsExternalClientDelayedByLowSpeed() {
         SimulatorBackendOptions options = quick();
-        options.clientPort = 24440;
+        options.clientPort = test::firstOwnPort();
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 0.01});
@@ -420,7 +421,7 @@ private slots:
 
     void connectionMadeWhilePausedWaits() {
         SimulatorBackendOptions options = paused();
-        options.clientPort = 24410;
+        options.clientPort = test::firstOwnPort();
         Consumer consumer(options);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints.size(), 3, WaitTimeoutMs);
         QTcpSocket socket;
@@ -438,7 +439,7 @@ private slots:
 
     void closesExternalConnectionOnCommand() {
         SimulatorBackendOptions options = quick();
-        options.clientPort = 24415;
+        options.clientPort = test::firstOwnPort();
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QTcpSocket socket;
@@ -457,7 +458,7 @@ private slots:
 
     void killedNodeClosesItsPort() {
         SimulatorBackendOptions options = quick();
-        options.clientPort = 24420;
+        options.clientPort = test::firstOwnPort();
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         const quint16 port = consumer.endpoints[1].port;
@@ -470,7 +471,7 @@ private slots:
 
     void busyPortFailsOrUsesNextRange() {
         QTcpServer other;
-        QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost)));
+        QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost), test::firstOwnPort()));
         SimulatorBackendOptions options = quick();
         options.clientPort = other.serverPort();
         Consumer gui(options);
@@ -570,7 +571,7 @@ private slots:
     /// the goal.
     void externalRequestMeetsGoal() {
         SimulatorBackendOptions options = quick();
-        options.clientPort = 24430;
+        options.clientPort = test::firstOwnPort();
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         for (int i = 1; i <= 20; ++i) {
@@ -709,7 +710,7 @@ private slots:
     void paxosOpensNoPorts() {
         SimulatorBackendOptions options = quick();
         options.config.protocol = Protocol::Paxos;
-        options.clientPort = 21'390;
+        options.clientPort = test::firstOwnPort();
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
         QVERIFY(std::ranges::none_of(consumer.endpoints, [](const ReplicaEndpoint& each) { return each.port != 0; }));

@@ -27,6 +27,7 @@
 #include "tests/support/attach_driver.h"
 #include "tests/support/dialogs.h"
 #include "tests/support/fake_zookeeper_server.h"
+#include "tests/support/ports.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_attach_window {
@@ -39,7 +40,7 @@ namespace {
 
 SimulatorBackendOptions simulatorOptions() {
     SimulatorBackendOptions out;
-    out.clientPort = 21'700;
+    out.clientPort = test::firstOwnPort();
     out.speed = SpeedSettings{false, false, 5.0};
     return out;
 }
@@ -344,8 +345,8 @@ private slots:
     /// Requests that are queued in the meantime are canceled after ten seconds.
     void loadsEnsembleThatStartsLate() {
         SimulatorBackendOptions options = simulatorOptions();
-        options.clientPort = 21'720;
-        RemoteEnsemblePage window(SavedConnection{u"127.0.0.1:21720"_s});
+        options.clientPort = static_cast<quint16>(test::firstOwnPort() + test::OwnPortCount / 2);
+        RemoteEnsemblePage window(SavedConnection{u"127.0.0.1:%1"_s.arg(options.clientPort)});
         window.setAttribute(Qt::WA_DeleteOnClose, false);
         window.show();
         const QAbstractItemModel& tree = *window.findChild<QTreeView*>(u"attachTree"_s)->model();
