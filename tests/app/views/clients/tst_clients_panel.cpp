@@ -12,6 +12,7 @@
 #include "app/views/clients/session_model.h"
 #include "tests/support/fault_events.h"
 #include "tests/support/small_ensemble.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_clients_panel {
 
@@ -142,6 +143,9 @@ private slots:
         QVERIFY(!actions.at(3)->isEnabled());
         QVERIFY(actions.at(3)->toolTip().startsWith(u"Only the client"_s));
     }
+
+private:
+    test::TemporarySettings m_settings;
 };
 
 QTEST_MAIN(TstClientsPanel)
