@@ -3,18 +3,19 @@
 #include <cstdio>
 
 #include "app/backend/cluster/command_error.h"
+#include "app/cli/output_stream.h"
 #include "engine/base/printable.h"
 
 namespace qs::app {
 
 void printDiagnostic(const QString& line) {
-    std::fprintf(stderr, "%s\n", toPrintable(line.toStdString()).c_str());
+    standardError().writeLine(QByteArray::fromStdString(toPrintable(line.toStdString())));
 }
 
 void printError(std::string_view message) {
     const std::string printable = toPrintable(message);
     const std::optional<QByteArray> structured = encodeStructuredError(QString::fromStdString(printable));
-    std::fprintf(stderr, "%s\n", structured ? structured->constData() : ("quorumscope: " + printable).c_str());
+    standardError().writeLine(structured.value_or(QByteArray::fromStdString("quorumscope: " + printable)));
 }
 
 int failWith(std::string_view message, int exitCode) {

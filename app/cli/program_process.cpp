@@ -12,6 +12,7 @@
 #include <cstring>
 
 #include "app/cli/diagnostic.h"
+#include "app/cli/output_stream.h"
 #include "app/cli/reaper.h"
 #include "engine/base/format.h"
 
@@ -32,6 +33,18 @@ bool sendSignal(std::vector<qint64> processes, int number) {
     return any;
 }
 
+/// The program inherits a terminal, so that it stays interactive. Other output passes through this process.
+QProcess::ProcessChannelMode relayChannelMode() {
+    const OutputStream& output = standardOutput();
+    const OutputStream& errors = standardError();
+    if (output.isTerminal() && errors.isTerminal()) return QProcess::ForwardedChannels;
+    if (output.isTerminal()) return QProcess::ForwardedOutputChannel;
+    if (errors.isTerminal()) return QProcess::ForwardedErrorChannel;
+
+    // A single pipe preserves the order of the program's writes.
+    return &output == &errors ? QProcess::MergedChannels : QProcess::SeparateChannels;
+}
+
 }  // namespace
 
 void killProcesses(const ProgramUnderTest& program) {
@@ -41,14 +54,10 @@ void killProcesses(const ProgramUnderTest& program) {
 }
 
 ProgramProcess::ProgramProcess() {
-    connect(&m_reaper, &QProcess::channelReadyRead, this, [this](int channel) {
-        constexpr qsizetype MaxCapturedBytes = 65'536;
-        m_reaper.setCurrentReadChannel(channel);
-        QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
-        captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
-    });
     connect(&m_reports, &QSocketNotifier::activated, this, &ProgramProcess::readReports);
     connect(&m_reaper, &QProcess::finished, this, [this] {
+        standardOutput().endProgramOutput();
+        standardError().endProgramOutput();
         readReports();
         if (isRunning()) return onExit(m_firstPid, SIGKILL);  // Somebody has killed the reaper.
         if (!m_isTerminating) emit exited();
@@ -74,7 +83,12 @@ Result<void> ProgramProcess::start(const Options& options) {
         environment.insert(QString::fromStdString(name), value);
     environment.insert(QLatin1String(RunEnvVar), QString::number(processKeyOf(::getpid())));
     m_reaper.setProcessEnvironment(environment);
-    if (options.output != Output::Captured) m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
+    if (options.output == Output::Captured) {
+        connect(&m_reaper, &QProcess::channelReadyRead, this, &ProgramProcess::capture);
+    } else {
+        m_reaper.setProcessChannelMode(relayChannelMode());
+        connect(&m_reaper, &QProcess::channelReadyRead, this, &ProgramProcess::relay);
+    }
     m_reaper.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
     m_reaper.setChildProcessModifier([options, reports = ends[1]] {
         ::fcntl(reports, F_SETFD, 0);
@@ -98,6 +112,25 @@ Result<void> ProgramProcess::start(const Options& options) {
     m_firstPid = started.pid;
     m_reports.setEnabled(true);
     return {};
+}
+
+void ProgramProcess::capture(int channel) {
+    constexpr qsizetype MaxCapturedBytes = 65'536;
+    m_reaper.setCurrentReadChannel(channel);
+    QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
+    captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
+}
+
+/// Blocks while the stream is full, so that a slow reader cannot make the output pile up in memory.
+void ProgramProcess::relay(int channel) {
+    OutputStream& stream = channel == QProcess::StandardOutput ? standardOutput() : standardError();
+    m_reaper.setCurrentReadChannel(channel);
+    stream.writeProgramOutput(m_reaper.readAll());
+    if (stream.error() == 0) return;
+
+    // QProcess discards the rest but keeps the pipe open, so the program does not notice the error.
+    m_reaper.closeReadChannel(static_cast<QProcess::ProcessChannel>(channel));
+    if (stream.error() != EINTR && !m_isTerminating) emit outputFailed();
 }
 
 void ProgramProcess::readReports() {

@@ -57,8 +57,12 @@ public:
 signals:
     /// Emitted when the first process or a later one has exited, and when hasProcesses() becomes false.
     void exited();
+    /// Emitted when the program's output cannot be written, for example because the reader has closed its pipe.
+    void outputFailed();
 
 private:
+    void capture(int channel);
+    void relay(int channel);
     void readReports();
     void onExit(int pid, int status);
     std::vector<qint64> descendants() const;

@@ -1,16 +1,12 @@
 #include "app/cli/run_output.h"
 
-#include <poll.h>
-#include <unistd.h>
-
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <cerrno>
 #include <cstring>
 
 #include "app/cli/diagnostic.h"
-#include "app/cli/quit_signals.h"
+#include "app/cli/output_stream.h"
 #include "app/common/plain_text.h"
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
@@ -18,27 +14,6 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
-/// while standard output was full.
-int writeAll(const QByteArray& bytes) {
-    qsizetype done = 0;
-    while (done < bytes.size()) {
-        const ssize_t count =
-            ::write(STDOUT_FILENO, bytes.constData() + done, static_cast<size_t>(bytes.size() - done));
-        if (count > 0) done += count;
-        if (count < 0 && errno != EINTR && errno != EAGAIN) return errno;
-        if (done == bytes.size()) break;
-        if (QuitSignals::lastSignalNumber() != 0) return EINTR;
-        pollfd output{STDOUT_FILENO, POLLOUT, 0};  // The parent process may have made the descriptor non-blocking.
-        ::poll(&output, 1, -1);
-    }
-    return 0;
-}
-
-}  // namespace
 
 void RunOutput::printServing(const QString& hosts) {
     if (m_options.printsJson) return print("serving", {{u"hosts"_s, hosts}});
@@ -99,7 +74,12 @@ void RunOutput::print(const char* type, QJsonObject object) {
 }
 
 void RunOutput::write(const QByteArray& bytes) {
-    if (const int error = writeAll(bytes + '\n'))
+    standardOutput().writeLine(bytes);
+    checkStream();
+}
+
+void RunOutput::checkStream() {
+    if (const int error = standardOutput().error())
         fail(fmt::format("cannot write to standard output: {}", std::strerror(error)));
 }
 

@@ -51,13 +51,13 @@ class Case(unittest.TestCase):
         self.environment = dict(self.cluster.environment, TMPDIR=str(self.temporary))
         self.run_count = 0
 
-    def start(self, steps, *arguments):
+    def start(self, steps, *arguments, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE):
         self.run_count += 1
         scenario = self.folder / ("test%d.scenario" % self.run_count)
         scenario.write_text("ensemble %s\n%s" % (PROTOCOL, steps))
         process = subprocess.Popen([PROGRAM, "run", scenario.name, *self.backend, *arguments], cwd=self.folder,
-                                   env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                                   stderr=subprocess.PIPE, text=True, start_new_session=True)
+                                   env=self.environment, stdin=stdin, stdout=stdout, stderr=stderr, text=True,
+                                   start_new_session=True)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
         return process
@@ -191,6 +191,49 @@ print(status, signal.Signals(-other.wait()).name)
     def test_service_that_quits(self):
         quits = BROKEN_SERVICE.replace("# ", "zk.add_listener(lambda _: os._exit(0))  # ")
         self.fails("expects it to keep running", REGISTERED + "drop client program\nwait 1s\n", "--terminate", *python(quits))
+
+
+class Output(Case):
+    """Tests the streams that the run shares with its program."""
+
+    backend = ["--backend", "sim"]
+    CONNECTED = "wait client program within 100s\n"
+    FAULT = REGISTERED + "delay client program 1ms\nwait 500ms\nclient c at 1\nclient c: create /after\nexpect response c ok\n"
+    AWAIT_FAULT = "zk.create('/service')\nwhile not zk.exists('/after'): time.sleep(0.02)\n"
+
+    def test_message_waits_for_end_of_line(self):
+        for descriptor in 1, 2:
+            program = "zk = connect(); os.write(%d, b'left'); %sos.write(1, b' right\\nlast')" % (descriptor, self.AWAIT_FAULT)
+            output, _ = self.start(self.FAULT, *python(program), stderr=subprocess.STDOUT).communicate(timeout=DEADLINE)
+            self.assertRegex(output, r"(?m)^left right\n(.*\n)*fault at .*\n(.*\n)*last\n(.*\n)*ok: ")
+
+    def test_prompt_and_message_appear_while_program_waits(self):
+        program = "zk = connect(); os.write(1, b'name? '); %sprint(input())" % self.AWAIT_FAULT
+        process = self.start(self.FAULT, *python(program), stdin=subprocess.PIPE)
+        self.assertEqual(process.stdout.readline(), "name? \n")
+        self.assertRegex(process.stdout.readline(), "^fault at ")
+        process.stdin.write("ada\n")
+        self.assertEqual(self.finish(process)[0], "ada")
+
+    def test_streams_stay_complete_and_separate(self):
+        program = "connect(); print('o' * 3_000_000); sys.stderr.write('#' * 3_000_000)"
+        output, errors = self.start(self.CONNECTED, *python(program)).communicate(timeout=DEADLINE)
+        self.assertEqual((output.index("\nok: "), errors.count("#")), (3_000_000, 3_000_000))
+
+    def test_closed_pipe_ends_run(self):
+        process = self.start(self.CONNECTED, "--", "yes")
+        process.stdout.close()
+        self.assertEqual(process.wait(DEADLINE), 2)
+        self.assertIn("cannot write to standard output", process.stderr.read())
+
+    def test_program_inherits_terminal(self):
+        controller, terminal = os.openpty()
+        self.addCleanup(os.close, controller)
+        self.addCleanup(os.close, terminal)
+        for streams in ["stdout"], ["stderr"], ["stdin", "stdout", "stderr"]:
+            program = "connect(); assert all(getattr(sys, name).isatty() for name in %r)" % streams
+            process = self.start(self.CONNECTED, *python(program), **dict.fromkeys(streams, terminal))
+            self.assertEqual(process.wait(DEADLINE), 0, streams)
 
 
 class TemporaryCluster(Case, Rules):
