@@ -3,6 +3,7 @@ and checks that no process is left behind."""
 
 import ctypes
 import os
+import pathlib
 import re
 import shutil
 import signal
@@ -17,6 +18,9 @@ from harness import PROGRAM, Cluster, Headless, free_block, main, require, run, 
 from kazoo_clients import client, found, stop
 from long_writes import long_writes
 from servers import APACHE, ask, word
+
+LIBC = ctypes.CDLL(None)
+PTRACE_ATTACH, PTRACE_DETACH, PR_SET_CHILD_SUBREAPER = 16, 17, 36
 
 
 class Local(unittest.TestCase):
@@ -198,12 +202,18 @@ class Local(unittest.TestCase):
             stop(zk)
 
     def test_commands_take_effect_before_response(self):
+        scope = pathlib.Path("/proc/sys/kernel/yama/ptrace_scope")
+        if scope.exists() and int(scope.read_text()) > 1:
+            self.skipTest("the kernel forbids ptrace")
+        # With ptrace_scope=1, a process may trace only its descendants, so adopt the cluster's daemon.
+        self.assertEqual(LIBC.prctl(PR_SET_CHILD_SUBREAPER, ctypes.c_ulong(1)), 0)
+        self.addCleanup(LIBC.prctl, PR_SET_CHILD_SUBREAPER, ctypes.c_ulong(0))
         with self.ensemble() as local:
             local.serving()
+            self.assertIn("PPid:\t%d\n" % os.getpid(), pathlib.Path("/proc/%d/status" % self.cluster.daemon()).read_text())
             hung = servers_of(self.folder)[0]
             # Unlike SIGSTOP, a debugger suspends the server without quorumscope knowing.
-            ptrace, attach, detach = ctypes.CDLL(None).ptrace, 16, 17
-            self.assertEqual(ptrace(attach, hung, None, None), 0)
+            self.assertEqual(LIBC.ptrace(PTRACE_ATTACH, hung, None, None), 0)
             os.waitpid(hung, 0)
             begin = time.monotonic()
             local.send("delay all<->all 1ms")
@@ -211,7 +221,7 @@ class Local(unittest.TestCase):
             self.assertRegex(local.line(), "error [123] has not executed the command yet")
             self.assertRegex(local.line(), "ok 1 ", "responses arrive in command order")
             self.assertGreater(time.monotonic() - begin, 2)
-            ptrace(detach, hung, None, None)
+            LIBC.ptrace(PTRACE_DETACH, hung, None, None)
             self.assertEqual(local.execute("delay all<->all 2ms"), "ok delayed")
             local.ok("freeze 2")
             # A command that waited for server 2 would fail with the error above, because the server stays frozen.
