@@ -5,6 +5,7 @@ import json
 import os
 import queue
 import re
+import resource
 import signal
 import socket
 import subprocess
@@ -15,11 +16,18 @@ import unittest
 
 PROGRAM = sys.argv[1] if len(sys.argv) > 1 else ""
 # CTest gives each script its own range of ports, so that scripts can run in parallel.
-FIRST_PORT = int(os.environ.get("QS_FIRST_PORT", 23100 + os.getpid() % 200 * 40))
+FIRST_PORT = int(os.environ.get("QS_FIRST_PORT", 5100))
+PORTS_PER_RANGE = 150
+FIRST_EPHEMERAL_PORT = 32768
 DEADLINE = 120.0
 # "multipaxos" or "raft" runs a script against that protocol instead of ZAB.
 PROTOCOL = os.environ.get("QS_PROTOCOL", "zab")
 SKIPPED = 77  # exit status that CTest reports as a skipped test, see CMakeLists.txt
+# The environment variables that change the behavior or the output of the programs that the tests start.
+USER_SETTINGS = re.compile(r"(QUORUMSCOPE_|ZOO|PYTEST_).*|PYTHON(UNBUFFERED|OPTIMIZE|WARNINGS|IOENCODING|SAFEPATH)|"
+                           r".*JAVA.*_OPTIONS|QT_LOGGING_RULES|LANGUAGE|FORCE_COLOR|PY_COLORS|(?i:.*_proxy)")
+
+_claims = {}  # the socket that holds each claimed range of ports
 
 
 def require(condition, what, deadline=DEADLINE, every=0.02):
@@ -35,9 +43,26 @@ def require(condition, what, deadline=DEADLINE, every=0.02):
         time.sleep(every)
 
 
+def claim_range(port):
+    """Claims the range that contains `port` until this process exits. Returns False if another script, for example in
+    another checkout, has the range. Probing is not enough, because a port is free until its server starts."""
+    number = port // PORTS_PER_RANGE
+    if number not in _claims:
+        claim = socket.socket(socket.AF_UNIX)
+        try:
+            claim.bind("\0quorumscope-test-ports-%d" % number)
+        except OSError:
+            claim.close()
+            return False
+        _claims[number] = claim
+    return True
+
+
 def free_block(count, first=FIRST_PORT):
-    """Returns the first of `count` consecutive free loopback ports."""
-    for base in range(first, 60000, count):
+    """Returns the first of `count` consecutive free loopback ports, which no other script uses."""
+    for base in range(first, FIRST_EPHEMERAL_PORT - count, count):
+        if not all(map(claim_range, range(base, base + count))):
+            continue
         probes = []
         try:
             for port in range(base, base + count):
@@ -284,12 +309,26 @@ def run_with_leader_crash(test, command, ensemble):
     test.assertEqual((output, program.returncode), ("done\n", 0), errors[-2000:])
 
 
+def reset_inherited_state():
+    """Gives the tests and their child processes the same settings on every machine."""
+    for name in filter(USER_SETTINGS.fullmatch, list(os.environ)):
+        del os.environ[name]
+    os.environ["LC_ALL"] = "C.UTF-8"
+    os.umask(0o022)
+
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (max(soft, min(hard, 8192)), hard))
+
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # A shell script's background jobs ignore SIGINT.
+    signal.signal(signal.SIGPIPE, signal.SIG_IGN)
+
+
 def main():
     """Runs the calling script's tests, prints a summary and exits. A test may be skipped only if the machine cannot run
     it, for example because it requires root. A missing dependency is a failure."""
     if not os.access(PROGRAM, os.X_OK):
         sys.exit("usage: %s PATH_OF_QUORUMSCOPE" % sys.argv[0])
-    signal.signal(signal.SIGPIPE, signal.SIG_IGN)
+    reset_inherited_state()
     program = unittest.main(argv=[sys.argv[0]] + sys.argv[2:], exit=False, verbosity=2)
     result = program.result
     bad = len(result.failures) + len(result.errors)

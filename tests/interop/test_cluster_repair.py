@@ -67,8 +67,7 @@ class Settings(ClusterCase):
         port = free_block(3, self.port + 20)
         self.cluster.ok("config", "admin.serverPort=%d" % port)
         self.cluster.ok("restart", "--rolling")
-        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        self.assertEqual(json.load(direct.open("http://127.0.0.1:%d/commands/ruok" % (port + 2)))["command"], "ruok")
+        self.assertEqual(json.load(urllib.request.urlopen("http://127.0.0.1:%d/commands/ruok" % (port + 2)))["command"], "ruok")
 
     def test_ports_are_validated_together(self):
         self.cluster.ok("create", "--port", self.port)

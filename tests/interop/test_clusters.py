@@ -15,7 +15,7 @@ import threading
 
 from kazoo.exceptions import ConnectionLoss, OperationTimeoutError
 
-from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, main, require, servers_of
+from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, free_block, main, require, servers_of
 from kazoo_clients import client, stop
 from named_cluster import ClusterCase
 from window import Window
@@ -176,7 +176,7 @@ class Subcommands(Case):
         self.cluster.ok("stop")
         copy = Cluster(self.home, "copy")
         self.addCleanup(copy, "stop")
-        window = Window(self, self.cluster.environment, "--port", str(self.port + 20))
+        window = Window(self, self.cluster.environment, "--port", str(free_block(7, self.port + 20)))
         window.send("@tab clusters", "@click newCluster", "@type clusterName copy",
                     "@type clusterBackup %s/%d/data" % (self.cluster.directory, leader), "@click createCluster")
         window.shows("clusterSummary", "3 of 3 serving")

@@ -9,7 +9,7 @@ import sys
 import tempfile
 import unittest
 
-from harness import DEADLINE, PROGRAM, main
+from harness import DEADLINE, PROGRAM, free_block, main
 from kazoo_clients import client, stop
 from user_project import ci_examples
 
@@ -164,10 +164,12 @@ class Examples(unittest.TestCase):
             stop(zk)
 
     def test_examples(self):
+        if free_block(9, 2181) != 2181:
+            self.skipTest("the examples need the ports from 2181, which another program is using")
         self.assertGreater(len(examples()), len(EFFECTS))
         for example in examples():
             with self.subTest(example), tempfile.TemporaryDirectory(prefix="examples-") as self.home:
-                self.environment = dict(os.environ, HOME=self.home, QUORUMSCOPE_HOME=self.home, no_proxy="*",
+                self.environment = dict(os.environ, HOME=self.home, QUORUMSCOPE_HOME=self.home,
                                         PATH=os.pathsep.join([os.path.dirname(os.path.abspath(PROGRAM)), self.home, os.environ["PATH"]]))
                 try:
                     self.check(example)

@@ -12,8 +12,7 @@ from kazoo_clients import client, stop
 
 
 def get(port, path):
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with opener.open("http://127.0.0.1:%d%s" % (port, path), timeout=DEADLINE) as response:
+    with urllib.request.urlopen("http://127.0.0.1:%d%s" % (port, path), timeout=DEADLINE) as response:
         return response.read().decode()
 
 

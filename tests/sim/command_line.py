@@ -250,7 +250,7 @@ class CommandLine(unittest.TestCase):
         path = self.scenario(name + rb'say "\x1b"' + b"\n")
         transcript = os.path.join(self.folder, "transcript")
         self.assertIn("ok: " + escaped, sim("run", path, "--transcript", transcript).stdout)
-        with open(transcript) as file:
+        with open(transcript, encoding="utf-8") as file:
             self.assertIn(r"narration: \x1b", file.read())
         self.assertIn(escaped, sim("list", "scenarios", "--scenarios", self.folder).stdout)
         self.assertEqual(self.error_of("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: cannot be read")

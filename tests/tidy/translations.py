@@ -39,7 +39,7 @@ def engine_strings(root):
     source code that lupdate can scan."""
     def found(files, pattern):
         for file in sorted(glob.glob(os.path.join(root, "engine", files))):
-            with open(file) as text:
+            with open(file, encoding="utf-8") as text:
                 yield from pattern.findall(text.read())
     texts = [("Phrases", literal) for literal in found("base/phrases_*.def", PHRASE)]
     texts += [("Checks", literal) for pair in found("invariants/*.cpp", CHECK) for literal in pair]
