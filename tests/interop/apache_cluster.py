@@ -50,9 +50,6 @@ class ApacheCase(unittest.TestCase):
         found = re.search(r"Zxid: (\w+)\nMode: (\w+)", response)
         return found and (found[2], found[1])
 
-    def leader(self):
-        return next(id for id, (role, _) in self.inferred().items() if role == "leading")
-
     def log(self, server):
         return self.cluster.ok("logs", server)
 

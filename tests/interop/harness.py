@@ -144,6 +144,16 @@ class Cluster:
         assert done.returncode in (0, 1) and done.stdout, "status: %d %s" % (done.returncode, done.stderr)
         return json.loads(done.stdout)["servers"]
 
+    def states(self):
+        return [server["state"] for server in self.servers()]
+
+    def leader(self):
+        """Waits until exactly one server is serving as the leader, and returns its status."""
+        def leading():
+            found = [each for each in self.servers() if each["state"] == "serving" and each["role"] == "leading"]
+            return found[0] if len(found) == 1 else None
+        return require(leading, "exactly one server is serving as the leader")
+
     def daemon(self):
         """Returns the PID of the daemon that was started last."""
         return int(re.findall(r"daemon PID (\d+)", self.ok("logs"))[-1])
@@ -254,6 +264,11 @@ class Headless:
             found = [node for node in range(1, self.nodes + 1) if self.mode(node) == "leader"]
             return found[0] if len(found) == 1 else None
         return require(leading, "exactly one node reports `Mode: leader`")
+
+    def follower(self, other_than=None):
+        """Waits until a node is serving as a follower, and returns its ID."""
+        nodes = [node for node in range(1, self.nodes + 1) if node != other_than]
+        return require(lambda: [node for node in nodes if self.mode(node) == "follower"], "a node is a follower")[0]
 
     def serving(self, *nodes):
         for node in nodes or range(1, self.nodes + 1):

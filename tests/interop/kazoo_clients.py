@@ -4,6 +4,7 @@ import logging
 import sys
 import time
 
+from harness import require
 
 try:
     from kazoo.client import KazooClient
@@ -49,13 +50,22 @@ def found(zk, path):
         return None
 
 
-def synced(zk, path):
-    """Returns True after a sync, or None while the connection is down. A leader that has lost its followers keeps
-    serving reads until syncLimit expires, so a connected client may still lose its connection again."""
-    try:
-        return zk.sync(path) is not None
-    except (ConnectionLoss, OperationTimeoutError):
-        return None
+def fresh(zk):
+    """Returns the client once its server has applied all committed writes, as in fresh(zk).get(path). Reads are local,
+    so they can otherwise miss the write of another client."""
+    zk.sync("/")
+    return zk
+
+
+def wait_for_quorum(zk):
+    """Waits until the client reaches the leader after a fault. A successful read does not show that, because a server
+    keeps serving reads until it notices the fault. Raises an error if the session has expired."""
+    def synced():
+        try:
+            return fresh(zk)
+        except (ConnectionLoss, OperationTimeoutError):
+            return None
+    require(synced, "the client reaches the leader")
 
 
 def write(zk, path, data):

@@ -23,9 +23,6 @@ class ClusterCase(unittest.TestCase):
         self.assertEqual((done.returncode, done.stdout), (status, ""), (arguments, done.stderr))
         self.assertIn(reason, done.stderr)
 
-    def states(self):
-        return [server["state"] for server in self.cluster.servers()]
-
     def znode(self, *arguments, cluster=None, **options):
         """Runs a `quorumscope znode` command, which must succeed, and returns its output as bytes."""
         done = (cluster or self.cluster).znode(*arguments, **options)

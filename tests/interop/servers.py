@@ -178,6 +178,11 @@ class Servers:
             return found if len(found) == 1 else None
         return require(leading, "exactly one server is the leader")[0]
 
+    def follower(self):
+        """Waits until a server is serving as a follower, and returns its ID."""
+        return require(lambda: [each for each in sorted(self.processes) if self.mode(each) == "follower"],
+                       "a server is a follower")[0]
+
     def serving(self, *servers):
         for each in servers or sorted(self.processes):
             require(lambda: self.mode(each), "server %d is serving; log tail:\n%s" % (each, self.log(each)[-2000:]))

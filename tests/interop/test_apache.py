@@ -29,7 +29,7 @@ class Inference(ApacheCase):
         self.create()
         window = Window(self, self.cluster.environment, "cluster", "open", "real")
         window.shows("backendButton", "Apache ZooKeeper: real")
-        first = self.leader()
+        first = self.cluster.leader()["id"]
         self.assertFalse(any(each["needsRestart"] for each in self.cluster.servers()))
         others = [id for id in (1, 2, 3) if id != first]
         self.assertIn("LEADING - LEADER ELECTION TOOK", self.log(first))
@@ -43,7 +43,7 @@ class Inference(ApacheCase):
         self.play("expect leader not %d within 60s" % first)
         write(zk, "/b", b"two")
         self.agrees_with(*others)
-        second = self.leader()
+        second = self.cluster.leader()["id"]
         self.assertIn("LEADING - LEADER ELECTION TOOK", self.log(second))
 
         self.play("restart %d" % first, "expect sync %d diff within 60s" % first,

@@ -70,7 +70,7 @@ class Faults(ApacheCase):
     def test_triggers_are_exact(self):
         self.create()
         for event, survives in ("proposed", False), ("acked", True), ("committed", True):
-            leader = self.leader()
+            leader = self.cluster.leader()["id"]
             zk = self.client(leader)
             run = self.start("on leader %s path=/%s within 60s\n  kill leader\n"
                              "expect leader not %d within 60s\n" % (event, event, leader))
@@ -105,7 +105,7 @@ class Faults(ApacheCase):
 
     def test_link_faults_freeze_and_wipe(self):
         self.create("--observers", 1)
-        leader = self.leader()
+        leader = self.cluster.leader()["id"]
         follower = next(id for id in (1, 2, 3) if id != leader)
         zk = self.client(follower)
         self.execute("delay %d->%d 300ms" % (leader, follower))
@@ -134,7 +134,7 @@ class Faults(ApacheCase):
 
     def test_sync_on_the_leader_is_no_violation(self):
         self.create()
-        leader = self.leader()
+        leader = self.cluster.leader()["id"]
         reader, writer = self.client(leader), self.client(leader % 3 + 1)
         writer.create("/n")
         for _ in range(50):
@@ -171,8 +171,8 @@ class Faults(ApacheCase):
         write(zk, "/kept", b"1")
         self.cluster.ok("add-server")
         self.assertEqual(self.reported(4)[0], "follower")
-        self.cluster.ok("remove-server", self.leader())
-        self.assertEqual([server["state"] for server in self.cluster.servers()], ["serving"] * 3)
+        self.cluster.ok("remove-server", self.cluster.leader()["id"])
+        self.assertEqual(self.cluster.states(), ["serving"] * 3)
         self.assertIn("--rolling", self.cluster.ok("config", "maxBatchSize=10"))
         self.cluster.ok("restart", "--rolling")
         write(zk, "/later", b"2")

@@ -13,7 +13,7 @@ class InterruptedChanges(test_interrupted_changes.InterruptedChanges):
     def test_removed_server_has_a_list_without_itself(self):
         self.create(*self.ARGUMENTS)
         self.znode("create", "/data")
-        leader = next(server["id"] for server in self.cluster.servers() if server["role"] == "leading")
+        leader = self.cluster.leader()["id"]
         leaving, slow = (n for n in (1, 2, 3) if n != leader)
         self.cluster.ok("exec", "delay %d->%d 700ms" % (leader, slow))
         self.cluster.ok("exec", "remove-server %d" % leaving)

@@ -6,7 +6,7 @@ import time
 import unittest
 
 from harness import DEADLINE, free_block, main
-from kazoo_clients import client, stop
+from kazoo_clients import client, fresh, stop
 from servers import Servers
 
 BYTES_PER_SECOND = 5_000_000
@@ -92,8 +92,7 @@ class Burst(unittest.TestCase):
                 pending = [writer.set_async("/bulk", bytes(WRITE_BYTES)) for _ in range(WRITES)]
                 self.assertEqual([each.get(DEADLINE).version for each in pending], list(range(1, WRITES + 1)))
                 for zk in clients.values():
-                    zk.sync("/bulk")
-                    self.assertEqual(zk.exists("/bulk").version, WRITES)
+                    self.assertEqual(fresh(zk).exists("/bulk").version, WRITES)
                 self.assertEqual(changes, [])
                 self.assertEqual(servers.leader(), leader)
             finally:

@@ -160,7 +160,7 @@ class History(HistoryCase):
         filler = pathlib.Path(disk, "filler")
         filler.write_bytes(b"x" * (shutil.disk_usage(disk).free - 12 * MIB))
         write(zk, 3_000)
-        self.assertEqual((self.files(), self.states()), ([], ["serving"] * 3))
+        self.assertEqual((self.files(), self.cluster.states()), ([], ["serving"] * 3))
         self.assertIn("the history is not being stored", self.cluster.ok("logs"))
         self.play("expect present path=/load on all", "verify S-01")
         filler.unlink()

@@ -16,15 +16,15 @@ class Status(ClusterCase):
         self.create("--production-times")
         followers = [server["pid"] for server in self.cluster.servers() if server["role"] == "following"]
         os.kill(followers[0], signal.SIGSTOP)
-        require(lambda: self.states().count("frozen") == 1, "the server is shown as frozen")
+        require(lambda: self.cluster.states().count("frozen") == 1, "the server is shown as frozen")
         self.cluster.ok("status")
         os.kill(followers[1], signal.SIGSTOP)
-        require(lambda: self.states().count("frozen") == 2, "both followers are shown as frozen")
+        require(lambda: self.cluster.states().count("frozen") == 2, "both followers are shown as frozen")
         done = self.cluster("status", "--json")
         self.assertEqual((done.returncode, json.loads(done.stdout)["hasQuorum"]), (1, False))
         os.kill(followers[0], signal.SIGCONT)
         self.cluster.ok("exec", "thaw all")
-        require(lambda: self.states() == ["serving"] * 3, "all servers are serving")
+        require(lambda: self.cluster.states() == ["serving"] * 3, "all servers are serving")
 
     def test_lists_faults_until_the_cluster_stops(self):
         self.create()
@@ -39,17 +39,14 @@ class Status(ClusterCase):
         self.assertEqual((done.returncode, json.loads(done.stdout)["faults"]), (1, []))
 
     def test_commands_accept_leader(self):
-        def leader():
-            return require(lambda: next((s for s in self.cluster.servers() if s.get("role") == "leading" and
-                                         s["state"] == "serving"), None), "a leader is serving")
         self.create()
-        before = leader()
+        before = self.cluster.leader()
         self.assertEqual(self.cluster.ok("stop", "leader"), "Stopped server %d." % before["id"])
         self.cluster.ok("start")
-        before = leader()
+        before = self.cluster.leader()
         self.cluster.ok("restart", "leader")
         self.assertNotIn(before["pid"], [server["pid"] for server in self.cluster.servers()])
-        before = leader()
+        before = self.cluster.leader()
         self.assertIn("Removed server %d." % before["id"], self.cluster.ok("remove-server", "leader"))
         self.cluster.ok("stop", "leader")
         self.refused(1, "has no leader", "stop", "leader")
@@ -86,7 +83,7 @@ class Repair(ClusterCase):
         self.cluster.ok("stop")
         change(pathlib.Path(self.cluster.directory, "2"))
         self.refused(1, "serving without this server", "start", "--owner", os.getpid())
-        self.assertEqual((self.states(), self.znode("get", "/kept")), (["serving", "stopped", "serving"], b"value"))
+        self.assertEqual((self.cluster.states(), self.znode("get", "/kept")), (["serving", "stopped", "serving"], b"value"))
         self.assertIn("Server 2 cannot start: ", self.cluster.ok("status"))
 
     @staticmethod
@@ -97,13 +94,13 @@ class Repair(ClusterCase):
         self.damage(self.appending("snapCount=5\nsyncLimit=soon"))
         self.cluster.ok("config", self.cluster.ok("config", "syncLimit").splitlines()[0].split()[0])
         self.cluster.ok("start")
-        self.assertEqual(self.states(), ["serving"] * 3)
+        self.assertEqual(self.cluster.states(), ["serving"] * 3)
 
     def test_config_repairs_a_differing_value(self):
         self.damage(self.appending("tickTime=777"))
         self.cluster.ok("config", "tickTime=400")
         self.cluster.ok("restart")
-        self.assertEqual(self.states(), ["serving"] * 3)
+        self.assertEqual(self.cluster.states(), ["serving"] * 3)
 
     def test_create_never_deletes_a_complete_cluster(self):
         self.cluster.ok("create", "--port", self.port)

@@ -23,7 +23,7 @@ class Restore(ClusterCase):
         zk = client(self.create("--set", "snapCount=10", "--set", "autopurge.purgeInterval=0"))
         self.zxids = [zk.create("/" + name, name.encode(), include_data=True)[1].czxid for name in NAMES]
         stop(zk)
-        leader = next(server["id"] for server in self.cluster.servers() if server["role"] == "leading")
+        leader = self.cluster.leader()["id"]
         self.cluster.ok("stop")
         self.files = pathlib.Path(self.home, "backup", "version-2")
         shutil.copytree(pathlib.Path(self.cluster.directory, str(leader), "data", "version-2"), self.files)

@@ -16,7 +16,7 @@ import threading
 from kazoo.exceptions import ConnectionLoss, OperationTimeoutError
 
 from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, free_block, main, require, servers_of
-from kazoo_clients import client, stop
+from kazoo_clients import client, fresh, stop
 from named_cluster import ClusterCase
 from window import Window
 
@@ -51,7 +51,7 @@ class Subcommands(Case):
         self.assertEqual(json.loads(demo.ok("list", "--json")), [])
         address = self.create()
         self.assertEqual(address, ",".join("127.0.0.1:%d" % (self.port + n) for n in range(3)))
-        self.assertEqual(self.states(), ["serving"] * 3)
+        self.assertEqual(self.cluster.states(), ["serving"] * 3)
         self.assertEqual((demo.ok("address"), json.loads(demo.ok("address", "--json"))), (address, {"address": address}))
         self.assertEqual(json.loads(demo.ok("list", "--json")),
                          [{"name": "demo", "state": "running", "protocol": PROTOCOL, "serverCount": 3, "address": address,
@@ -64,7 +64,7 @@ class Subcommands(Case):
         window.shows("clusterSummary", "3 of 3 serving")
 
         demo.ok("stop", 2)
-        self.assertEqual(self.states()[1], "stopped")
+        self.assertEqual(self.cluster.states()[1], "stopped")
         window.shows("clusterServers", "2|Stopped")
         window.shows("clusterList", "Degraded")
         self.refused(1, "already down", "stop", 2)
@@ -78,7 +78,7 @@ class Subcommands(Case):
         self.assertEqual(demo.ok("exec", "kill", 1), "killed 1")
         window.shows("clusterLog", "kill 1")
         window.shows("clusterServers", "1|Crashed")
-        self.assertEqual(self.states()[0], "crashed")
+        self.assertEqual(self.cluster.states()[0], "crashed")
         self.refused(1, "already down", "exec", "kill 1")
         self.refused(2, "expected", "exec", "kil 1")
         demo.ok("restart", 1)
@@ -115,7 +115,7 @@ class Subcommands(Case):
         window.shows("clusterServers", "3|Frozen")
 
         demo.ok("stop")
-        self.assertEqual((servers_of(self.home), self.states()), ([], ["stopped"] * 3))
+        self.assertEqual((servers_of(self.home), self.cluster.states()), ([], ["stopped"] * 3))
         window.shows("clusterList", "demo|Stopped")
         demo.start()
         window.shows("clusterSummary", "3 of 3 serving")
@@ -172,7 +172,7 @@ class Subcommands(Case):
     def test_gui_restores_a_backup(self):
         self.create()
         self.znode("create", "/kept", "value")
-        leader = next(server["id"] for server in self.cluster.servers() if server["role"] == "leading")
+        leader = self.cluster.leader()["id"]
         self.cluster.ok("stop")
         copy = Cluster(self.home, "copy")
         self.addCleanup(copy, "stop")
@@ -310,7 +310,7 @@ class BadInput(Case):
         edited = config.read_text() + "# mine\nsnapCount=77\n"
         config.write_text(edited + "syncLimit=soon\n")
         self.refused(1, "2/zoo.cfg:", "restart")
-        self.assertEqual(self.states(), ["serving"] * 3)
+        self.assertEqual(self.cluster.states(), ["serving"] * 3)
         config.write_text(edited)
         self.assertEqual([server["needsRestart"] for server in self.cluster.servers()], [False, True, False])
         self.cluster.ok("restart")
@@ -344,8 +344,7 @@ class UnderLoad(Case):
         yield wait_for_writes
         done.set()
         writer.join(DEADLINE)
-        zk.sync("/")
-        self.assertLessEqual({*acknowledged, "/ephemeral"}, {"/" + name for name in zk.get_children("/")})
+        self.assertLessEqual({*acknowledged, "/ephemeral"}, {"/" + name for name in fresh(zk).get_children("/")})
         self.assertEqual(zk.client_id, session)
         stop(zk)
         self.cluster.ok("status")  # fails if an invariant was violated
@@ -364,17 +363,17 @@ class UnderLoad(Case):
     @needs_zab
     def test_growing_and_shrinking_loses_no_write_and_no_session(self):
         def leader():
-            return next(server["id"] for server in self.cluster.servers() if server["role"] == "leading")
+            return self.cluster.leader()["id"]
         with self.continuous_writes() as wait_for_writes:
             for leaving in ((lambda: 5, lambda: 4), (leader, leader)):
                 for _ in range(2):
                     self.cluster.ok("add-server")
                     wait_for_writes()
-                self.assertEqual(self.states(), ["serving"] * 5)
+                self.assertEqual(self.cluster.states(), ["serving"] * 5)
                 for server in leaving:
                     self.cluster.ok("remove-server", server())
                     wait_for_writes()
-                self.assertEqual(self.states(), ["serving"] * 3)
+                self.assertEqual(self.cluster.states(), ["serving"] * 3)
 
     def test_dropped_response_belongs_to_a_committed_write(self):
         for number, address in enumerate(self.create().split(",")):

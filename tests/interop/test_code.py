@@ -15,7 +15,7 @@ import unittest
 
 from curator import java, javac
 from harness import PROGRAM, Headless, main, require
-from kazoo_clients import client, stop
+from kazoo_clients import client, fresh, stop
 
 CODE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../resources/code")
 LOCK_PRINTER = os.path.join(os.path.dirname(PROGRAM), "..", "tests", "lock_words")
@@ -283,8 +283,7 @@ class SessionExpiry(unittest.TestCase):
         def check(example):
             name = example.prints("my name is").split()[-1]
             self.assertIsNone(self.proxy.expires_at)
-            self.zk.sync("/names")
-            self.assertEqual(self.zk.get_children("/names"), [name])
+            self.assertEqual(fresh(self.zk).get_children("/names"), [name])
         self.run_each("names", "/names", check)
 
 

@@ -132,7 +132,7 @@ class Faults(unittest.TestCase):
     def test_session_survives_frozen_follower(self):
         with Headless() as ensemble:
             leader = ensemble.leader()
-            frozen = next(node for node in (1, 2, 3) if node != leader)
+            frozen = ensemble.follower()
             zk = client("%s,%s" % (ensemble.server(frozen), ensemble.server(leader)), timeout=9.0, start=False)
             zk.hosts.sort(key=lambda host: host[1] != ensemble.port + frozen - 1)
             zk.randomize_hosts = False

@@ -12,7 +12,7 @@ import time
 import unittest
 
 from harness import Headless, main, require
-from kazoo_clients import client, stop
+from kazoo_clients import client, fresh, stop
 
 from kazoo.client import KazooClient
 from kazoo.exceptions import (BadVersionError, NoAuthError, NoChildrenForEphemeralsError, NodeExistsError,
@@ -88,8 +88,7 @@ class Data(WithEnsemble):
         for node in range(1, self.sim.nodes + 1):
             other = client(self.sim.server(node))
             try:
-                other.sync("/")
-                self.assertEqual(other.get("/everywhere")[0], b"yes", "node %d" % node)
+                self.assertEqual(fresh(other).get("/everywhere")[0], b"yes", "node %d" % node)
             finally:
                 stop(other)
 
@@ -133,7 +132,7 @@ class Data(WithEnsemble):
         self.zk.set_acls("/private", OPEN_ACL_UNSAFE)
         third = client(self.sim.servers)
         self.addCleanup(stop, third)
-        require(lambda: third.sync("/private") and third.get("/private")[0] == b"hers", "the open ACL takes effect")
+        self.assertEqual(fresh(third).get("/private")[0], b"hers")
 
 
 class Watches(WithEnsemble):
@@ -156,8 +155,7 @@ class Watches(WithEnsemble):
         require(lambda: events, "the set fires the data watch")
         self.assertEqual((events[0].type, events[0].path), ("CHANGED", "/w"))
         self.writer.set("/w", b"3")
-        self.watcher.sync("/w")
-        self.assertEqual(self.watcher.get("/w")[0], b"3")
+        self.assertEqual(fresh(self.watcher).get("/w")[0], b"3")
         self.assertEqual(len(events), 1, "a watch fires once")
         self.watcher.get("/w", watch=events.append)
         self.writer.delete("/w")
@@ -171,8 +169,7 @@ class Sessions(WithEnsemble):
         other = client(self.sim.server(3))
         self.addCleanup(stop, owner, other)
         owner.create("/closing", b"", ephemeral=True)
-        other.sync("/closing")
-        self.assertEqual(other.exists("/closing").ephemeralOwner, owner.client_id[0])
+        self.assertEqual(fresh(other).exists("/closing").ephemeralOwner, owner.client_id[0])
         gone = threading.Event()
         other.exists("/closing", watch=lambda event: gone.set())
         stop(owner)
@@ -189,8 +186,7 @@ class Sessions(WithEnsemble):
         os.kill(owner.pid, signal.SIGKILL)
         owner.wait(20)
         killed = time.monotonic()
-        other.sync("/killed")
-        self.assertIsNotNone(other.exists("/killed"), "a connection loss does not end the session")
+        self.assertIsNotNone(fresh(other).exists("/killed"), "a connection loss does not end the session")
         require(lambda: other.exists("/killed") is None, "the session expires")
         self.assertGreater(time.monotonic() - killed, 1.5, "the session must not expire before its timeout")
 
@@ -216,7 +212,7 @@ class Sessions(WithEnsemble):
         self.addCleanup(owner.wait)
         self.addCleanup(owner.kill)
         self.assertEqual(owner.stdout.readline(), b"ready\n")
-        other.sync("/stopped")
+        self.assertIsNotNone(fresh(other).exists("/stopped"))
         os.kill(owner.pid, signal.SIGSTOP)
         require(lambda: other.exists("/stopped") is None, "the session of a stopped process expires")
 

@@ -16,7 +16,7 @@ import time
 import unittest
 
 from harness import Cluster, Headless, free_block, main, require, servers_of
-from kazoo_clients import client, found, stop, synced
+from kazoo_clients import client, found, stop, wait_for_quorum
 
 ROUNDS = int(os.environ.get("QS_KILL_ROUNDS", "12"))
 SEED = int(os.environ.get("QS_KILL_SEED", "1"))
@@ -102,7 +102,7 @@ class Kills(unittest.TestCase):
 
     def collect_acknowledged(self, path, zk, pending, served):
         if served:  # after the sync, every earlier request has either completed or failed
-            require(lambda: synced(zk, path), "the client reaches the leader")
+            wait_for_quorum(zk)
         for each in pending:
             if each.ready() and each.successful():
                 self.acknowledged[path].add(os.path.basename(each.get()))

@@ -15,7 +15,7 @@ import unittest
 import unittest.mock
 
 from harness import PROGRAM, Cluster, Headless, free_block, main, require, run, servers_of
-from kazoo_clients import client, found, stop
+from kazoo_clients import client, fresh, stop, wait_for_quorum
 from long_writes import long_writes
 from servers import APACHE, ask, word
 
@@ -65,16 +65,15 @@ class Local(unittest.TestCase):
             self.assertEqual(local.execute("kill leader"), "ok killed %d" % leader)
             self.assertEqual(local.execute("kill %d" % leader), "error %d is already down" % leader)
             self.assertEqual(len(servers_of(self.folder)), 3)
-            require(lambda: found(zk, "/a"), "the client fails over to another server")
+            wait_for_quorum(zk)
             zk.set("/a", b"2")
             self.assertEqual(local.execute("disk %d wipe" % leader), "ok corrupted the disk on %d" % leader)
             self.assertEqual(local.execute("restart %d" % leader), "ok restarted %d" % leader)
             local.serving(leader)
             own = client(local.server(leader))
-            own.sync("/a")
-            self.assertEqual(own.get("/a")[0], b"2")
+            self.assertEqual(fresh(own).get("/a")[0], b"2")
             stop(own)
-            follower = next(n for n in (1, 2, 3) if local.mode(n) == "follower")
+            follower = local.follower()
             self.assertEqual(local.execute("freeze %d" % follower), "ok froze %d" % follower)
             self.assertRegex(local.ok("status"), "%d following epoch [0-9]+ zxid [0-9:]+ serving frozen" % follower)
             self.assertEqual(local.execute("thaw all"), "ok thawed %d" % follower)
@@ -111,7 +110,7 @@ class Local(unittest.TestCase):
         with self.ensemble(observers=1, arguments=["--trace", trace]) as local:
             local.serving()
             leader = local.leader()
-            survivor = next(n for n in (1, 2, 3) if n != leader)  # no fault targets this server
+            survivor = local.follower()  # no fault targets this server
             zk = client(local.server(survivor))
             zk.create("/e", ephemeral=True)
 
@@ -121,11 +120,12 @@ class Local(unittest.TestCase):
 
             write(50)
             local.ok("kill leader")
-            require(lambda: found(zk, "/e"), "the client reconnects")
+            wait_for_quorum(zk)
+            self.assertTrue(zk.exists("/e"))
             write(50)
             local.ok("restart %d" % leader)
             local.serving(leader)
-            follower = next(n for n in (1, 2, 3) if n != survivor and local.mode(n) == "follower")
+            follower = local.follower(other_than=survivor)
             local.ok("freeze %d" % follower)
             write(50)
             local.ok("thaw %d" % follower)
@@ -178,8 +178,7 @@ class Local(unittest.TestCase):
             self.assertEqual(local.execute("heal all"), "ok healed 4 one-way links")
             local.serving(leader)
             own = client(local.server(leader))
-            own.sync("/without")
-            self.assertEqual(own.get("/without")[0], b"it")
+            self.assertEqual(fresh(own).get("/without")[0], b"it")
             stop(own)
             stop(zk)
         self.assertGreater(self.check_trace(trace)["Z-03"], 0)
@@ -195,7 +194,7 @@ class Local(unittest.TestCase):
             self.assertGreater(time.monotonic() - begin, 0.3)  # the proposal and its ack are delayed by 150 ms each
             self.assertEqual(local.execute("delay all<->all ok"), "ok delay removed")
             zk.set("/x", b"queued behind delayed messages")
-            follower = next(n for n in (1, 2, 3) if local.mode(n) == "follower")
+            follower = local.follower()
             self.assertEqual(local.execute("reset leader<->%d" % follower), "ok reset")
             local.serving(follower)
             zk.set("/x", b"soon")
@@ -250,8 +249,7 @@ class Local(unittest.TestCase):
             local.ok("restart %d" % full)
             local.serving(full)
             own = client(local.server(full))
-            own.sync("/x")
-            self.assertEqual(own.get("/x")[0], b"still")
+            self.assertEqual(fresh(own).get("/x")[0], b"still")
             stop(own)
             stop(zk)
             self.assertTrue(any(line.startswith("server %d exited: exit status 1; " % full) for line in local.log))
@@ -269,7 +267,7 @@ class Local(unittest.TestCase):
             local.serving()
             leader = local.leader()
             first = self.epoch(local)
-            follower = next(n for n in (1, 2, 3) if n != leader)
+            follower = local.follower()
             self.assertEqual(local.execute("client ada: get /a"), "error client ada does not exist")
             self.assertEqual(local.execute("client ada at %d,%d" % (leader, follower)), "ok started client ada")
             self.assertEqual(local.execute("client ada at %d,%d" % (leader, follower)),
@@ -287,7 +285,8 @@ class Local(unittest.TestCase):
             local.ok("client ada: create -e /e")
             local.wait_for_log("ada #4: ok /e ")
             local.ok("kill %d" % leader)
-            require(lambda: found(zk, "/e"), "the ensemble is serving again")
+            wait_for_quorum(zk)
+            self.assertTrue(zk.exists("/e"))
             second = self.epoch(local)
             self.assertGreater(second, first)
             local.ok("client ada: exists /a")
@@ -385,7 +384,8 @@ class Local(unittest.TestCase):
             zk = client(local.servers)
             zk.create("/theirs", b"1")
             self.assertEqual(local.execute("kill leader")[:9], "ok killed")
-            require(lambda: found(zk, "/theirs"), "the client fails over to another server")
+            wait_for_quorum(zk)
+            self.assertTrue(zk.exists("/theirs"))
             dead = next(n for n in (1, 2, 3) if "%d down" % n in local.ok("status"))
             self.assertEqual(local.execute("disk %d wipe" % dead),
                              "error cannot wipe the data of externally configured servers")

@@ -7,7 +7,7 @@ import shutil
 import unittest
 
 from harness import DEADLINE, main, require
-from kazoo_clients import client, stop
+from kazoo_clients import client, fresh, stop
 from servers import Servers
 
 
@@ -26,8 +26,7 @@ def add(servers, names, *ids):
 def held(servers, server):
     """Returns the names of the top-level znodes on the server."""
     zk = client(servers.hosts(server))
-    zk.sync("/")
-    names = set(zk.get_children("/")) - {"zookeeper"}
+    names = set(fresh(zk).get_children("/")) - {"zookeeper"}
     stop(zk)
     return names
 
@@ -127,7 +126,7 @@ class LostWrites(unittest.TestCase):
             servers.start()
             servers.serving()
             add(servers, numbered("before", 5))
-            follower = next(each for each in servers.ids if each != servers.leader())
+            follower = servers.follower()
             servers.terminate(follower)
             run_alone(servers, follower, numbered("alone", 40))
             add(servers, numbered("meanwhile", 30))

@@ -7,7 +7,7 @@ import unittest
 
 import wire
 from harness import main, require
-from kazoo_clients import client, found, stop
+from kazoo_clients import client, found, fresh, stop
 from kazoo.exceptions import NoAuthError
 from kazoo.security import OPEN_ACL_UNSAFE, make_digest_acl
 from servers import Servers, ask, tree_of
@@ -17,8 +17,7 @@ def trees_of(servers):
     out = []
     for each in servers.ids:
         own = client(servers.hosts(each))
-        own.sync("/")
-        out.append(tree_of(own))
+        out.append(tree_of(fresh(own)))
         stop(own)
     return out
 
@@ -72,8 +71,7 @@ class Mixed(unittest.TestCase):
                     zk.set(path, b"his")
                     zk.set_acls(path, OPEN_ACL_UNSAFE)
                     stop(zk)
-                    owner.sync(path)
-                    self.assertEqual(owner.get(path)[0], b"his")
+                    self.assertEqual(fresh(owner).get(path)[0], b"his")
                 stop(owner)
 
     def test_skip_acl_disables_access_control(self):

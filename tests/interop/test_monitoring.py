@@ -49,7 +49,7 @@ class Monitoring(Monitored):
         self.assertEqual(self.command("wchp")["path_to_session_ids"], {"/e": [session]})
         self.assertEqual(self.command("srvr")["server_stats"]["last_processed_zxid"], zk.last_zxid)
         self.assertEqual(sorted(self.command("voting_view")["current_config"]), ["1", "2", "3"])
-        leader = next(server["id"] for server in self.cluster.servers() if server["role"] == "leading")
+        leader = self.cluster.leader()["id"]
         self.assertEqual(self.command("leader")["leader_id"], leader)
         self.assertEqual(self.command("srst")["error"], "Unknown command: srst")
         self.cluster.ok("exec", "kill 2,3")
@@ -69,7 +69,7 @@ class Monitoring(Monitored):
         self.assertIsNone(self.command("ruok")["error"])
 
     def test_classic_keys_are_in_the_first_2048_bytes_of_mntr(self):
-        leader = next(server for server in self.cluster.servers() if server["role"] == "leading")
+        leader = self.cluster.leader()
         start = four_letter_word(leader["clientPort"], "mntr", DEADLINE)[:2048]
         for key in ("version avg_latency max_latency min_latency packets_received packets_sent num_alive_connections "
                     "outstanding_requests server_state znode_count watch_count ephemerals_count approximate_data_size "

@@ -8,7 +8,7 @@ import subprocess
 import unittest
 
 from harness import PROGRAM, main, require
-from kazoo_clients import client, found, stop, write
+from kazoo_clients import client, found, fresh, stop, write
 from kazoo.exceptions import NoAuthError
 from kazoo.security import ACL, Id, Permissions
 from servers import Servers, ask, tree_of, word
@@ -191,8 +191,7 @@ class Ensemble(unittest.TestCase):
             trees = []
             for each in servers.ids:
                 own = client(servers.hosts(each))
-                own.sync("/")
-                trees.append(tree_of(own))
+                trees.append(tree_of(fresh(own)))
                 stop(own)
             self.assertEqual(trees[0], trees[1])
             self.assertEqual(trees[0], trees[2])
@@ -228,8 +227,7 @@ class Ensemble(unittest.TestCase):
             mine = tree_of(zk)
             stop(zk)
             zk = client(servers.hosts(others[0]))
-            zk.sync("/")
-            self.assertEqual(tree_of(zk), mine)
+            self.assertEqual(tree_of(fresh(zk)), mine)
             stop(zk)
 
     def test_throttles_client_with_too_many_outstanding_requests(self):
@@ -280,7 +278,7 @@ class Ensemble(unittest.TestCase):
         with Servers("ooo") as servers:
             servers.start()
             servers.serving()
-            follower = [each for each in servers.ids if each != servers.leader()][0]
+            follower = servers.follower()
             zk = client(servers.hosts(follower) + "," + servers.hosts())
             zk.create("/mine", b"", ephemeral=True)
             session = zk.client_id[0]

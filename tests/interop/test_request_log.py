@@ -12,7 +12,7 @@ import unittest
 
 from curator import java, javac
 from harness import DEADLINE, PROTOCOL, main, require
-from kazoo_clients import client, stop, synced, write
+from kazoo_clients import client, fresh, stop, wait_for_quorum, write
 from servers import Servers, tree_of
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -30,8 +30,7 @@ class RequestLog(unittest.TestCase):
         trees = []
         for each in servers.processes:
             zk = self.connect(servers.hosts(each))
-            zk.sync("/")
-            trees.append(tree_of(zk))
+            trees.append(tree_of(fresh(zk)))
         self.assertTrue(all(tree == trees[0] for tree in trees))
 
     def assert_refuses_to_start(self, servers, server, reason):
@@ -57,7 +56,7 @@ class RequestLog(unittest.TestCase):
             for _ in range(3):
                 leader = servers.leader()
                 servers.kill(leader)
-                require(lambda: synced(zk, "/"), "there is a new leader")
+                wait_for_quorum(zk)
                 servers.start(leader)
                 servers.serving()
             self.assertEqual(zk.Election("/election").contenders(), ["ann", "bob"])
@@ -85,7 +84,7 @@ class RequestLog(unittest.TestCase):
             holder, waiter = contend(1), contend(2)
             self.assertEqual(holder.stdout.readline(), "acquired\n")
             servers.kill(leader)
-            require(lambda: synced(zk, "/"), "there is a new leader")
+            wait_for_quorum(zk)
             holder.stdin.write("\n")
             self.assertEqual(holder.stdout.readline(), "held\n")
             self.assertEqual(select.select([waiter.stdout], [], [], 0)[0], [])

@@ -228,7 +228,7 @@ class TimeSlicing(unittest.TestCase):
     def test_flood_before_session_uses_bounded_memory(self):
         servers = self.servers("ooo")
         leader = servers.leader()
-        follower = next(each for each in servers.ids if each != leader)
+        follower = servers.follower()
         link = socket.create_connection(("127.0.0.1", servers.port(follower)))
         link.settimeout(0.5)
         ask = struct.pack(">iiqiqi16s?", 45, 0, 0, 6000, 0, 16, bytes(16), False) + packet(1, 11, b"") * 4000000
@@ -246,7 +246,7 @@ class TimeSlicing(unittest.TestCase):
     def test_huge_identities_do_not_disrupt_other_clients(self):
         """A follower forwards the client's identities with each write."""
         servers = self.servers("ooo")
-        follower = next(each for each in servers.ids if each != servers.leader())
+        follower = servers.follower()
         greedy, other = Session(servers.port(follower)), Session(servers.port(follower))
         try:
             for each in range(4):
@@ -263,7 +263,7 @@ class TimeSlicing(unittest.TestCase):
     def test_small_writes_with_large_identity_use_bounded_memory(self):
         """Only a few writes are in flight to the leader at a time, because each one carries the client's identity."""
         servers = self.servers("ooo", settings="maxSessionTimeout=60000")  # the clients do not ping
-        follower = next(each for each in servers.ids if each != servers.leader())
+        follower = servers.follower()
         sessions = [Session(servers.port(follower), 60000) for _ in range(5)]
         for each in sessions:
             each.ask("auth", AUTH, auth("digest", b"a" * 60000 + b":x"), -4)
@@ -280,7 +280,7 @@ class TimeSlicing(unittest.TestCase):
         response."""
         servers = self.servers("ooo", settings="tickTime=2000\nforceSync=no")
         leader = servers.leader()
-        follower = next(each for each in servers.ids if each != leader)
+        follower = servers.follower()
         session = Session(servers.port(follower))
         session.ask("auth", AUTH, auth("digest", b"a" * 60000 + b":x"), -4)
         session.ask("create", CREATE, create("/a"))
@@ -311,7 +311,7 @@ class TimeSlicing(unittest.TestCase):
         """Sends more requests than globalOutstandingLimit allows. The reads span several time slices, and must not be
         throttled by the backlog that they themselves create."""
         servers = self.servers("ooo", settings="globalOutstandingLimit=100")
-        follower = next(each for each in servers.ids if each != servers.leader())
+        follower = servers.follower()
         session = Session(servers.port(follower))
         session.ask("create", CREATE, create("/large", bytes(100000)))
         session.link.sendall(struct.pack(">iii", 18, 999, DELETE) + delete("/x") + packet(240, GET_DATA,
@@ -335,7 +335,7 @@ class TimeSlicing(unittest.TestCase):
         """With this syncLimit, the leader could otherwise buffer everything that the follower does not read."""
         servers = self.servers("ooo", settings="syncLimit=1000\nforceSync=no\nmaxSessionTimeout=60000")
         leader = servers.leader()
-        follower = next(each for each in servers.ids if each != leader)
+        follower = servers.follower()
         session = Session(servers.port(leader), 60000)
         session.ask("create", CREATE, create("/a"))
         servers.freeze(follower)
@@ -382,7 +382,7 @@ class TimeSlicing(unittest.TestCase):
     def test_idle_quorum_connections_do_not_block_follower(self):
         servers = self.servers("ooo", settings="initLimit=1000")
         leader = servers.leader()
-        follower = next(each for each in servers.ids if each != leader)
+        follower = servers.follower()
         servers.kill(follower)
         links = [socket.create_connection(("127.0.0.1", servers.port(leader) + 1)) for _ in range(300)]
         servers.start(follower)
@@ -410,7 +410,7 @@ class TimeSlicing(unittest.TestCase):
         """Another peer claims the follower's ID. The follower and its client must stay connected."""
         servers = self.servers("ooo")
         leader = servers.leader()
-        follower = next(each for each in servers.ids if each != leader)
+        follower = servers.follower()
         session = Session(servers.port(follower))
         introduction = struct.pack(">iqiqiqi", FOLLOWER_INFO, 0, 20, follower, 0x10000, 0, -1)
         for each in range(20):

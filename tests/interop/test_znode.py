@@ -8,7 +8,7 @@ import subprocess
 from kazoo.security import make_digest_acl
 
 from harness import DEADLINE, PROGRAM, free_block, main, require
-from kazoo_clients import client, stop
+from kazoo_clients import client, fresh, stop
 from named_cluster import ClusterCase
 
 
@@ -25,8 +25,7 @@ class Znodes(ClusterCase):
         self.assertIn(reason, done.stderr.decode())
 
     def data(self, path):
-        self.zk.sync(path)
-        return self.zk.get(path)[0]
+        return fresh(self.zk).get(path)[0]
 
     def test_data_is_exact(self):
         data = bytes(range(256)) * 3000
@@ -35,8 +34,7 @@ class Znodes(ClusterCase):
         self.assertEqual(self.znode("set", "/a", "two words"), b"")
         shown = json.loads(self.znode("get", "/a", "--json"))
         self.assertEqual((shown["data"], shown["stat"]["version"]), ({"text": "two words"}, 1))
-        self.zk.sync("/a")
-        self.assertIn(b"mzxid = %#x\n" % self.zk.exists("/a").mzxid, self.znode("stat", "/a"))
+        self.assertIn(b"mzxid = %#x\n" % fresh(self.zk).exists("/a").mzxid, self.znode("stat", "/a"))
         self.fails(1, "does not have version 0", "set", "/a", "x", "--if-version", 0)
         self.znode("set", "/a", "", "--if-version", 1)
         self.assertEqual(self.znode("get", "/a"), b"")
@@ -90,7 +88,7 @@ class Znodes(ClusterCase):
             self.assertEqual(subprocess.run([PROGRAM, "znode", "ls", self.address, "/"], stdout=full, check=False).returncode, 2)
         self.cluster.ok("stop", 1)
         self.cluster.ok("stop", 2)
-        require(lambda: self.states()[2] == "waiting", "the last server stops serving")
+        require(lambda: self.cluster.states()[2] == "waiting", "the last server stops serving")
         self.fails(1, "cluster 'demo' has no quorum", "ls", "/")
         self.cluster.ok("stop")
         self.fails(1, "cluster 'demo' is stopped", "ls", "/")
