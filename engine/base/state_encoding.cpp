@@ -37,4 +37,8 @@ Fingerprint fingerprintOf(std::span<const std::uint64_t> words) {
     return out;
 }
 
+void StateEncoding::append(const StateEncoding& other) {
+    m_words.insert(m_words.end(), other.m_words.begin(), other.m_words.end());
+}
+
 }  // namespace qs

@@ -30,9 +30,7 @@ public:
     }
     /// Adds the length of `text`, followed by its bytes.
     void addText(std::string_view text);
-    void append(const StateEncoding& other) {
-        m_words.insert(m_words.end(), other.m_words.begin(), other.m_words.end());
-    }
+    void append(const StateEncoding& other);
     const std::vector<std::uint64_t>& words() const { return m_words; }
     void clear() { m_words.clear(); }
 

@@ -16,17 +16,7 @@ public:
         return trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
                                        trace::NodeKilled>();
     }
-    void observe(const trace::Record& r) {
-        if (const auto* applied = trace::as<trace::Applied>(r)) {
-            m_nodes[r.node].zxid = applied->zxid;
-        } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
-            m_nodes[r.node].zxid = reset->zxid;
-        } else if (trace::as<trace::ServingStarted>(r)) {
-            m_nodes[r.node].serves = true;
-        } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
-            m_nodes[r.node].serves = false;
-        }
-    }
+    void observe(const trace::Record& r);
     /// Returns 0 if no server is serving.
     Zxid zxid() const {
         std::optional<Zxid> out;

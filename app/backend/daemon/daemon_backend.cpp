@@ -250,6 +250,17 @@ bool DaemonBackend::handleBlock(const QByteArray& block) {
     return true;
 }
 
+trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
+    trace::EnsembleSettings out = settingsOf(LocalBackendOptions{options.servers});
+    if (options.initialMembers) {
+        out.membership.voters = options.initialMembers->voters;
+        out.membership.observers = options.initialMembers->observers;
+    }
+    return out;
+}
+
+DaemonBackend::DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
+
 }  // namespace qs::app
 
 #include "moc_daemon_backend.cpp"

@@ -28,14 +28,7 @@ struct DaemonBackendOptions {
     bool readsHistory = true;  ///< Whether the recording also has what precedes the latest checkpoint.
 };
 
-inline trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
-    trace::EnsembleSettings out = settingsOf(LocalBackendOptions{options.servers});
-    if (options.initialMembers) {
-        out.membership.voters = options.initialMembers->voters;
-        out.membership.observers = options.initialMembers->observers;
-    }
-    return out;
-}
+trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options);
 inline Capabilities capabilitiesOf(const DaemonBackendOptions&) {
     return {.hasServerLogs = true, .runsInBackground = true};
 }
@@ -43,7 +36,7 @@ inline Capabilities capabilitiesOf(const DaemonBackendOptions&) {
 class DaemonBackend : public Backend, public ReadTracingControl, public RunControl, public TriggerControl {
     Q_OBJECT
 public:
-    explicit DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
+    explicit DaemonBackend(DaemonBackendOptions options);
     ~DaemonBackend() override;
 
     void start() override;

@@ -14,8 +14,7 @@ namespace qs::app {
 class CaptionLog final : public Projection {
 public:
     /// Requires: `clients` and `before` must apply each trace record after this object does.
-    CaptionLog(const RecordStore& records, const ClientIndex& clients, const ClusterState& before)
-        : m_records(&records), m_clients(&clients), m_before(&before) {}
+    CaptionLog(const RecordStore& records, const ClientIndex& clients, const ClusterState& before);
 
     void apply(const trace::Record& r) override;
 

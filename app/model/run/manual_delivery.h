@@ -33,12 +33,7 @@ inline const InFlightMessage* nextToDeliver(const ClusterState& state, std::uint
 
 /// Returns the command for the next step of manual delivery. This is the command suggested by the current hint, if any.
 /// Otherwise it delivers the message chosen by nextToDeliver(). Returns nullopt if there is no message to deliver.
-inline std::optional<command::Command> nextManualStepCommand(const ClusterState& state, std::uint64_t selected,
-                                                             const LiveStatus& live) {
-    if (!live.hintedCommand().isEmpty()) return command::parse(live.hintedCommand().toStdString()).value();
-    const InFlightMessage* next = nextToDeliver(state, selected);
-    if (!next) return std::nullopt;
-    return deliverCommand(next->from, next->message, next->sentSeq);
-}
+std::optional<command::Command> nextManualStepCommand(const ClusterState& state, std::uint64_t selected,
+                                                      const LiveStatus& live);
 
 }  // namespace qs::app

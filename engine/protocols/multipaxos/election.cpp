@@ -47,4 +47,8 @@ void Election::reset(const Step& step) {
     *this = {};
 }
 
+void Election::onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) {
+    m_preVotes[from] = {preVote, now};
+}
+
 }  // namespace qs::multipaxos

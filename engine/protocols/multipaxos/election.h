@@ -9,7 +9,7 @@ namespace qs::multipaxos {
 
 class Election {
 public:
-    void onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) { m_preVotes[from] = {preVote, now}; }
+    void onPreVote(NodeId from, const PreVote& preVote, VirtualTime now);
     /// Whether the node has recently reported that it has no leader.
     bool hears(NodeId node, const Config& config, VirtualTime now) const;
     /// Starts the backoff timer if a quorum has no leader. The backoff is zero if this voter is the best candidate and

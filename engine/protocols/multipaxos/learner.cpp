@@ -48,4 +48,7 @@ Message Learner::respondTo(const Ask& ask) const {
     return out;
 }
 
+Learner::Learner(ReplicatedState snapshot, std::size_t retainedEntryCount)
+    : m_state(std::move(snapshot)), m_maxRetainedCost(retainedEntryCount) {}
+
 }  // namespace qs::multipaxos

@@ -10,8 +10,7 @@ namespace qs::multipaxos {
 
 class Learner {
 public:
-    Learner(ReplicatedState snapshot, std::size_t retainedEntryCount)
-        : m_state(std::move(snapshot)), m_maxRetainedCost(retainedEntryCount) {}
+    Learner(ReplicatedState snapshot, std::size_t retainedEntryCount);
 
     const ReplicatedState& state() const { return m_state; }
     Slot firstOpenSlot() const { return m_state.firstOpenSlot(); }

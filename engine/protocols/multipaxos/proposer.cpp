@@ -124,4 +124,6 @@ void Proposer::resend(NodeId voter, VirtualTime lostBefore, const Step& step) {
     }
 }
 
+Proposer::Proposer(const Config& config, Ballot ballot) : m_config(config), m_ballot(ballot) {}
+
 }  // namespace qs::multipaxos

@@ -21,7 +21,7 @@ public:
         NodeSet acceptors = {};
     };
 
-    Proposer(const Config& config, Ballot ballot) : m_config(config), m_ballot(ballot) {}
+    Proposer(const Config& config, Ballot ballot);
 
     Ballot ballot() const { return m_ballot; }
     /// Returns Phase::Prepare, Phase::Recovery or Phase::Accept.

@@ -24,4 +24,18 @@ std::optional<Message> Core::takeLoopbackMessage() {
     return out;
 }
 
+std::uint64_t Core::save(DurableOp op, Effects& out) {
+    out.push_back(Persist{++m_lastPersist, std::move(op)});
+    return m_lastPersist;
+}
+
+void Core::send(const NodeSet& to, std::uint64_t after, const Message& message, Effects& out) {
+    for (const NodeId node : to.nodes())
+        send(node, after, message, out);
+}
+
+void Core::emitEvent(trace::Event event, Effects& out, const Value& value) {
+    out.push_back(Emit{{event, nullptr, value}});
+}
+
 }  // namespace qs::paxos

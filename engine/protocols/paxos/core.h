@@ -28,22 +28,14 @@ public:
     const PaxosRules& rules() const { return m_config.rules; }
 
     /// Writes `op` to disk and returns the ID of the disk write, which can be passed to send().
-    std::uint64_t save(DurableOp op, Effects& out) {
-        out.push_back(Persist{++m_lastPersist, std::move(op)});
-        return m_lastPersist;
-    }
+    std::uint64_t save(DurableOp op, Effects& out);
     /// Sends `message` once the disk write with the ID `after` is durable, or immediately if `after` is 0.
     void send(NodeId to, std::uint64_t after, Message message, Effects& out);
     /// Sends `message` to every node in `to`.
-    void send(const NodeSet& to, std::uint64_t after, const Message& message, Effects& out) {
-        for (const NodeId node : to.nodes())
-            send(node, after, message, out);
-    }
+    void send(const NodeSet& to, std::uint64_t after, const Message& message, Effects& out);
 
     /// Emits a trace event with `value` as its text.
-    static void emitEvent(trace::Event event, Effects& out, const Value& value = {}) {
-        out.push_back(Emit{{event, nullptr, value}});
-    }
+    static void emitEvent(trace::Event event, Effects& out, const Value& value = {});
 
     /// Returns the ID of the last disk write, or 0 if there is none.
     std::uint64_t lastPersistId() const { return m_lastPersist; }

@@ -62,4 +62,8 @@ std::optional<trace::EmittedEvent> describeDurable(const DurableOp& op) {
     return std::visit(toEvent, op);
 }
 
+std::vector<DurableOp> DurableState::operations() const {
+    return operationsSince({});
+}
+
 }  // namespace qs::raft

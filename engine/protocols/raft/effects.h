@@ -36,7 +36,7 @@ struct DurableState {
     /// Replaces the snapshot with a later one, and drops the entries that it covers.
     void compact(const ReplicatedState& later);
     /// Returns the operations that restore everything except the snapshot.
-    std::vector<DurableOp> operations() const { return operationsSince({}); }
+    std::vector<DurableOp> operations() const;
     /// Returns those of operations() that `earlier` does not include.
     std::vector<DurableOp> operationsSince(const DurableState& earlier) const;
     /// Whether the term, the vote, the boot number or the end of the log is behind that of `earlier`.

@@ -21,21 +21,10 @@ public:
     Forwarder& forwarder() { return m_forwarder; }
     bool isServing() const { return m_isServing; }
 
-    void add(ClientRequest request) {
-        ++m_lastRequest.number;
-        request.id = m_lastRequest;
-        m_forwarder.add(makeRequest(std::move(request)));
-    }
+    void add(ClientRequest request);
 
     /// Drops the requests that `state` includes. Returns true if the peer must save a new boot number.
-    bool dropExecuted(const ReplicatedState& state) {
-        const RequestId executed = state.lastRequestOf(m_lastRequest.server);
-        m_forwarder.onExecuted(executed);
-        // If the disk was replaced, the log knows a boot number that this peer has forgotten.
-        const bool isBootTaken = m_lastRequest.number == 0 && executed.boot >= m_lastRequest.boot;
-        if (isBootTaken) m_lastRequest.boot = executed.boot + 1;
-        return isBootTaken;
-    }
+    bool dropExecuted(const ReplicatedState& state);
 
     /// Serves clients from the time when the peer `isReady` for as long as it `hasContact` with a leader that has a
     /// quorum. Reads are local, so a peer that kept its clients without a leader would serve ever older data.

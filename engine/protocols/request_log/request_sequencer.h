@@ -12,10 +12,7 @@ class RequestSequencer {
 public:
     /// Starts to accept requests. `state` must be the state after the leader's Leads entry, because only that shows
     /// which requests the earlier leaders have executed. (P-11)
-    void start(const Membership& membership, const ReplicatedState& state) {
-        for (const NodeId server : membership.allMembers().nodes())
-            m_origins.emplace(server, Origin{state.lastRequestOf(server)});
-    }
+    void start(const Membership& membership, const ReplicatedState& state);
 
     /// Calls `propose` with the request if it is the next one of its server, and then with the held requests that
     /// follow it. Holds the request if it is early. Drops it if it is a duplicate or arrives before start().

@@ -17,4 +17,8 @@ trace::ConfigurationChanged EnsembleChanged::toEvent() const {
         proposed.voters.bits(), proposed.observers.bits(), Zxid{proposedEnsemble ? proposedEnsemble->version() : 0}};
 }
 
+void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn, std::optional<Text> text) {
+    out.push_back(Emit{{event, std::move(txn), std::move(text)}});
+}
+
 }  // namespace qs::zab

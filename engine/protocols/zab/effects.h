@@ -111,9 +111,7 @@ using Effect = std::variant<Send, Persist, SetTimer, CancelTimer, Dial, CloseCon
                             ServiceDown, RestartReplica, EnsembleChanged, PacketForReplica>;
 using Effects = std::vector<Effect>;
 
-inline void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {}) {
-    out.push_back(Emit{{event, std::move(txn), std::move(text)}});
-}
+void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {});
 
 /// Records in the trace that the peer rejected `message`, and why. Invariant Z-21
 /// (engine/invariants/message_legality.cpp) expects every rejection to be recorded.

@@ -43,4 +43,12 @@ void History::reset(SnapshotPtr snapshot) {
     m_log.clear();
 }
 
+void History::append(tree::TxnPtr txn) {
+    m_log.push_back(std::move(txn));
+}
+
+void History::truncate(Zxid zxid) {
+    m_log.truncate(indexAfter(zxid));
+}
+
 }  // namespace qs::zab

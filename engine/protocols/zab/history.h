@@ -27,9 +27,9 @@ public:
     /// Returns the transaction with the given zxid, or null if it is not in the log.
     tree::TxnPtr find(Zxid zxid) const;
 
-    void append(tree::TxnPtr txn) { m_log.push_back(std::move(txn)); }
+    void append(tree::TxnPtr txn);
     /// Removes all log entries above `zxid`. The base snapshot is unchanged.
-    void truncate(Zxid zxid) { m_log.truncate(indexAfter(zxid)); }
+    void truncate(Zxid zxid);
     /// Replaces the base with a later snapshot of the same history, and drops the log entries that the snapshot covers.
     void rebase(SnapshotPtr snapshot);
     void reset(SnapshotPtr snapshot);

@@ -666,4 +666,8 @@ void TraceCollector::onVoteLink(NodeId node, const trace::ConnectionOpened& e) {
     m_leftByReceiver.erase({Channel::Election, link, e.peer, node});
 }
 
+TraceCollector::TraceCollector(VirtualTime origin) : m_origin(origin) {
+    m_runs[ExternalRun];
+}
+
 }  // namespace qs::control

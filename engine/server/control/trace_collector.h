@@ -23,7 +23,7 @@ namespace qs::control {
 class TraceCollector {
 public:
     /// `origin` is the monotonic clock time that becomes time 0 of the trace.
-    explicit TraceCollector(VirtualTime origin) : m_origin(origin) { m_runs[ExternalRun]; }
+    explicit TraceCollector(VirtualTime origin);
 
     /// Adds sections of the trace of `server` (see channel.h). Returns an error with the position if they are
     /// malformed. After an error, the rest of this process's trace is unreadable.

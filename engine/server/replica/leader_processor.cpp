@@ -276,4 +276,8 @@ void LeaderProcessor::continueScan(ZabContext& ctx) {
     }
 }
 
+void LeaderProcessor::stop() {
+    *this = {};
+}
+
 }  // namespace qs::replica

@@ -22,7 +22,7 @@ struct ZabContext : StepContext {
 class LeaderProcessor {
 public:
     void start(ZabContext& ctx);
-    void stop() { *this = {}; }
+    void stop();
 
     /// Handles a write or sync from server `from`. The request is queued if an earlier write is still being prepared
     /// over several time slices.

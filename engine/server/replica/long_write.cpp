@@ -45,4 +45,12 @@ LongWrite::SliceResult LongWrite::advance(tree::Tree& speculative, const tree::V
     return out;
 }
 
+void LongWrite::startValidating(zab::Request request) {
+    m_stage = Validating{std::move(request)};
+}
+
+void LongWrite::startApplying(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size) {
+    m_stage = Applying{{speculative, txn}, {txn, size}};
+}
+
 }  // namespace qs::replica

@@ -33,11 +33,9 @@ public:
 
     bool isInProgress() const { return !std::holds_alternative<std::monostate>(m_stage); }
     /// Starts validating `request`, which must be a write other than a reconfiguration.
-    void startValidating(zab::Request request) { m_stage = Validating{std::move(request)}; }
+    void startValidating(zab::Request request);
     /// Starts applying `txn` to the speculative tree. `size` is the transaction's size in bytes, excluding the digest.
-    void startApplying(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size) {
-        m_stage = Applying{{speculative, txn}, {txn, size}};
-    }
+    void startApplying(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size);
     /// Continues the write, processing about `changes` znode changes. `speculative` is modified only when the result is
     /// AppliedWrite. A write must be in progress, and `speculative` must not have been modified elsewhere since the
     /// write began.

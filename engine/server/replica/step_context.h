@@ -97,10 +97,7 @@ struct StepContext {
     AdminCommands& adminCommands;
 
     std::int64_t wallMs() const { return config.clockOriginMs + now.ms(); }
-    void emitEvent(trace::Event event, std::optional<Text> text = {}) const {
-        if (config.traceLevel != trace::TraceLevel::Off)
-            out.push_back(protocols::Emit{{event, nullptr, std::move(text)}});
-    }
+    void emitEvent(trace::Event event, std::optional<Text> text = {}) const;
 };
 
 }  // namespace qs::replica

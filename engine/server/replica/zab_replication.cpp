@@ -227,4 +227,6 @@ void ZabReplication::leaveReadOnly(StepContext& ctx) {
     m_view.reset();
 }
 
+ZabReplication::ZabReplication(const zab::Config& config, const zab::DurableState& durable) : m_peer(config, durable) {}
+
 }  // namespace qs::replica

@@ -16,7 +16,7 @@ class ZabReplication final : public Replication {
 public:
     using Input = zab::Input;
 
-    ZabReplication(const zab::Config& config, const zab::DurableState& durable) : m_peer(config, durable) {}
+    ZabReplication(const zab::Config& config, const zab::DurableState& durable);
 
     /// Handles an input from the driver.
     void step(const zab::Input& input, StepContext& ctx);

@@ -391,4 +391,9 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::revalidate(const RawPacket
     return out;
 }
 
+QuorumPacketDecoder::QuorumPacketDecoder(bool fromLeader, std::size_t maxBytes, bool extendedTypes)
+    : m_fromLeader(fromLeader),
+      m_maxBytes(maxBytes),
+      m_reader(fromLeader ? maxBytes : MaxFirstPacketBytes, extendedTypes) {}
+
 }  // namespace qs::wire

@@ -45,10 +45,7 @@ public:
     /// `fromLeader` is true if the peer is the leader. `maxBytes` limits the data of a packet or znode. A learner's
     /// first packet is limited to 1 KB, so that an unidentified peer cannot exhaust memory. For `extendedTypes`, see
     /// tree::kindOf().
-    QuorumPacketDecoder(bool fromLeader, std::size_t maxBytes, bool extendedTypes = true)
-        : m_fromLeader(fromLeader),
-          m_maxBytes(maxBytes),
-          m_reader(fromLeader ? maxBytes : MaxFirstPacketBytes, extendedTypes) {}
+    QuorumPacketDecoder(bool fromLeader, std::size_t maxBytes, bool extendedTypes = true);
 
     /// Lifts the first-packet size limit once the learner has identified itself.
     void liftFirstPacketLimit() { m_reader.setMaxDataBytes(m_maxBytes); }

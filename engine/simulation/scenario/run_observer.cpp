@@ -117,4 +117,14 @@ std::optional<trace::SyncMode> RunObserver::lastSyncMode(NodeId node) const {
     return it == m_sync.end() ? std::nullopt : std::optional(it->second);
 }
 
+void RunObserver::forgetPastWrites() {
+    m_program = {};
+    m_committed.clear();
+    m_fired.clear();
+}
+
+std::deque<client::ResponseWithClientName>& RunObserver::responses(const std::string& client) {
+    return m_responses[client];
+}
+
 }  // namespace qs::scenario

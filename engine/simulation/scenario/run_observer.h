@@ -37,11 +37,7 @@ public:
     void ignoreLastRequest(const std::string& client) { m_ignored.emplace(client, m_requestCounts[client]); }
 
     /// Makes hasCommittedPath() and firedWatchCount() ignore everything that has happened so far.
-    void forgetPastWrites() {
-        m_program = {};
-        m_committed.clear();
-        m_fired.clear();
-    }
+    void forgetPastWrites();
 
     /// Returns true if a committed transaction affects a znode that matches the pattern (see tree::matchesPattern()).
     /// This includes transactions that a new leader committed by establishing its epoch.
@@ -59,7 +55,7 @@ public:
     /// Returns the epoch in which the node last started serving, or 0 if it never has.
     Epoch servingEpoch(NodeId node) const { return valueOrDefault(m_epochs, node); }
     /// Returns the client's responses that no `expect` step has consumed yet, oldest first.
-    std::deque<client::ResponseWithClientName>& responses(const std::string& client) { return m_responses[client]; }
+    std::deque<client::ResponseWithClientName>& responses(const std::string& client);
     /// Returns the number of the client's pending requests.
     int pendingRequestCount(const std::string& client) const { return valueOrDefault(m_pending, client); }
     bool hasSentRequests(const std::string& client) const { return m_pending.contains(client); }

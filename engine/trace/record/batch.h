@@ -2,7 +2,6 @@
 // are not part of the trace, so a trace file is the same with and without checkers.
 #pragma once
 
-#include <iterator>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -55,17 +54,6 @@ struct Batch {
 using BatchPtr = std::shared_ptr<const Batch>;
 
 /// Appends `from` to `to`. `from` must immediately follow `to` in the trace.
-inline void append(Batch& to, Batch from) {
-    const auto move = [](auto& source, auto& target) {
-        target.insert(target.end(), std::make_move_iterator(source.begin()), std::make_move_iterator(source.end()));
-    };
-    to.endTime = from.endTime;
-    move(from.records, to.records);
-    move(from.texts, to.texts);
-    move(from.txns, to.txns);
-    move(from.violations, to.violations);
-    move(from.narrations, to.narrations);
-    if (!from.checkerStatuses.empty()) to.checkerStatuses = std::move(from.checkerStatuses);
-}
+void append(Batch& to, Batch from);
 
 }  // namespace qs::trace

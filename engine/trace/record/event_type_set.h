@@ -13,7 +13,7 @@ public:
     template <class... E>
     static EventTypeSet of() {
         EventTypeSet out;
-        (out.m_bits.set(Event(std::in_place_type<E>).index()), ...);
+        (out.m_bits.set(indexOf<E>(std::type_identity<Event>())), ...);
         return out;
     }
     static EventTypeSet all() {
@@ -32,6 +32,16 @@ public:
     }
 
 private:
+    /// Returns Event::index() for an event of type E. Constructing an Event to find out would be slow to compile.
+    template <class E, class... Events>
+    static consteval std::size_t indexOf(std::type_identity<std::variant<Events...>>) {
+        constexpr std::array IsMatch{std::is_same_v<E, Events>...};
+        std::size_t index = 0;
+        while (!IsMatch.at(index))
+            ++index;
+        return index;
+    }
+
     std::bitset<EventTypeCount> m_bits;
 };
 

@@ -42,4 +42,8 @@ const ServerConfiguration& MembershipTracker::configurationOf(NodeId node) const
     return found == m_configurations.end() ? m_initial : found->second;
 }
 
+bool MembershipTracker::isRelevant(const Record& r) {
+    return as<ConfigurationChanged>(r) || as<ServerAdded>(r) || as<ServerRemoved>(r);
+}
+
 }  // namespace qs::trace

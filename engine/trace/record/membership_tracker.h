@@ -30,9 +30,7 @@ public:
     explicit MembershipTracker(const Membership& initial);
 
     static EventTypeSet eventTypes() { return EventTypeSet::of<ServerAdded, ServerRemoved, ConfigurationChanged>(); }
-    static bool isRelevant(const Record& r) {
-        return as<ConfigurationChanged>(r) || as<ServerAdded>(r) || as<ServerRemoved>(r);
-    }
+    static bool isRelevant(const Record& r);
     /// Applies one record, and returns isRelevant().
     bool apply(const Record& record) { return isRelevant(record) && (apply(record.node, record.event), true); }
     void apply(NodeId node, const Event& event);

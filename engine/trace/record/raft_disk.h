@@ -22,19 +22,9 @@ public:
     }
 
     /// Makes the log end with entries of `term` from `first` to `last`.
-    void replaceFrom(std::uint64_t first, std::uint64_t last, std::uint32_t term) {
-        m_terms.erase(first > m_lastIndex + 1 ? m_terms.begin() : m_terms.lower_bound(first), m_terms.end());
-        if (m_terms.empty() || m_terms.rbegin()->second != term) m_terms.emplace(first, term);
-        m_lastIndex = last;
-    }
+    void replaceFrom(std::uint64_t first, std::uint64_t last, std::uint32_t term);
     /// Applies a restart from a snapshot and a log that ends at `last`. Entries that are new to the trace follow.
-    void recover(std::uint64_t snapshot, std::uint64_t last) {
-        const std::uint32_t next = termAt(snapshot + 1);
-        m_terms.erase(m_terms.begin(), m_terms.upper_bound(snapshot));
-        m_terms.insert_or_assign(snapshot + 1, next);
-        m_terms.insert_or_assign(m_lastIndex + 1, 0);
-        m_lastIndex = last;
-    }
+    void recover(std::uint64_t snapshot, std::uint64_t last);
 
 private:
     std::map<std::uint64_t, std::uint32_t> m_terms;  ///< Each applies up to the next index.
@@ -46,13 +36,7 @@ struct RaftDisk {
     LogTerms log = {};
 
     /// Applies any record of the disk's node.
-    void apply(const Record& r) {
-        if (const auto* e = as<VoteSaved>(r)) vote = *e;
-        if (as<DiskLost>(r)) vote = {};
-        if (const auto* e = as<SlotAccepted>(r)) log.replaceFrom(e->slot, e->slot, e->ballot.round());
-        if (const auto* e = as<SnapshotInstalled>(r)) log.replaceFrom(1, e->lastIndex, 0);
-        if (const auto* e = as<DiskRead>(r)) log.recover(e->snapshot.value, e->last.value);
-    }
+    void apply(const Record& r);
 };
 
 }  // namespace qs::trace

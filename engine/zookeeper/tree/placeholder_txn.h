@@ -6,12 +6,7 @@
 
 namespace qs::tree {
 
-inline TxnPtr placeholderTxn(Zxid zxid) {
-    Txn out;
-    out.zxid = zxid;
-    out.body = ErrorTxn{};
-    return std::make_shared<const Txn>(std::move(out));
-}
+TxnPtr placeholderTxn(Zxid zxid);
 
 /// Whether `txn` is a placeholder. A rejected write is also an ErrorTxn, but always has an error code.
 inline bool isPlaceholder(const Txn& txn) {

@@ -1,0 +1,63 @@
+#include "app/model/run/run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/overload.h"
+
+namespace qs::app {
+
+Run::Run(const trace::EnsembleSettings& settings) : index(settings), eventLog(index.records()), clients(index) {
+    eventLog.setClients(clients);
+    eventLog.setCoverage(settings.coverage);
+    QObject::connect(&index, &TraceIndex::restarted, &eventLog, &EventLogModel::rebuild);
+}
+
+Run::~Run() = default;
+
+void Run::append(const trace::Batch& batch) {
+    index.applyBatch(batch);
+    finishBatch(batch);
+}
+
+void Run::apply(const HistoryUpdate& update) {
+    if (update.isNewRun) m_newestSeq = 0;
+    index.applyUpdate(update);
+    finishBatch(update.batch);
+}
+
+void Run::seekToCursor() {
+    if (!viewState.cursor()) return index.goLive();
+    Cursor cursor = *viewState.cursor();
+    if (!trace::as<trace::CommandIssued>(index.records().at(cursor.recordSeq)))
+        cursor.recordSeq = index.records().endOfStep(cursor.recordSeq);
+    index.seekTo(cursor);
+}
+
+void Run::finishBatch(const trace::Batch& batch) {
+    const std::uint64_t before = std::exchange(m_newestSeq, std::max(m_newestSeq, index.records().lastSeq()));
+    clients.finishBatch();
+    eventLog.readNewRecords();
+    viewState.selectClient(clients.requests.currentName(viewState.selectedClient(), before));
+    index.notifyUpdated();  // Notify the views last, so that they see up-to-date client information.
+    const auto isNewChange = [&](const trace::Record& each) { return each.seq > before && isUnsavedChange(each); };
+    m_unsaved = m_unsaved || std::ranges::any_of(batch.records, isNewChange);
+}
+
+bool Run::isUnsavedChange(const trace::Record& record) const {
+    if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
+        const bool given =
+            issued->source == trace::CommandSource::User || issued->source == trace::CommandSource::Campaign;
+        return !m_isReplay && given && index.tables().text(issued->text) != m_automaticCommand;
+    }
+    const auto* proposed = trace::as<trace::Proposed>(record);
+    const auto* chosen =
+        traitsOf(index.settings().protocol).hasRequestLog ? trace::as<trace::Committed>(record) : nullptr;
+    if (!proposed && !chosen) return false;
+    const tree::Txn& txn = *index.tables().txn(proposed ? proposed->txn : chosen->txn);
+    const bool ofSession = isOneOf<tree::CreateSessionTxn, tree::CloseSessionTxn>(txn.body);
+    const ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
+    return span && span->isExternal && span->id > m_lastReplayedConnection;
+}
+
+}  // namespace qs::app

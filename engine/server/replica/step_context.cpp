@@ -1,0 +1,9 @@
+#include "engine/server/replica/step_context.h"
+
+namespace qs::replica {
+
+void StepContext::emitEvent(trace::Event event, std::optional<Text> text) const {
+    if (config.traceLevel != trace::TraceLevel::Off) out.push_back(protocols::Emit{{event, nullptr, std::move(text)}});
+}
+
+}  // namespace qs::replica
