@@ -145,6 +145,8 @@ void TraceIndex::goLive() {
     emit cursorChanged();
 }
 
+TraceIndex::~TraceIndex() = default;
+
 }  // namespace qs::app
 
 #include "moc_trace_index.cpp"

@@ -23,6 +23,7 @@ class TraceIndex : public QObject {
     Q_OBJECT
 public:
     explicit TraceIndex(const trace::EnsembleSettings& settings, QObject* parent = nullptr);
+    ~TraceIndex() override;
 
     /// Applies all further records to `projection`, after the built-in projections. Requires: `projection` exists
     /// whenever applyBatch() is called.

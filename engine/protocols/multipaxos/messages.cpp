@@ -46,4 +46,6 @@ const Entry* entryOf(const Message& message) {
     return accept ? accept->entry.get() : nullptr;
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(Message);
+
 }  // namespace qs::multipaxos

@@ -4,6 +4,7 @@
 #include <map>
 #include <vector>
 
+#include "engine/base/special_members.h"
 #include "engine/protocols/request_log/consensus.h"
 
 namespace qs::multipaxos {
@@ -98,8 +99,11 @@ struct Entries {
     std::vector<EntryPtr> entries;
 };
 
-using Message = std::variant<PreVote, Prepare, Promise, PromiseKeepAlive, Reject, Forward, Accept, Accepted, Chosen,
-                             Heartbeat, HeartbeatReply, Ask, Entries, Snapshot>;
+struct Message : std::variant<PreVote, Prepare, Promise, PromiseKeepAlive, Reject, Forward, Accept, Accepted, Chosen,
+                              Heartbeat, HeartbeatReply, Ask, Entries, Snapshot> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(Message);
+};
 
 /// Returns the MessageSent event for `message`. The driver adds the receiver and the time.
 trace::EmittedEvent describe(const Message& message);

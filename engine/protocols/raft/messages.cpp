@@ -65,4 +65,6 @@ const Entry* entryOf(const Message& message) {
     return append && !append->entries.empty() ? append->entries.back().get() : nullptr;
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(Message);
+
 }  // namespace qs::raft

@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "engine/base/special_members.h"
 #include "engine/protocols/raft/log.h"
 
 namespace qs::raft {
@@ -62,8 +63,11 @@ struct AppendEntriesReply {
 /// The driver sends it in chunks, between which other messages may pass.
 using InstallSnapshot = Snapshot;
 
-using Message =
-    std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, Forward>;
+struct Message
+    : std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, Forward> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(Message);
+};
 
 /// Returns the MessageSent event for `message`. The driver adds the receiver and the time.
 trace::EmittedEvent describe(const Message& message);

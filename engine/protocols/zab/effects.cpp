@@ -21,4 +21,6 @@ void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn, std::optional
     out.push_back(Emit{{event, std::move(txn), std::move(text)}});
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(Effect);
+
 }  // namespace qs::zab

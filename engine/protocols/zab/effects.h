@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/base/special_members.h"
 #include "engine/protocols/common/step.h"
 #include "engine/protocols/zab/messages.h"
 
@@ -107,8 +108,11 @@ struct PacketForReplica {
     QuorumPacket packet;
 };
 
-using Effect = std::variant<Send, Persist, SetTimer, CancelTimer, Dial, CloseConnection, Emit, Delivered, ServiceUp,
-                            ServiceDown, RestartReplica, EnsembleChanged, PacketForReplica>;
+struct Effect : std::variant<Send, Persist, SetTimer, CancelTimer, Dial, CloseConnection, Emit, Delivered, ServiceUp,
+                             ServiceDown, RestartReplica, EnsembleChanged, PacketForReplica> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(Effect);
+};
 using Effects = std::vector<Effect>;
 
 void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {});

@@ -152,4 +152,6 @@ void appendState(const PeerMessage& message, StateEncoding& out) {
                message);
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(QuorumPacket);
+
 }  // namespace qs::zab

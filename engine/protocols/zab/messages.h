@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/base/ids.h"
+#include "engine/base/special_members.h"
 #include "engine/base/state_encoding.h"
 #include "engine/protocols/common/request.h"
 #include "engine/protocols/zab/ensemble.h"
@@ -122,8 +123,11 @@ struct Revalidate {
 /// The leader's response to a SyncRequest. It carries no ID, so the learner matches responses to requests in order.
 struct Sync {};
 
-using QuorumPacket = std::variant<LearnerInfo, LeaderInfo, AckEpoch, Diff, Trunc, Snap, SnapData, NewLeader, Ack,
-                                  UpToDate, Proposal, Commit, Inform, Request, Ping, Revalidate, Sync>;
+struct QuorumPacket : std::variant<LearnerInfo, LeaderInfo, AckEpoch, Diff, Trunc, Snap, SnapData, NewLeader, Ack,
+                                   UpToDate, Proposal, Commit, Inform, Request, Ping, Revalidate, Sync> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(QuorumPacket);
+};
 using PeerMessage = std::variant<Notification, QuorumPacket>;
 
 trace::MessageKind kindOf(const PeerMessage& message);

@@ -164,4 +164,6 @@ Result<ControlCommand> parseControlCommand(std::string_view line) {
     return out;
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(ControlCommand);
+
 }  // namespace qs::control

@@ -15,6 +15,7 @@
 
 #include "engine/base/request_fault.h"
 #include "engine/base/result.h"
+#include "engine/base/special_members.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::control {
@@ -106,9 +107,12 @@ struct AdmitClient {
     LostMessage lost = LostMessage::None;
     bool operator==(const AdmitClient&) const = default;
 };
-using ControlCommand =
-    std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault, SetDiskFault, SetReadTracing,
-                 SetTrigger, Resume, Reconfigure, DropResponse, RequireAdmission, HoldRequests, AdmitClient>;
+struct ControlCommand : std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault,
+                                     SetDiskFault, SetReadTracing, SetTrigger, Resume, Reconfigure, DropResponse,
+                                     RequireAdmission, HoldRequests, AdmitClient> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(ControlCommand);
+};
 
 /// Environment variable with the commands that a replica applies at startup, separated by ';'.
 inline constexpr const char* CommandsEnvVar = "QUORUMSCOPE_ORDERS";

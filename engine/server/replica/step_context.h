@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/base/request_fault.h"
+#include "engine/base/special_members.h"
 #include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/replica/replica_config.h"
 #include "engine/server/replica/statistics.h"
@@ -62,7 +63,10 @@ using EffectWith =
     std::variant<zab::Send, zab::Persist, protocols::SetTimer, protocols::CancelTimer, protocols::Dial,
                  protocols::CloseConnection, protocols::Emit, zab::RestartReplica, zab::EnsembleChanged, ClientSend,
                  ClientClose, EnvironmentRequest, typename Consensus::Send..., typename Consensus::Persist...>;
-using Effect = registry::WithConsensusModules<EffectWith>;
+struct Effect : registry::WithConsensusModules<EffectWith> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(Effect);
+};
 using Effects = std::vector<Effect>;
 
 class AccessControl;

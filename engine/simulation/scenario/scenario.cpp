@@ -29,4 +29,6 @@ const std::vector<ScenarioStep>& StepList::all() const {
     return m_steps ? *m_steps : none;
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(StepAction);
+
 }  // namespace qs::scenario

@@ -15,6 +15,7 @@
 #include "engine/base/lesson.h"
 #include "engine/base/overload.h"
 #include "engine/base/result.h"
+#include "engine/base/special_members.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
 
@@ -247,12 +248,15 @@ struct WaitForClient {
     bool operator==(const WaitForClient&) const = default;
 };
 
-using StepAction =
-    std::variant<DelayStep, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion, AssignTask,
-                 ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses,
-                 ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
-                 ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient, ExpectVoterCount,
-                 ExpectProgram, ExpectLogLine>;
+struct StepAction
+    : std::variant<DelayStep, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion, AssignTask,
+                   ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses,
+                   ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
+                   ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient, ExpectVoterCount,
+                   ExpectProgram, ExpectLogLine> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(StepAction);
+};
 
 struct ScenarioStep {
     int line = 0;          ///< The 1-based line number, or 0 for a generated step.

@@ -110,6 +110,7 @@
 #include "engine/base/message_kind.h"
 #include "engine/base/request_fault.h"
 #include "engine/base/result.h"
+#include "engine/base/special_members.h"
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
 
@@ -417,19 +418,13 @@ inline constexpr bool IsAlternative = false;
 template <class T, class... Alternatives>
 inline constexpr bool IsAlternative<T, std::variant<Alternatives...>> = (std::is_same_v<T, Alternatives> || ...);
 
-/// A variant that holds any command. The special member functions are defined in command.cpp, because instantiating
-/// them for this many alternatives would add several seconds of compile time to every source file that copies a
-/// command.
+/// A variant that holds any command.
 struct Command : CommandVariant {
     Command();
     template <class Alternative>
     requires IsAlternative<Alternative, CommandVariant> Command(Alternative alternative)
         : CommandVariant(std::in_place_type<Alternative>, std::move(alternative)) {}
-    Command(const Command& other);
-    Command(Command&& other) noexcept;
-    Command& operator=(const Command& other);
-    Command& operator=(Command&& other) noexcept;
-    ~Command();
+    QS_DECLARE_SPECIAL_MEMBERS(Command);
     bool operator==(const Command& other) const;
     /// Deleted so that QMetaType does not instantiate the variant's operator<.
     bool operator<(const Command&) const = delete;

@@ -55,6 +55,7 @@
 #include <vector>
 
 #include "engine/base/result.h"
+#include "engine/base/special_members.h"
 #include "engine/zookeeper/codec/frame.h"
 #include "engine/zookeeper/codec/jute.h"
 #include "engine/zookeeper/tree/request.h"
@@ -207,12 +208,15 @@ struct UnsupportedRequest {};
 struct MalformedRequest {
     std::string error;
 };
-using Request = std::variant<tree::CreateRequest, tree::DeleteRequest, tree::SetDataRequest, tree::SetAclRequest,
-                             tree::MultiRequest, tree::DeleteContainerRequest, tree::CloseSessionRequest, SyncRequest,
-                             ExistsRequest, GetDataRequest, GetAclRequest, GetChildrenRequest, MultiReadRequest,
-                             PingRequest, SetWatchesRequest, AddWatchRequest, CheckWatchesRequest, RemoveWatchesRequest,
-                             GetEphemeralsRequest, GetAllChildrenNumberRequest, WhoAmIRequest, AuthRequest, SaslRequest,
-                             tree::ReconfigRequest, UnsupportedRequest, MalformedRequest>;
+struct Request : std::variant<tree::CreateRequest, tree::DeleteRequest, tree::SetDataRequest, tree::SetAclRequest,
+                              tree::MultiRequest, tree::DeleteContainerRequest, tree::CloseSessionRequest, SyncRequest,
+                              ExistsRequest, GetDataRequest, GetAclRequest, GetChildrenRequest, MultiReadRequest,
+                              PingRequest, SetWatchesRequest, AddWatchRequest, CheckWatchesRequest,
+                              RemoveWatchesRequest, GetEphemeralsRequest, GetAllChildrenNumberRequest, WhoAmIRequest,
+                              AuthRequest, SaslRequest, tree::ReconfigRequest, UnsupportedRequest, MalformedRequest> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(Request);
+};
 
 struct DecodedRequest {
     std::int32_t xid = 0;

@@ -248,4 +248,6 @@ std::string_view pathOf(const Request& request) {
     return std::visit(path, request);
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(Request);
+
 }  // namespace qs::codec

@@ -249,4 +249,6 @@ std::size_t estimateExtraCost(const WriteRequest& request, const Identities& ide
     return parts * PerOperation + forAuth * PerAuthByte + std::min(quotas, MaxNewQuotasPerMulti) * NewQuota;
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(WriteRequest);
+
 }  // namespace qs::tree

@@ -8,6 +8,7 @@
 #include <string>
 #include <variant>
 
+#include "engine/base/special_members.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -81,9 +82,12 @@ struct ReconfigRequest {
 struct RejectedRequest {
     ErrorCode code = ErrorCode::MarshallingError;
 };
-using WriteRequest =
-    std::variant<CreateRequest, DeleteRequest, SetDataRequest, SetAclRequest, MultiRequest, DeleteContainerRequest,
-                 CreateSessionRequest, CloseSessionRequest, RejectedRequest, ReconfigRequest>;
+struct WriteRequest
+    : std::variant<CreateRequest, DeleteRequest, SetDataRequest, SetAclRequest, MultiRequest, DeleteContainerRequest,
+                   CreateSessionRequest, CloseSessionRequest, RejectedRequest, ReconfigRequest> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(WriteRequest);
+};
 
 /// The maximum path length of a new znode, in bytes. Long paths are expensive, because every lookup compares paths and
 /// every write copies them.

@@ -250,4 +250,6 @@ bool affectsPath(const TxnBody& body, std::string_view pattern) {
     return std::ranges::any_of(pathsOf(body), [&](std::string_view path) { return matchesPattern(path, pattern); });
 }
 
+QS_DEFINE_SPECIAL_MEMBERS(TxnBody);
+
 }  // namespace qs::tree

@@ -12,6 +12,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/base/shared.h"
+#include "engine/base/special_members.h"
 #include "engine/zookeeper/tree/data.h"
 
 namespace qs::tree {
@@ -130,8 +131,11 @@ struct MultiTxn {
     std::vector<TxnPart> parts;
     bool hasFailed() const;
 };
-using TxnBody = std::variant<CreateTxn, DeleteTxn, SetDataTxn, SetAclTxn, MultiTxn, CreateSessionTxn, CloseSessionTxn,
-                             ErrorTxn, ReconfigTxn>;
+struct TxnBody : std::variant<CreateTxn, DeleteTxn, SetDataTxn, SetAclTxn, MultiTxn, CreateSessionTxn, CloseSessionTxn,
+                              ErrorTxn, ReconfigTxn> {
+    using variant::variant;
+    QS_DECLARE_SPECIAL_MEMBERS(TxnBody);
+};
 /// Converts a multi operation to a transaction body. Requires: `part` is not a CheckTxn.
 TxnBody bodyOf(TxnPart part);
 

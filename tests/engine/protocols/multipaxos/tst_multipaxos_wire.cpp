@@ -48,7 +48,7 @@ class TestMultiPaxosWire : public QObject {
 
 private slots:
     void everyMessageRoundTrips() {
-        QCOMPARE(messages().size(), std::variant_size_v<Message> - 1);
+        QCOMPARE(messages().size(), std::variant_size_v<Message::variant> - 1);
         for (const Message& message : messages()) {
             const std::vector<Message> read = decode(greeting() + encodeFrame(message)).value();
             QCOMPARE(read.size(), std::size_t{1});

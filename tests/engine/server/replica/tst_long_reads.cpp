@@ -4,12 +4,15 @@
 #include "engine/base/rng.h"
 #include "tests/engine/server/replica/single_server.h"
 
-Q_DECLARE_METATYPE(qs::codec::Request)
-
 namespace tst_long_reads {
 
 using namespace qs;
 using namespace qs::replica;
+
+/// A row of test data. QMetaType would try to compare a bare request, whose alternatives have no operator==.
+struct Read {
+    codec::Request request;
+};
 
 namespace {
 
@@ -86,27 +89,26 @@ class TestLongReads : public QObject {
 
 private slots:
     void longReadIsTimeSlicedAndSeesSnapshot_data() {
-        QTest::addColumn<codec::Request>("read");
+        QTest::addColumn<Read>("read");
         codec::MultiReadRequest lists{{codec::GetDataRequest{"/p"}, codec::GetChildrenRequest{"/p"},
                                        codec::GetChildrenRequest{"/none"}, codec::GetChildrenRequest{"/p"},
                                        codec::GetDataRequest{"/p/1999"}}};
-        QTest::newRow("getChildren") << codec::Request{watchedList};
-        QTest::newRow("getChildren2") << codec::Request{codec::GetChildrenRequest{"/p", false, true}};
-        QTest::newRow("getAllChildrenNumber") << codec::Request{codec::GetAllChildrenNumberRequest{"/p"}};
-        QTest::newRow("getEphemerals") << codec::Request{codec::GetEphemeralsRequest{"/p/1"}};
-        QTest::newRow("multiRead of lists") << codec::Request{lists};
-        QTest::newRow("multiRead of data")
-            << codec::Request{codec::MultiReadRequest{{1000, codec::GetDataRequest{"/p/1999"}}}};
+        QTest::newRow("getChildren") << Read{watchedList};
+        QTest::newRow("getChildren2") << Read{codec::GetChildrenRequest{"/p", false, true}};
+        QTest::newRow("getAllChildrenNumber") << Read{codec::GetAllChildrenNumberRequest{"/p"}};
+        QTest::newRow("getEphemerals") << Read{codec::GetEphemeralsRequest{"/p/1"}};
+        QTest::newRow("multiRead of lists") << Read{lists};
+        QTest::newRow("multiRead of data") << Read{codec::MultiReadRequest{{1000, codec::GetDataRequest{"/p/1999"}}}};
     }
     void longReadIsTimeSlicedAndSeesSnapshot() {
-        QFETCH(codec::Request, read);
+        QFETCH(Read, read);
         Listed sliced;
         Listed unsliced(SIZE_MAX);
         for (Listed* server : {&sliced, &unsliced}) {
             server->finish(server->reader);
             server->sendRequest(server->reader, 1, codec::AddWatchRequest{"/p/1999", 0});
             server->finish(server->reader);
-            server->begin(read);
+            server->begin(read.request);
             server->write(tree::DeleteRequest{"/p/1999/e"});
             server->write(tree::DeleteRequest{"/p/1999"});
             server->sendRequest(server->reader, 3, codec::ExistsRequest{"/p/1999"});
