@@ -5,6 +5,14 @@
 
 namespace qs::trace {
 
+void forEachReference(Event& event, const std::function<void(TextRef&)>& onText,
+                      const std::function<void(TxnRef&)>& onTxn) {
+    visitFields(event, [&]<class Field>(const char*, Field& field) {
+        if constexpr (std::is_same_v<Field, TextRef>) onText(field);
+        if constexpr (std::is_same_v<Field, TxnRef>) onTxn(field);
+    });
+}
+
 Event internEvent(const EmittedEvent& emitted, Interner& tables, TxnRef previous) {
     Event out = emitted.event;
     const auto fill = [&](const char*, auto& field) {
@@ -20,11 +28,8 @@ Event internEvent(const EmittedEvent& emitted, Interner& tables, TxnRef previous
 }
 
 Event withTexts(Event event, TextRef first, TextRef second) {
-    const auto fill = [&](const char*, auto& field) {
-        if constexpr (std::is_same_v<std::remove_reference_t<decltype(field)>, TextRef>)
-            field = std::exchange(first, second);
-    };
-    visitFields(event, fill);
+    const auto fill = [&](TextRef& ref) { ref = std::exchange(first, second); };
+    forEachReference(event, fill, [](TxnRef) {});
     return event;
 }
 

@@ -1,6 +1,8 @@
 // Generic access to the fields of an event, through the QS_FIELDS lists (field_list.h).
 #pragma once
 
+#include <functional>
+
 #include "engine/trace/record/emitted_event.h"
 #include "engine/trace/record/tables.h"
 
@@ -23,6 +25,11 @@ void visitFields(Event& event, Visit&& visit) {
     };
     std::visit(overload{visitMessage, [&](auto& other) { fields(visit, other); }}, event);
 }
+
+/// Calls `onText` or `onTxn` for each field that refers to a table, in stream order. Prefer this to visitFields(),
+/// which is compiled again for all event types at each use.
+void forEachReference(Event& event, const std::function<void(TextRef&)>& onText,
+                      const std::function<void(TxnRef&)>& onTxn);
 
 /// Returns the event with `emitted.text` and `emitted.txn` interned into its TextRef and TxnRef fields. `previous` is
 /// the predecessor of `emitted.txn`, and is used only if the transaction is not yet in `tables`.

@@ -39,15 +39,6 @@ void addToSummary(const Record& record, SegmentSummary& summary) {
         add(summary.faultCount, summary.faultTimes);
 }
 
-/// Calls `onText` and `onTxn` for each reference in the event.
-template <class OnText, class OnTxn>
-void forEachReference(Event event, OnText onText, OnTxn onTxn) {
-    visitFields(event, [&]<class Field>(const char*, const Field& field) {
-        if constexpr (std::is_same_v<Field, TextRef>) onText(field);
-        if constexpr (std::is_same_v<Field, TxnRef>) onTxn(field);
-    });
-}
-
 }  // namespace
 
 Recorder::Recorder(Recording& recording, std::size_t segmentRecords)
@@ -73,7 +64,7 @@ void Recorder::append(const Batch& batch) {
             defineNextTxn(batch);
         import(ref, m_recording.currentSegment());
     };
-    for (const Record& record : batch.records) {
+    for (Record record : batch.records) {
         addNarrationsBefore(record.seq);
         const std::size_t count = m_recording.currentSegment().records.size();
         const std::size_t ownBytes = m_bytes - m_checkpointBytes;
@@ -117,7 +108,7 @@ void Recorder::startSegment() {
     m_bytes = checkpoint.retained.size() * EncodedRecordBytes;
     // Import the oldest transactions first, so that newer ones can link to them.
     std::vector<TxnRef> txns;
-    for (const Record& record : checkpoint.retained)
+    for (Record record : checkpoint.retained)
         forEachReference(
             record.event, [&](TextRef ref) { import(ref, *next); }, [&](TxnRef ref) { txns.push_back(ref); });
     for (const auto& [node, log] : checkpoint.logs)

@@ -221,10 +221,8 @@ private:
         });
     }
 
-    template <class Field>
-    void checkDefined(const Field& field) {
-        if constexpr (std::is_same_v<Field, TextRef> || std::is_same_v<Field, TxnRef>)
-            if (field.index != 0 && !m_out.tables.find(field)) m_in.fail("reference to an undefined table entry");
+    void checkDefined(OneOf<TextRef, TxnRef> auto ref) {
+        if (ref.index != 0 && !m_out.tables.find(ref)) m_in.fail("reference to an undefined table entry");
     }
 
     void readText() {
@@ -266,7 +264,8 @@ private:
             if (causeDistance >= record.seq) return in.fail("invalid cause");
             record.cause = causeDistance == 0 ? 0 : record.seq - causeDistance;
             in.event(record, m_limits);
-            visitFields(record.event, [this](const char*, const auto& field) { checkDefined(field); });
+            const auto check = [this](auto ref) { checkDefined(ref); };
+            forEachReference(record.event, check, check);
             out.push_back(record);
         };
         const auto countAndFlag = m_in.integer<std::uint32_t>();

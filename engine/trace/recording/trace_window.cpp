@@ -127,11 +127,10 @@ bool TraceWindow::isMessage(std::uint64_t seq) const {
 
 /// Also removes references to records that are not in the window. Only a corrupt trace refers to an unknown message.
 Record TraceWindow::renumbered(Record record) {
-    visitFields(record.event, [this]<class Field>(const char*, Field& field) {
-        if constexpr (std::is_same_v<Field, TxnRef>) field = renumbered(field);
-        if constexpr (std::is_same_v<Field, TextRef>)
-            if (field.index != 0) field = m_texts.at(field.index);
-    });
+    const auto renumberText = [this](TextRef& ref) {
+        if (ref.index != 0) ref = m_texts.at(ref.index);
+    };
+    forEachReference(record.event, renumberText, [this](TxnRef& ref) { ref = renumbered(ref); });
     if (record.cause < m_firstSeq && !m_retained.contains(record.cause)) record.cause = 0;
     const auto hasItsMessage = [this](const auto& event) {
         if constexpr (requires { event.sent; }) return isMessage(event.sent);
