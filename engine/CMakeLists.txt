@@ -101,12 +101,14 @@ qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/rec
 qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/record trace/stream trace/text invariants
           simulation/simulator)
 qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)
-qs_module(simulation/model_check USES base zookeeper/tree trace/record protocols/zab protocols/paxos server/storage
-          simulation/scenario)
+qs_module(simulation/model_check USES base trace/record protocols/paxos)
+qs_module(simulation/model_check/zab USES base zookeeper/tree protocols/zab server/storage simulation/scenario
+          simulation/model_check)
+qs_module(simulation/model_check/runner USES base simulation/scenario simulation/model_check simulation/model_check/zab)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
 qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/recording trace_reader trace/text
-          invariants simulation/scenario simulation/compare simulation/model_check simulation/fuzz
+          invariants simulation/scenario simulation/compare simulation/model_check/runner simulation/fuzz
           LINKS nlohmann_json::nlohmann_json)
 
 if(EMSCRIPTEN)

@@ -17,7 +17,7 @@ ALLOWED = {
     # Hash tables memoize results and are never iterated.
     "engine/simulation/model_check/": "unordered_map",
     # Reports show durations in seconds or hours.
-    "engine/simulation/model_check/model_checker.": "double|ctime",
+    "engine/simulation/model_check/runner/model_checker.": "double|ctime",
     "engine/simulation/scenario/report.cpp": "double",
 }
 

@@ -24,8 +24,8 @@ ALLOWED = {
     "engine/simulation/cli/report.cpp",
     "engine/simulation/fuzz/fuzz_run.cpp",
     "engine/simulation/fuzz/seed_run.cpp",
-    "engine/simulation/model_check/model_checker.cpp",
-    "engine/simulation/model_check/model_schedule.cpp",
+    "engine/simulation/model_check/runner/model_checker.cpp",
+    "engine/simulation/model_check/zab/model_schedule.cpp",
     "engine/simulation/scenario/ensemble_line.cpp",
     "engine/simulation/simulator/storage.cpp",
 }

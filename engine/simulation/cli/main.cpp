@@ -22,7 +22,7 @@
 #include "engine/simulation/cli/trace_file.h"
 #include "engine/simulation/cli/trace_json.h"
 #include "engine/simulation/fuzz/fuzz_campaign.h"
-#include "engine/simulation/model_check/model_checker.h"
+#include "engine/simulation/model_check/runner/model_checker.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/recording/recorder.h"

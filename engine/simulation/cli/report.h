@@ -4,7 +4,7 @@
 #include <string>
 
 #include "engine/simulation/fuzz/fuzz_campaign.h"
-#include "engine/simulation/model_check/model_checker.h"
+#include "engine/simulation/model_check/runner/model_checker.h"
 
 namespace qs::cli {
 

@@ -7,8 +7,8 @@
 #include <memory>
 #include <set>
 
-#include "engine/simulation/model_check/ghost_state.h"
-#include "engine/simulation/model_check/model_event.h"
+#include "engine/simulation/model_check/zab/ghost_state.h"
+#include "engine/simulation/model_check/zab/model_event.h"
 
 namespace qs::model_check {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "engine/base/rng.h"
-#include "engine/simulation/model_check/model_checker.h"
+#include "engine/simulation/model_check/runner/model_checker.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "tests/engine/simulation/model_check/plain_ensemble.h"
 

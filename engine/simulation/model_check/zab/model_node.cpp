@@ -1,4 +1,4 @@
-#include "engine/simulation/model_check/model_node.h"
+#include "engine/simulation/model_check/zab/model_node.h"
 
 #include "engine/base/overload.h"
 

@@ -9,8 +9,8 @@
 
 #include "engine/server/storage/memory_files.h"
 #include "engine/server/storage/recover.h"
-#include "engine/simulation/model_check/history_graph.h"
 #include "engine/simulation/model_check/state_search.h"
+#include "engine/simulation/model_check/zab/history_graph.h"
 
 namespace qs::model_check {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "engine/protocols/zab/peer.h"
-#include "engine/simulation/model_check/model_disk.h"
+#include "engine/simulation/model_check/zab/model_disk.h"
 
 namespace qs::model_check {
 

@@ -1,4 +1,4 @@
-#include "engine/simulation/model_check/model_schedule.h"
+#include "engine/simulation/model_check/zab/model_schedule.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "engine/simulation/model_check/history_graph.h"
+#include "engine/simulation/model_check/zab/history_graph.h"
 
 #include <algorithm>
 

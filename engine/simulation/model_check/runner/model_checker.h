@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/simulation/model_check/model_schedule.h"
+#include "engine/simulation/model_check/zab/model_schedule.h"
 
 namespace qs::model_check {
 

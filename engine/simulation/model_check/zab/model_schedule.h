@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "engine/base/result.h"
-#include "engine/simulation/model_check/zab_model.h"
+#include "engine/simulation/model_check/zab/zab_model.h"
 #include "engine/simulation/scenario/scenario.h"
 
 namespace qs::model_check {

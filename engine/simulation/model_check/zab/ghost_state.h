@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "engine/base/membership.h"
-#include "engine/simulation/model_check/model_node.h"
+#include "engine/simulation/model_check/zab/model_node.h"
 
 namespace qs::model_check {
 

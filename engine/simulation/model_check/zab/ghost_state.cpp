@@ -1,4 +1,4 @@
-#include "engine/simulation/model_check/ghost_state.h"
+#include "engine/simulation/model_check/zab/ghost_state.h"
 
 #include <algorithm>
 

@@ -18,9 +18,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "engine/simulation/model_check/ghost_state.h"
 #include "engine/simulation/model_check/intern_table.h"
-#include "engine/simulation/model_check/model_event.h"
+#include "engine/simulation/model_check/zab/ghost_state.h"
+#include "engine/simulation/model_check/zab/model_event.h"
 
 namespace qs::model_check {
 

@@ -1,4 +1,4 @@
-#include "engine/simulation/model_check/model_disk.h"
+#include "engine/simulation/model_check/zab/model_disk.h"
 
 #include <algorithm>
 

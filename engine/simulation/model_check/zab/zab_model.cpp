@@ -1,4 +1,4 @@
-#include "engine/simulation/model_check/zab_model.h"
+#include "engine/simulation/model_check/zab/zab_model.h"
 
 #include <algorithm>
 

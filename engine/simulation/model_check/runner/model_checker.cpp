@@ -1,4 +1,4 @@
-#include "engine/simulation/model_check/model_checker.h"
+#include "engine/simulation/model_check/runner/model_checker.h"
 
 #include <algorithm>
 #include <ctime>
