@@ -1,0 +1,120 @@
+#include "engine/server/apache/proxy_program.h"
+
+#include <unistd.h>
+
+#include <csignal>
+#include <cstring>
+#include <iostream>
+
+#include "engine/base/cli/command_line.h"
+#include "engine/base/io/read_file.h"
+#include "engine/base/io/standard_streams.h"
+#include "engine/base/parse_integer.h"
+#include "engine/base/platform/platform.h"
+#include "engine/base/printable.h"
+#include "engine/server/apache/proxy.h"
+#include "engine/server/apache/server_files.h"
+#include "engine/server/files/log.h"
+#include "engine/server/files/start_state.h"
+#include "engine/server/process/environment.h"
+
+namespace qs::apache {
+
+namespace {
+
+constexpr int ExitFailed = 1;
+constexpr int ExitBadInput = 2;
+
+int failStartup(const Error& error) {
+    std::cerr << "quorumscope-proxy: " << toPrintable(error.message()) << "\n";
+    return ExitBadInput;
+}
+
+/// Runs until the supervisor closes the control channel. If the proxy exits first, the supervisor kills the server.
+int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::RecoveryResult> found) {
+    std::signal(SIGPIPE, SIG_IGN);
+    server::raiseOpenFileLimit();
+    asio::io_context loop(1);
+    const auto link = server::ControlLink::open(loop, [&loop] { loop.stop(); });
+    const auto commands = link ? server::ControlLink::initialCommands() : link.error();
+    if (!commands) return failStartup(commands.error());
+    const auto takeState = [&found] {
+        storage::RecoveryResult out = std::move(found).value();
+        server::shortenLogForTracing(out.state);
+        return out;
+    };
+    Proxy proxy(loop, **link, config, self, takeState());
+    for (const control::ControlCommand& command : *commands)
+        proxy.execute(command);
+    (*link)->setCommandHandler(std::bind_front(&Proxy::execute, &proxy));
+    proxy.start();
+    loop.run();
+    return 0;
+}
+
+/// Returns only on failure.
+int becomeServer(std::vector<std::string> command, int controlDescriptor) {
+    ::close(controlDescriptor);
+    ::dup2(STDERR_FILENO, STDOUT_FILENO);  // Java reports some startup errors on standard output.
+    // These apply to every Java program of the user, and could redirect the server's connections. See SERVER_JVMFLAGS.
+    for (const char* name : {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+        ::unsetenv(name);
+    std::vector<char*> arguments;
+    arguments.reserve(command.size() + 1);
+    for (std::string& each : command)
+        arguments.push_back(each.data());
+    arguments.push_back(nullptr);
+    ::execv(arguments.front(), arguments.data());
+    return failStartup({command.front(), std::strerror(errno)});
+}
+
+int launch(const std::string& home, const std::string& file) {
+    const char* descriptor = std::getenv(control::DescriptorEnvVar);
+    if (!descriptor) return failStartup({{}, "use 'quorumscope cluster create NAME --apache' to run this program"});
+    const auto installation = control::findApacheInstallation(home);
+    if (!installation) return failStartup(installation.error());
+    const auto readText = [](const std::string& path) { return io::readFile(path, io::MaxConfigBytes); };
+    const auto text = readText(file);
+    const auto parsed = text ? config::parseZooConfig(*text, file, readText) : text.error();
+    const auto self = parsed ? server::readServerId(*parsed) : parsed.error();
+    const auto config = self ? withCheckedAddresses(*parsed, *self) : self.error();
+    if (!config) return failStartup(config.error());
+    auto found = readDisk(*config);
+    if (!found) return failStartup(found.error());
+    const auto command = prepareServerCommand(*installation, *config, *text, *self);
+    if (!command) return failStartup(command.error());
+    ::setpgid(0, 0);
+    const pid_t server = ::getpid();
+    const pid_t proxy = ::fork();
+    if (proxy < 0) return failStartup({"cannot start the proxy", std::strerror(errno)});
+    if (proxy > 0) return becomeServer(*command, parseInteger<int>(descriptor).value_or(-1));
+    platform::exitWithParent(server);
+    return runProxy(*config, *self, std::move(found));
+}
+
+int parseAndRun(int argc, char** argv) {
+    cli::CommandLine line("quorumscope-proxy", "Runs an Apache ZooKeeper server of a local cluster behind a proxy.");
+    std::string home;
+    std::string file;
+    line.root().addOption("HOME", "", "The directory of Apache ZooKeeper.", cli::anyText(home)).required();
+    line.root()
+        .addOption("CONFIG", "", "Path to zoo.cfg. The server ID is read from dataDir/myid.", cli::anyText(file))
+        .required();
+    if (const auto exitCode = line.parseOrReport(argc, argv))
+        return io::finishStandardOutput(line.root().name(), *exitCode);
+    return launch(home, file);
+}
+
+}  // namespace
+
+int runProxyProgram(int argc, char** argv) {
+    io::prepareStandardStreams();
+    try {
+        return parseAndRun(argc, argv);
+    } catch (const std::exception& error) {
+        server::logLine(server::LogLevel::Error, std::string("proxy: ") + error.what());
+        return ExitFailed;
+    }
+}
+
+}  // namespace qs::apache
