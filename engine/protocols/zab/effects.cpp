@@ -18,7 +18,7 @@ trace::ConfigurationChanged EnsembleChanged::toEvent() const {
 }
 
 void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn, std::optional<Text> text) {
-    out.push_back(Emit{{event, std::move(txn), std::move(text)}});
+    out.emplace_back(Emit{{event, std::move(txn), std::move(text)}});
 }
 
 QS_DEFINE_SPECIAL_MEMBERS(Effect);

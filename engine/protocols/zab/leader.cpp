@@ -88,7 +88,7 @@ void Leader::start(Core& core, Effects& out) {
 
 void Leader::sendTo(NodeId to, const LearnerState& learner, QuorumPacket packet, Effects& out,
                     std::uint64_t afterPersist) const {
-    out.push_back(Send{to, learner.connection, afterPersist, std::move(packet)});
+    out.emplace_back(Send{to, learner.connection, afterPersist, std::move(packet)});
 }
 
 void Leader::send(NodeId to, const QuorumPacket& packet, Effects& out) {

@@ -90,7 +90,7 @@ void Learner::send(const QuorumPacket& packet, Effects& out) {
 }
 
 void Learner::sendAfter(std::uint64_t persist, QuorumPacket packet, Effects& out) {
-    if (m_connection != 0) out.push_back(Send{m_leader, m_connection, persist, std::move(packet)});
+    if (m_connection != 0) out.emplace_back(Send{m_leader, m_connection, persist, std::move(packet)});
 }
 
 void Learner::rejectPacket(Text what, trace::RejectReason reason) {

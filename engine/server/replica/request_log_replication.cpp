@@ -125,10 +125,10 @@ void RequestLogReplication<Consensus>::handleEffects(StepContext& ctx) {
         [&](typename Consensus::Send& e) {
             if (auto* reply = std::get_if<typename Consensus::SessionReport>(&e.message))
                 reply->touchedSessions = ctx.sessions.takeTouched();
-            ctx.out.push_back(std::move(e));
+            ctx.out.emplace_back(std::move(e));
         },
         [&](OneOf<typename Consensus::Persist, protocols::SetTimer, protocols::CancelTimer> auto& e) {
-            ctx.out.push_back(std::move(e));
+            ctx.out.emplace_back(std::move(e));
         },
         [&](protocols::Emit& e) { passEvent(std::move(e), ctx); },
         [&](request_log::Executed& e) { onExecuted(e, ctx); },

@@ -147,7 +147,7 @@ void ZabReplication::handleEffects(zab::Effects& effects, StepContext& ctx) {
         std::reverse(std::stable_partition(effects.begin(), effects.end(), isOther), effects.end());
     }
     ZabContext zabContext{ctx, *this};
-    const auto pass = [&ctx](auto& e) { ctx.out.push_back(std::move(e)); };
+    const auto pass = [&ctx](auto& e) { ctx.out.emplace_back(std::move(e)); };
     const overload handle{
         [&](OneOf<zab::Send, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::RestartReplica,
                   zab::EnsembleChanged> auto& e) { pass(e); },
