@@ -1,6 +1,7 @@
 #include "app/cli/output_stream.h"
 
 #include <poll.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -38,9 +39,18 @@ bool referToSameFile(int first, int second) {
     return ::fstat(first, &a) == 0 && ::fstat(second, &b) == 0 && a.st_dev == b.st_dev && a.st_ino == b.st_ino;
 }
 
+/// Returns text that moves a terminal's cursor to a new line, unless it is at the start of one. A row of spaces wraps
+/// only if something precedes it. zsh starts its prompt in the same way.
+QByteArray freshLine(int terminal) {
+    winsize size = {};
+    if (::ioctl(terminal, TIOCGWINSZ, &size) != 0 || size.ws_col == 0 || qgetenv("TERM") == "dumb") return {};
+    return QByteArray(size.ws_col, ' ') + '\r';
+}
+
 }  // namespace
 
 void OutputStream::writeLine(const QByteArray& line) {
+    if (m_sharesTerminal) return write(freshLine(m_descriptor) + line + '\n');
     if (!m_isInsideLine) return write(line + '\n');
 
     const bool isFirst = m_waitingLines.isEmpty();
@@ -53,9 +63,12 @@ void OutputStream::writeLine(const QByteArray& line) {
     });
 }
 
-void OutputStream::writeProgramOutput(const QByteArray& bytes) {
+void OutputStream::beginProgramOutput() {
     m_hasProgram = true;
+    m_sharesTerminal = isTerminal();
+}
 
+void OutputStream::writeProgramOutput(const QByteArray& bytes) {
     const qsizetype finished = bytes.lastIndexOf('\n') + 1;
     if (finished > 0) {
         write(bytes.first(finished));

@@ -12,8 +12,10 @@ public:
     explicit OutputStream(int descriptor) : m_descriptor(descriptor) {}
 
     /// Writes our own `line` and a line feed. If the program does not finish its line within five seconds, `line`
-    /// starts on a new one.
+    /// starts on a new one. On a terminal, it does so at once.
     void writeLine(const QByteArray& line);
+    /// Announces a program. It writes to a terminal directly, and to any other stream through writeProgramOutput().
+    void beginProgramOutput();
     void writeProgramOutput(const QByteArray& bytes);
     /// Writes the lines that are waiting. Later lines do not wait.
     void endProgramOutput();
@@ -29,8 +31,9 @@ private:
 
     int m_descriptor;
     int m_error = 0;
-    bool m_hasProgram = false;    ///< The program has written, and may write more.
-    bool m_isInsideLine = false;  ///< The program has left a line unfinished.
+    bool m_hasProgram = false;      ///< The program may still write.
+    bool m_sharesTerminal = false;  ///< The program may have left the cursor anywhere.
+    bool m_isInsideLine = false;    ///< The program has left a line unfinished.
     QByteArray m_waitingLines;
     quint64 m_flushCount = 0;  ///< Lets a timeout detect that its lines are already written.
 };

@@ -86,6 +86,8 @@ Result<void> ProgramProcess::start(const Options& options) {
     if (options.output == Output::Captured) {
         connect(&m_reaper, &QProcess::channelReadyRead, this, &ProgramProcess::capture);
     } else {
+        standardOutput().beginProgramOutput();
+        standardError().beginProgramOutput();
         m_reaper.setProcessChannelMode(relayChannelMode());
         connect(&m_reaper, &QProcess::channelReadyRead, this, &ProgramProcess::relay);
     }

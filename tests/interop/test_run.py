@@ -9,6 +9,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import termios
 import unittest
 
 from harness import DEADLINE, PROGRAM, PROTOCOL, Cluster, Headless, free_block, main, require
@@ -225,6 +226,16 @@ class Output(Case):
         process.stdout.close()
         self.assertEqual(process.wait(DEADLINE), 2)
         self.assertIn("cannot write to standard output", process.stderr.read())
+
+    def test_message_starts_a_new_line_of_a_terminal(self):
+        controller, terminal = os.openpty()
+        self.addCleanup(os.close, controller)
+        self.addCleanup(os.close, terminal)
+        termios.tcsetwinsize(terminal, (24, 80))
+        self.environment["TERM"] = "xterm"
+        program = "zk = connect(); os.write(1, b'left'); " + self.AWAIT_FAULT
+        self.assertEqual(self.start(self.FAULT, *python(program), stdout=terminal).wait(DEADLINE), 0)
+        self.assertIn(b"left" + b" " * 80 + b"\rfault at ", os.read(controller, 4096))
 
     def test_program_inherits_terminal(self):
         controller, terminal = os.openpty()
