@@ -18,11 +18,17 @@ option(QS_LOCAL_CLUSTERS "Build the server programs and run local clusters (need
 option(QS_BENCH "Build the engine's benchmarks (needs Google Benchmark)" OFF)
 option(QS_MUTANTS "Build quorumscope-sim-mutants, which contains deliberate bugs (engine/base/mutant.h)" OFF)
 option(QS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
+option(QS_QUICK_COMPILE "Optimize the code outside the server's hot paths less, so that it compiles faster" OFF)
 set(QS_WEB_URL "http://localhost:8000/" CACHE STRING "The address of the browser version, for copied links")
 set(QS_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, empty for none")
 
+# moc needs nothing from the standard library, but would spend more than half of its time reading those headers.
+list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c[+][+]")
+
+# A build tree decides only once whether to use ccache, because a change of the launcher recompiles everything.
 find_program(CCACHE ccache)
-if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+set(QS_CCACHE ${CCACHE} CACHE BOOL "Compile through ccache")
+if(QS_CCACHE AND CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   # Precompiled headers need both settings. Without depend mode, ccache can return a stale precompiled header.
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros
       ${CCACHE})
@@ -73,7 +79,7 @@ endif()
 
 # qs_precompile(NAME [LINKS LIBRARY...] HEADERS HEADER...) precompiles headers, and qs_use_precompiled(TARGET NAME)
 # makes a target use them. Only unity builds use precompiled headers, so the "dev" preset still detects missing
-# includes. The targets in the `text_targets` variable use the headers NAME_O1 instead.
+# includes. The targets in the `cold_targets` variable use the headers NAME_O1 instead.
 function(qs_precompile name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LINKS;HEADERS")
   if(CMAKE_UNITY_BUILD)
@@ -87,7 +93,7 @@ function(qs_precompile name)
 endfunction()
 
 function(qs_use_precompiled target name)
-  if(target IN_LIST text_targets)
+  if(target IN_LIST cold_targets)
     set(name ${name}_O1)
   endif()
   if(CMAKE_UNITY_BUILD)
@@ -159,8 +165,12 @@ function(qs_module directory)
   target_sources(${target} PRIVATE ${sources})
   target_link_libraries(${target} PUBLIC ${libraries})
   # Every unit instantiates many of the same templates, so a unity build compiles a library's sibling modules together.
-  string(REGEX REPLACE "/[a-z_]+$" "" parent ${directory})
-  string(MAKE_C_IDENTIFIER ${parent} unit)
+  # The modules that match the `separate_units` variable are the exception.
+  set(unit ${directory})
+  if(NOT directory MATCHES "^(${separate_units})$")
+    string(REGEX REPLACE "/[a-z_]+$" "" unit ${directory})
+  endif()
+  string(MAKE_C_IDENTIFIER ${unit} unit)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${unit})
 endfunction()
 

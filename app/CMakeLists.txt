@@ -18,9 +18,15 @@ endif()
 set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
             <QCoreApplication> <QDir> <QElapsedTimer> <QPointer> <QTimer>)
 qs_precompile(qt_core LINKS Qt6::Core HEADERS ${headers})
-qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} <QAbstractItemView> <QAction> <QApplication> <QBoxLayout>
-              <QComboBox> <QDialog> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPainterPath> <QPushButton>
-              <QToolButton>)
+set(widget_headers "\"app/model/run/view_context.h\""
+    <QAction> <QApplication> <QBoxLayout> <QCheckBox> <QComboBox> <QDialog> <QDialogButtonBox> <QFormLayout>
+    <QFuture> <QHeaderView> <QJsonObject> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPainterPath>
+    <QPlainTextEdit> <QPushButton> <QSettings> <QTableView> <QToolButton> <QTreeView>)
+qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} ${widget_headers})
+
+# These modules are compiled apart from their siblings, so that an edit rebuilds quickly and no unit needs over 2 GiB.
+string(JOIN "|" separate_units backend/local views/topology "views/history/(charts|txn_log)" "views/znodes/.+"
+       "workspaces/(clusters|compare|debug|learn|recipes|remote)")
 
 set(linux_only backend/net backend/gateway backend/local backend/cluster backend/data_directory backend/daemon
                backend/remote remote fault_test cli workspaces/fault_test workspaces/debug workspaces/remote

@@ -36,10 +36,17 @@ endif()
 qs_precompile(std HEADERS <fmt/format.h>)
 qs_precompile(trace HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
-# These targets mostly parse and format text and are not on a hot path, so they use -O1, which compiles much faster than
-# -O2. GCC 13 and later require separate precompiled headers for each optimization level.
-set(text_targets engine_base_cli engine_zookeeper_config engine_trace_command engine_trace_text
-                 engine_simulation_scenario engine_simulation_cli)
+# These targets use -O1, which compiles much faster than -O2. GCC 13 and later require separate precompiled headers for
+# each optimization level. The first group mostly parses and formats text. The second is not on the server's hot paths.
+set(cold_targets engine_base_cli engine_zookeeper_config engine_trace_command engine_trace_text
+                 engine_simulation_scenario engine_simulation_cli quorumscope-sim)
+if(QS_QUICK_COMPILE)
+  list(APPEND cold_targets engine_base_io engine_trace_recording engine_trace_reader engine_invariants
+       engine_client_session engine_client_recipes engine_protocols_paxos engine_protocols_eventual engine_server_control
+       engine_server_apache engine_simulation_executor engine_simulation_simulator engine_simulation_compare
+       engine_simulation_model_check engine_simulation_model_check_zab engine_simulation_model_check_runner
+       engine_simulation_fuzz)
+endif()
 qs_precompile(std_O1 HEADERS <fmt/format.h>)
 qs_precompile(trace_O1 HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
@@ -104,7 +111,7 @@ qs_module(simulation/compare USES base trace/record invariants simulation/simula
 qs_module(simulation/model_check USES base trace/record protocols/paxos)
 qs_module(simulation/model_check/zab USES base zookeeper/tree protocols/zab server/storage simulation/scenario
           simulation/model_check)
-qs_module(simulation/model_check/runner USES base simulation/scenario simulation/model_check simulation/model_check/zab)
+qs_module(simulation/model_check/runner USES simulation/scenario simulation/model_check simulation/model_check/zab)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
 qs_module(simulation/cli USES base base/cli base/io base/platform trace/record trace/recording trace_reader trace/text
@@ -118,22 +125,20 @@ endif()
 target_link_libraries(engine_base_cli PRIVATE CLI11::CLI11)
 add_executable(quorumscope-sim simulation/cli/main.cpp)
 target_link_libraries(quorumscope-sim PRIVATE engine_simulation_cli)
+qs_use_precompiled(quorumscope-sim trace)
 if(QS_MUTANTS)
   set_target_properties(quorumscope-sim PROPERTIES OUTPUT_NAME quorumscope-sim-mutants)
 endif()
 
-set(programs quorumscope-sim)
 if(QS_LOCAL_CLUSTERS)
   add_executable(quorumscope-replica server/process/main.cpp)
   target_link_libraries(quorumscope-replica PRIVATE engine_server_process)
   add_executable(quorumscope-proxy server/apache/main.cpp)
   target_link_libraries(quorumscope-proxy PRIVATE engine_server_apache)
-  list(APPEND programs quorumscope-replica quorumscope-proxy)
 endif()
 
-if(CMAKE_UNITY_BUILD)
-  list(APPEND text_targets precompiled_std_O1 precompiled_trace_O1)
-endif()
-foreach(target ${text_targets} ${programs})
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+foreach(target ${cold_targets} precompiled_std_O1 precompiled_trace_O1)
+  if(TARGET ${target})
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+  endif()
 endforeach()

@@ -14,8 +14,8 @@ endif()
 set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
             <QTest> <QSignalSpy> <QTemporaryDir>)
 qs_precompile(engine_test LINKS Qt6::Test HEADERS ${headers})
-qs_precompile(app_test LINKS Qt6::Test Qt6::Widgets Qt6::Network HEADERS ${headers} <QAbstractItemView> <QAction>
-              <QBoxLayout> <QComboBox> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPushButton> <QToolButton>)
+get_directory_property(widget_headers DIRECTORY ${CMAKE_SOURCE_DIR}/app DEFINITION widget_headers)
+qs_precompile(app_test LINKS Qt6::Test Qt6::Widgets Qt6::Network HEADERS ${headers} ${widget_headers})
 
 # Since Qt 6.8, the QTRY macros narrow a duration to int. This is a library so that its option follows -Wconversion.
 add_library(qs_qtry_options INTERFACE)
@@ -23,9 +23,10 @@ if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
   target_compile_options(qs_qtry_options INTERFACE -Wno-conversion)
 endif()
 
-add_library(qs_tsan_clone OBJECT EXCLUDE_FROM_ALL support/tsan_clone.cpp)
+add_library(qs_tsan_clone OBJECT EXCLUDE_FROM_ALL sanitizers/tsan_clone.cpp)
 if(QS_SANITIZE STREQUAL "thread")
   link_libraries($<TARGET_OBJECTS:qs_tsan_clone>)
+  target_link_libraries(quorumscope PRIVATE $<TARGET_OBJECTS:qs_tsan_clone>)
 endif()
 
 # qs_test_program(NAME SOURCE... LIBRARIES LIBRARY...) adds a program that uses Qt Test.
@@ -46,26 +47,64 @@ endfunction()
 string(JOIN "|" longest_tests mutants_killed interop_apache_scenarios random_events_full bench_window bench_znodes
        "tst_(window_layout|clipped_labels|external_text|frames|long_runs|random_events|znode_tree_model)")
 
+# The tests of `installer/bootstrap test`, besides the engine's unit tests. None of them needs Java.
+string(JOIN "|" quick_tests tst_scenarios fuzz_5 "fuzz_(paxos|multipaxos|raft|eventual)_5" tst_main_window
+       "interop_(kills|znode)")
+
+# The tests of the sanitizer stages: the unit tests, and suites that start servers, daemons and the gateway.
+string(JOIN "|" sanitized_tests "tst_.+"
+       "interop_(replica|control_commands|request_log_multipaxos|request_log_raft|local|kazoo|znode|inject)")
+add_custom_target(sanitized_tests)
+
+# The settings of the user's desktop must not affect the tests.
+set(ignored_variables QT_FONT_DPI QT_QPA_PLATFORMTHEME QT_SCALE_FACTOR QT_SCREEN_SCALE_FACTORS QT_STYLE_OVERRIDE)
+list(TRANSFORM ignored_variables APPEND "=unset:")
+
+# qs_add_prerequisites(TEST COMMAND...) adds the target prepare_TEST, which builds the programs that the command names.
+function(qs_add_prerequisites test)
+  add_custom_target(prepare_${test})
+  list(TRANSFORM ARGN REPLACE "^[$]<TARGET_FILE:(.+)>$" "\\1" OUTPUT_VARIABLE words)
+  foreach(word ${words})
+    if(TARGET ${word})
+      add_dependencies(prepare_${test} ${word})
+    endif()
+  endforeach()
+endfunction()
+
 # qs_add_test(NAME LABELS COMMAND... [ENVIRONMENT NAME=VALUE...]) adds a test. The "full" and "slow" labels exclude a
-# test from the default run. Timeouts only catch hangs, so they are generous enough for busy machines and sanitizers.
+# test from `test --all`. Timeouts only catch hangs, so they are generous enough for busy machines and sanitizers.
 # The "engine_only" label marks a test whose result cannot depend on app/ or tests/app/, and "headless" one whose result
-# cannot depend on the widgets (see installer/bootstrap).
+# cannot depend on the widgets (see installer/scripts/resume.sh).
 function(qs_add_test name labels)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ENVIRONMENT")
+  set(command ${arg_UNPARSED_ARGUMENTS})
+  qs_add_prerequisites(${name} ${command})
+
   if("engine" IN_LIST labels OR "sim" IN_LIST labels OR "scenario" IN_LIST labels
-     OR "$<TARGET_FILE:quorumscope-replica>" IN_LIST arg_UNPARSED_ARGUMENTS)
+     OR ("interop" IN_LIST labels AND "$<TARGET_FILE:quorumscope-replica>" IN_LIST command))
     list(APPEND labels engine_only)
   endif()
+  if(name MATCHES "^(${quick_tests})$")
+    list(APPEND labels quick)
+  endif()
+  if(QS_SANITIZE AND name MATCHES "^(${sanitized_tests})$")
+    list(APPEND labels sanitized)
+    list(PREPEND command ${CMAKE_SOURCE_DIR}/tests/sanitizers/run)
+    add_dependencies(sanitized_tests prepare_${name})
+  endif()
+
   set(seconds 600)
   if("slow" IN_LIST labels)
     set(seconds 7200)
   elseif("full" IN_LIST labels OR QS_SANITIZE)
     set(seconds 2400)
   endif()
-  add_test(NAME ${name} COMMAND ${arg_UNPARSED_ARGUMENTS})
+  add_test(NAME ${name} COMMAND ${command})
   set(environment QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 QTEST_FUNCTION_TIMEOUT=${seconds}000
-                  XDG_DATA_HOME=${CMAKE_BINARY_DIR}/test-data ${arg_ENVIRONMENT})
-  set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}")
+                  XDG_DATA_HOME=${CMAKE_BINARY_DIR}/test-data XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/test-config
+                  ${arg_ENVIRONMENT})
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}"
+                       ENVIRONMENT_MODIFICATION "${ignored_variables}")
   if(name MATCHES "^(${longest_tests})$")
     set_tests_properties(${name} PROPERTIES COST 1000)
   endif()
@@ -90,14 +129,40 @@ string(JOIN "|" threaded_tests engine/base/ engine/server/process/ "app/backend/
 # These tests sweep over many layouts, texts or runs, and use threads only in ways that the others cover.
 set(sweeps "tst_(captions_fit|clipped_labels|compare_report|external_text|frames|long_runs|membership_views|moments|narrator|window_layout)")
 
-# tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory are linked into one
-# executable, such as test_engine_protocols. Its first argument selects the test file to run. Each file has its own
-# namespace.
+# qs_unit_tests(PROGRAM LABELS SOURCE... LIBRARIES LIBRARY...) links test files into one executable, and adds a test
+# for each. The first argument of the executable selects the file to run. Each file has its own namespace.
+function(qs_unit_tests program labels)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "LIBRARIES")
+  qs_test_program(${program} ${ARGN})
+  target_sources(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp)
+  set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
+  if("app" IN_LIST labels)
+    qs_use_precompiled(${program} app_test)
+  else()
+    qs_use_precompiled(${program} engine_test)
+  endif()
+
+  foreach(source ${arg_UNPARSED_ARGUMENTS})
+    get_filename_component(name ${source} NAME_WE)
+    string(APPEND declarations "namespace ${name} {\nint main(int, char**);\n}\n")
+    string(APPEND entries "        {\"${name}\", ${name}::main},\n")
+    qs_add_test(${name} "${labels}" $<TARGET_FILE:${program}> ${name})
+  endforeach()
+  configure_file(main.cpp.in ${program}.cpp @ONLY)
+endfunction()
+
+# This is the application's only quick test, so it is built without the other tests of the shell.
+set(main_window_test ${CMAKE_CURRENT_SOURCE_DIR}/app/shell/tst_main_window.cpp)
+qs_unit_tests(test_main_window app ${main_window_test} LIBRARIES app_shell)
+
+# tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory share an executable, such
+# as test_engine_protocols.
 get_property(modules GLOBAL PROPERTY QS_MODULES)
 list(TRANSFORM modules REPLACE "^([a-z]+/[a-z_]+).*" "\\1" OUTPUT_VARIABLE directories)
 list(REMOVE_DUPLICATES directories)
 foreach(directory ${directories})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${directory}/tst_*.cpp)
+  list(REMOVE_ITEM sources ${main_window_test})
   if(QS_SANITIZE STREQUAL "thread")
     list(FILTER sources INCLUDE REGEX "/tests/(${threaded_tests})")
     list(FILTER sources EXCLUDE REGEX "${sweeps}")
@@ -108,18 +173,11 @@ foreach(directory ${directories})
   string(REGEX MATCH "^[a-z]+" side ${directory})
   string(REPLACE "/" "_" program test_${directory})
   set(labels ${side})
-  if(directory MATCHES "^app/(backend|cli|fault_test|model)$")
+  if(side STREQUAL "engine")
+    list(APPEND labels quick)
+  elseif(directory MATCHES "^app/(backend|cli|fault_test|model)$")
     list(APPEND labels headless)
   endif()
-  set(declarations "")
-  set(entries "")
-  foreach(source ${sources})
-    get_filename_component(name ${source} NAME_WE)
-    string(APPEND declarations "namespace ${name} {\nint main(int, char**);\n}\n")
-    string(APPEND entries "        {\"${name}\", ${name}::main},\n")
-    qs_add_test(${name} "${labels}" ${program} ${name})
-  endforeach()
-  configure_file(main.cpp.in ${program}.cpp @ONLY)
   set(libraries ${${program}_uses})
   foreach(module ${modules})
     if(module MATCHES "^${directory}(/|$)")
@@ -127,14 +185,8 @@ foreach(directory ${directories})
       list(APPEND libraries ${library})
     endif()
   endforeach()
-  qs_test_program(${program} ${sources} ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp LIBRARIES ${libraries})
-  set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
-  qs_use_precompiled(${program} ${side}_test)
-  list(APPEND programs ${program})
+  qs_unit_tests(${program} "${labels}" ${sources} LIBRARIES ${libraries})
 endforeach()
-
-# Builds everything that the unit tests need. Used by the sanitizer stages of `installer/bootstrap test --full`.
-add_custom_target(unit_tests DEPENDS quorumscope quorumscope-gui quorumscope-replica quorumscope-proxy ${programs})
 
 # Longer runs of randomized tests. MALLOC_PERTURB_ overwrites freed memory, so that a use after free fails reliably.
 set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_EVENTS=1500)

@@ -2,7 +2,7 @@
 // queued signals and QThread::wait() with its own internal locks. If Qt was built without the sanitizer, those locks
 // are invisible and every batch would be reported as a data race. To prevent this, the sender calls releaseFence()
 // before Qt queues a signal, and the receiver calls acquireFence() before it handles the signal. The remaining reports
-// are Qt's own accesses to the queued call, which tests/tsan.supp suppresses.
+// are Qt's own accesses to the queued call, which tests/sanitizers/tsan.supp suppresses.
 #pragma once
 
 #include <atomic>

@@ -25,12 +25,9 @@ show_progress() {
     [[ ! -t 1 ]] || printf '\n'
 }
 
-# build_tree FOLDER PRESET CMAKE-ARGUMENT... -- TARGET...: configures and builds the targets (default: all).
-build_tree() {
-    local folder=$1 preset=$2 options=("${cmake_options[@]}") targets=()
-    shift 2
-    while [[ $# -gt 0 && $1 != -- ]]; do options+=("$1"); shift; done
-    [[ $# -gt 1 ]] && targets=(--target "${@:2}")
+# configure_tree FOLDER PRESET [CMAKE-ARGUMENT...]
+configure_tree() {
+    local folder=$1 preset=$2 log=$1/build.log options=("${cmake_options[@]}" "${@:3}")
     if [[ ${CI:-} == true || ${QS_WERROR:-} == 1 ]]; then
         options+=(-DQS_WERROR=ON)
     elif [[ -n ${QS_WERROR:-} ]]; then
@@ -38,23 +35,39 @@ build_tree() {
     fi
     [[ -z ${QS_WEB_URL:-} ]] || options+=("-DQS_WEB_URL=$QS_WEB_URL")
     mkdir -p "$folder"
-    local log=$folder/build.log
-    say "building ${folder#"$root"/}"
     if ! (cd "$root" && cmake --preset "$preset" -B "$folder" "${options[@]}") >"$log" 2>&1; then
         tail -n 30 "$log" >&2
         fail "cmake failed; see $log"
     fi
+}
+
+# build_tree FOLDER PRESET CMAKE-ARGUMENT... -- TARGET...: configures and builds the targets (default: all).
+build_tree() {
+    local folder=$1 preset=$2 log=$1/build.log options=() targets=()
+    shift 2
+    while [[ $# -gt 0 && $1 != -- ]]; do options+=("$1"); shift; done
+    [[ $# -gt 1 ]] && targets=(--target "${@:2}")
+
+    say "building ${folder#"$root"/}"
+    configure_tree "$folder" "$preset" "${options[@]}"
     if ! cmake --build "$folder" -j "$jobs" "${targets[@]}" 2>&1 | tee -a "$log" | show_progress; then
         grep -nE -A 12 -m 5 'FAILED|error:|undefined reference' "$log" | tail -n 60 >&2 || true
         fail "the build failed; see $log"
     fi
 }
 
+build_programs() {
+    prepare "${build_packages[@]}"
+    build_tree "$build" release -- "${programs[@]}"
+    say 'the programs are in build/release/bin'
+}
+
+# Builds only what the window and its local clusters need.
 run() {
     local packages=("${build_packages[@]}")
     [[ -n ${WAYLAND_DISPLAY:-} && -z ${DISPLAY:-} ]] && packages+=(qt6-wayland)
     prepare "${packages[@]}"
-    build_tree "$build" release -- "${programs[@]}"
+    build_tree "$build" release -- quorumscope quorumscope-gui quorumscope-replica quorumscope-proxy
     if [[ -n ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then
         exec "$build/bin/quorumscope" "$@"
     fi
@@ -62,7 +75,9 @@ run() {
     local argument
     for argument in "$@"; do
         case $argument in
-            run | cluster | compare | --screenshot* | --help | --version) exec "$build/bin/quorumscope" "$@" ;;
+            run | cluster | znode | fault-test | compare | export | --screenshot* | --help | --version)
+                exec "$build/bin/quorumscope" "$@"
+                ;;
         esac
     done
     show_without_display "$@"

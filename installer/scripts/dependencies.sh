@@ -5,7 +5,7 @@ conda=$root/build/toolchain
 # Debian's own version number, or the name of the Debian release on which a derivative such as Ubuntu is based.
 debian=$(cat /etc/debian_version 2>/dev/null || true)
 
-build_packages=(g++ cmake ninja-build qt6-base-dev qt6-charts-dev libgl-dev qt6-tools-dev
+build_packages=(g++ cmake ninja-build ccache mold qt6-base-dev qt6-charts-dev libgl-dev qt6-tools-dev
                 qt6-tools-dev-tools qt6-l10n-tools pkg-config libdeflate-dev libmimalloc-dev nettle-dev libasio-dev libcli11-dev
                 libfmt-dev libgif-dev libsasl2-dev libsasl2-modules nlohmann-json3-dev qt6-svg-dev
                 fonts-dejavu-core fonts-noto-cjk qt6-translations-l10n python3)
@@ -13,10 +13,9 @@ build_packages=(g++ cmake ninja-build qt6-base-dev qt6-charts-dev libgl-dev qt6-
 [[ $debian != 12* ]] || build_packages+=(libqt6opengl6-dev)
 # Since Debian 13, the plugin that loads SVG icons is a separate package.
 [[ ! $debian =~ ^(1[3-9]|forky) ]] || build_packages+=(qt6-svg-plugins)
-test_packages=(python3-kazoo zookeeper-bin zookeeper libzookeeper-mt-dev libcurator-recipes-java junit5
-               python3-pytest python3-pytest-xdist default-jdk-headless mold ccache)
-# Each version of clang-format formats differently. The project uses that of Debian 12.
-[[ $debian != 12* ]] || test_packages+=(clang-format-14)
+pytest_packages=(python3-pytest python3-pytest-xdist)
+zookeeper_packages=(zookeeper zookeeper-bin libzookeeper-mt-dev libcurator-recipes-java junit5 default-jdk-headless)
+test_packages=(python3-kazoo "${pytest_packages[@]}" "${zookeeper_packages[@]}" clang-format-14)
 # Clang builds the sanitizer, fuzz and portable configurations. Traces must not depend on the compiler, the allocator
 # (jemalloc) or the locale. The sanitizers need the symbolizer of llvm-22 to match their suppressions.
 full_packages=(python3-mock python3-objgraph clang-22 clang-tidy-22 libclang-rt-22-dev llvm-22
@@ -51,13 +50,20 @@ install_packages() {
         apt-get -q -y --no-install-recommends install "${missing[@]}"
 }
 
+# Succeeds if the given Debian packages are installed or can be installed.
+apt_can_provide() { [[ $debian =~ ^(1[2-9]|trixie|forky) ]] && { [[ -z $(missing_packages "$@") ]] || can_become_root; }; }
+
+# provide_packages PACKAGE...: succeeds if the packages are installed. With the apt toolchain, installs them if possible.
+provide_packages() {
+    [[ -n $(missing_packages "$@") ]] || return 0
+    [[ $toolchain == apt ]] && apt_can_provide "$@" && install_packages "$@"
+}
+
 build_uses_conda() { grep -qsF "=$conda/bin/g++" "$build/CMakeCache.txt"; }
 
-# system_is_complete PACKAGE...: succeeds if CMake finds a suitable compiler and all libraries on this system. If the
-# packages include kazoo, Python must also be able to import it and pytest-xdist.
+# Succeeds if CMake finds a suitable compiler and all libraries on this system.
 system_is_complete() {
     local status=0
-    [[ " $* " != *' python3-kazoo '* ]] || /usr/bin/python3 -c 'import kazoo, xdist' 2>/dev/null || return 1
     [[ ! -e $build/build.ninja ]] || return 0
     mkdir -p "$root/build"
     (cd "$root" && cmake --preset release -B build/probe) >"$root/build/probe.log" 2>&1 || status=$?
@@ -88,14 +94,19 @@ Neither needs root. Install one of them and try again:
     cp "$1" "$2/environment.yml"
 }
 
-use_conda_toolchain() {
+# install_conda_toolchain ALTERNATIVE
+install_conda_toolchain() {
     local file=$root/installer/environment.yml
     # Conda preserves modification times, so Ninja would not notice upgraded headers.
     if ! cmp -s "$file" "$conda/environment.yml"; then
         ! build_uses_conda || rm -rf "$build"
         rm -rf "$root/build/bundle"
     fi
-    install_conda_environment "$file" "$conda" "
+    install_conda_environment "$file" "$conda" "$1"
+}
+
+use_conda_toolchain() {
+    install_conda_toolchain "
 Alternatively, install GCC 12, CMake 3.25, Ninja, Python 3, pkg-config, Qt 6.4 (with Charts, SVG and the Linguist tools),
 Asio, CLI11, Cyrus SASL, fmt, giflib, libdeflate, mimalloc, nettle and nlohmann-json, or later versions, from your
 distribution."
@@ -113,9 +124,9 @@ prepare() {
         toolchain=$QS_TOOLCHAIN
     elif build_uses_conda; then
         toolchain=conda
-    elif [[ $debian =~ ^(1[2-9]|trixie|forky) ]] && { [[ -z $(missing_packages "$@") ]] || can_become_root; }; then
+    elif apt_can_provide "$@"; then
         toolchain=apt
-    elif system_is_complete "$@"; then
+    elif system_is_complete; then
         toolchain=system
     else
         toolchain=conda
@@ -132,6 +143,18 @@ prepare() {
     else
         [[ $toolchain != conda ]] || rm -rf "$build"
     fi
+}
+
+# provide_python MODULES PACKAGE...: gives the tests a Python that can import the modules, which are in the given Debian
+# packages. It never changes the compiler, so nothing has to be compiled again.
+provide_python() {
+    local python=/usr/bin/python3
+    [[ $toolchain != conda ]] || return 0
+    if ! "$python" -c "import $1" 2>/dev/null && ! provide_packages "${@:2}"; then
+        install_conda_toolchain $'\n'"Alternatively, install these packages from your distribution: ${*:2}"
+        python=$conda/bin/python3
+    fi
+    cmake_options+=("-DQS_INTEROP_PYTHON=$python")
 }
 
 # Runs a command. On failure, prints the last lines of its output and exits.

@@ -12,7 +12,7 @@ make_relocatable() {
     local tree=$root/build/bundle
     use_conda_toolchain
     use_commit_time
-    build_tree "$tree" release -DCMAKE_INSTALL_LIBDIR=lib -- "${@:2}"
+    build_tree "$tree" distribution -DCMAKE_INSTALL_LIBDIR=lib -- "${@:2}"
     python3 -B "$root/installer/bundle/$1" "$conda" "$tree" "$root/build"
 }
 
@@ -53,17 +53,18 @@ make_jar() {
 }
 
 make_package() {
-    local made log=$build/package.log
-    QS_TOOLCHAIN=apt prepare "${build_packages[@]}" help2man dpkg-dev file
+    local made tree=$root/build/distribution
+    local log=$tree/package.log
+    install_packages "${build_packages[@]}" help2man dpkg-dev file
     use_commit_time
-    build_tree "$build" release -- "${programs[@]}" manual
-    rm -rf "$build/package"
-    if ! cpack --config "$build/CPackConfig.cmake" -B "$build/package" >"$log" 2>&1; then
+    build_tree "$tree" distribution -- "${programs[@]}" manual
+    rm -rf "$tree/package"
+    if ! cpack --config "$tree/CPackConfig.cmake" -B "$tree/package" >"$log" 2>&1; then
         tail -n 30 "$log" >&2
         fail "cpack failed; see $log"
     fi
-    made=$(cd "$build/package" && printf '%s' quorumscope_*.deb)
-    mv "$build/package/$made" "$root/build/$made"
-    rm -rf "$build/package"
+    made=$(cd "$tree/package" && printf '%s' quorumscope_*.deb)
+    mv "$tree/package/$made" "$root/build/$made"
+    rm -rf "$tree/package"
     say "created build/$made; install it with: apt install ./build/$made"
 }

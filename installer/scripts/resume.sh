@@ -69,6 +69,16 @@ void_outdated_records() {
     fail 'the sources or packages changed during the run, so its results are void; run the tests again'
 }
 
+# Starts to record the results of this run, and deletes records that are older than 30 days.
+begin_records() {
+    select_records
+    ! sources_were_edited || rm -rf "$record" "${label_records[@]}"
+    mkdir -p "$record" "${label_records[@]}"
+    touch "$record" "$record/began" "${label_records[@]}"
+    trap 'void_outdated_records; rm -f "$record/began"' EXIT
+    find "$passed" -mindepth 1 -maxdepth 1 -mtime +30 -exec rm -rf {} +
+}
+
 # Runs a stage of --full, unless it has passed on the current sources.
 resume_stage() {
     local before=${#failures[@]}

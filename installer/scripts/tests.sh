@@ -19,23 +19,21 @@ timed() {
 show_costs() { printf '\n'; printf '%s\n' "${costs[@]}"; }
 
 # list_tests PRESET [CTEST-ARGUMENT...]
-list_tests() { (cd "$root" && ctest --preset "$1" --show-only "${@:2}") | sed -n 's/^ *Test *#[0-9]*: //p'; }
+list_tests() { (cd "$root" && ctest --preset "$1" --show-only "${@:2}" 2>/dev/null) | sed -n 's/^ *Test *#[0-9]*: //p'; }
 
 # run_ctest PRESET DIRECTORY [CTEST-ARGUMENT...]: runs a test preset. Many tests spend most of their time waiting for
-# servers, so the parallelism is twice the job count. Address randomization is disabled because its mappings can collide
-# with a sanitizer's shadow memory.
+# servers, so the parallelism is twice the job count.
 run_ctest() {
-    local log=$2/test.log prefix=() recorder=(cat)
-    [[ $1 != ?san ]] || prefix=(setarch -R)
+    local log=$2/test.log recorder=(cat)
     [[ -z $record ]] || recorder=(record_passes "$1")
-    (cd "$root" && "${prefix[@]}" ctest --preset "$1" -j $((2 * jobs)) "${@:3}") 2>&1 | tee "$log" | "${recorder[@]}" |
+    (cd "$root" && ctest --preset "$1" -j $((2 * jobs)) "${@:3}") 2>&1 | tee "$log" | "${recorder[@]}" |
         bounded_output || failures+=("tests failed; for the full output, see $log")
 }
 
 # Prints ctest's result lines and up to 60 lines for each failed test, omitting the cases that passed. Debian's awk would
 # hold the lines back until its input buffer is full.
 bounded_output() {
-    local line shown=0 result='^ *[0-9]+/[0-9]+ Test +#|% tests passed' omitted='^ +Start +[0-9]+:|^PASS +: '
+    local line shown=0 result='^ *[0-9]+/[0-9]+ Test +#|% tests passed|^Sanitizer report' omitted='^ +Start +[0-9]+:|^PASS +: '
     while IFS= read -r line; do
         [[ ! $line =~ $omitted ]] || continue
         if [[ $line =~ $result ]]; then shown=0; else shown=$((shown + 1)); fi
@@ -57,26 +55,54 @@ run_clang_tidy() {
     failures+=("clang-tidy reported problems; for the full list, see $tree/findings.log")
 }
 
-# Leaves out the tests whose third-party programs cannot be installed on this system, and says so.
-run_fast_tests() {
-    local excluded='full|slow|release'
-    if [[ $toolchain != apt ]]; then
+# list_selected [CTEST-ARGUMENT...]: prints the tests that match $selection and have none of the labels in $excluded.
+list_selected() { list_tests unfiltered "${selection[@]}" --label-exclude "$excluded" "$@"; }
+
+selects_label() { [[ -n $(list_selected --label-regex "$1") ]]; }
+
+# Installs the third-party programs of the selected tests. Leaves out the tests whose programs cannot be installed on
+# this system, and says so.
+provide_test_tools() {
+    if selects_label zookeeper && ! provide_packages "${zookeeper_packages[@]}"; then
         excluded+='|zookeeper'
         say "leaving out the tests that need Debian's packages of Apache ZooKeeper and its Java and C clients"
     fi
-    if ! command -v clang-format-14 >/dev/null; then
-        excluded+='|clang_format'
-        say 'leaving out the formatting check, which needs clang-format 14'
+
+    # Each version of clang-format formats differently. The project uses that of Debian 12.
+    if selects_label clang_format && ! command -v clang-format-14 >/dev/null; then
+        if [[ $debian != 12* ]] || ! provide_packages clang-format-14; then
+            excluded+='|clang_format'
+            say 'leaving out the formatting check, which needs clang-format 14'
+        fi
     fi
-    run_ctest unfiltered "$build" --label-exclude "$excluded"
+
+    if selects_label pytest; then
+        provide_python 'kazoo, xdist' python3-kazoo "${pytest_packages[@]}"
+    elif selects_label interop; then
+        provide_python kazoo python3-kazoo
+    fi
+}
+
+# run_selection [CTEST-ARGUMENT...]: builds and runs those tests of --all that the arguments select.
+run_selection() {
+    local selection=("$@") excluded='full|slow|release' tests targets=()
+    timed packages prepare "${build_packages[@]}"
+    configure_tree "$build" release
+    [[ -n $(list_selected) ]] ||
+        usage_error "no test of --all matches '${*:2}'; to list the tests, run: ctest --preset release --show-only"
+
+    timed 'test packages' provide_test_tools
+    mapfile -t tests < <(list_selected)
+    [[ ${#tests[@]} -gt 0 ]] || fail 'none of the matching tests can run on this system'
+
+    # --all also builds the programs of the extended tests, so that they keep compiling.
+    [[ $# -eq 0 ]] || targets=("${tests[@]/#/prepare_}")
+    timed build build_tree "$build" release -- "${targets[@]}"
+    timed tests run_ctest unfiltered "$build" "${selection[@]}" --label-exclude "$excluded"
 }
 
 run_stage() {
     case $1 in
-        fast)
-            timed 'build release' build_tree "$build" release --
-            timed 'fast tests' run_fast_tests
-            ;;
         slow)
             timed 'build release' build_tree "$build" release --
             # Only a build without unity sources detects missing includes.
@@ -90,7 +116,7 @@ run_stage() {
             timed bundle "$root/installer/bootstrap" bundle
             timed wheel "$root/installer/bootstrap" wheel
             timed web "$root/installer/bootstrap" web
-            timed 'build release' build_tree "$build" release -- trace_hashes
+            timed 'build release' build_tree "$build" release -- trace_hashes quorumscope-sim
             timed 'release tests' run_ctest release-check "$build"
             ;;
         portable)
@@ -107,48 +133,54 @@ run_stage() {
             ;;
         clang-tidy) timed clang-tidy run_clang_tidy ;;
         asan | tsan)
-            timed "build $1" build_tree "$root/build/$1" "$1" -- unit_tests
+            timed "build $1" build_tree "$root/build/$1" "$1" -- sanitized_tests
             timed "$1 tests" resume_ctest "$1" "$root/build/$1"
             ;;
     esac
 }
 
-# run_tests [--full [STAGE...] | --slow | --release]
-run_tests() {
-    local stage stages=(fast) packages=("${build_packages[@]}" "${test_packages[@]}") failures=()
-    local runner=run_stage
-    if [[ ${1:-} == --full ]]; then
-        stages=("${@:2}")
-        [[ $# -gt 1 ]] || stages=("${full_stages[@]}")
-        for stage in "${stages[@]}"; do
-            [[ " ${full_stages[*]} " == *" $stage "* ]] || usage_error "unknown stage '$stage'; see --help"
-        done
-        packages+=("${full_packages[@]}")
-    elif [[ $* == --slow ]]; then
-        stages=(slow)
-    elif [[ $* == --release ]]; then
-        stages=(release)
-        packages+=("${release_packages[@]}")
-    elif [[ $# -gt 0 ]]; then
-        usage_error "unknown argument '$*' for test; see --help"
-    fi
-    if [[ $# -gt 0 ]]; then
-        require_debian_12 "test $1"
-        QS_TOOLCHAIN=apt
-    fi
-    timed packages prepare "${packages[@]}"
-    if [[ ${1:-} == --full ]]; then
-        runner=resume_stage
-        select_records
-        ! sources_were_edited || rm -rf "$record" "${label_records[@]}"
-        mkdir -p "$record" "${label_records[@]}"
-        touch "$record" "$record/began" "${label_records[@]}"
-        trap 'void_outdated_records; rm -f "$record/began"' EXIT
-        find "$passed" -mindepth 1 -maxdepth 1 -mtime +30 -exec rm -rf {} +
-    fi
-    for stage in "${stages[@]}"; do
-        "$runner" "$stage"
+# prepare_stages OPTION [PACKAGE...]: installs what all tests need, and the given packages.
+prepare_stages() {
+    require_debian_12 "test $1"
+    QS_TOOLCHAIN=apt timed packages prepare "${build_packages[@]}" "${test_packages[@]}" "${@:2}"
+}
+
+# run_full [STAGE...]
+run_full() {
+    local stage
+    [[ $# -gt 0 ]] || set -- "${full_stages[@]}"
+    for stage in "$@"; do
+        [[ " ${full_stages[*]} " == *" $stage "* ]] || usage_error "unknown stage '$stage'; see --help"
     done
+
+    prepare_stages --full "${full_packages[@]}"
+    begin_records
+    for stage in "$@"; do
+        resume_stage "$stage"
+    done
+}
+
+# run_tests [PATTERN | --all | --full [STAGE...] | --slow | --release]
+run_tests() {
+    local failures=()
+    [[ $# -le 1 || $1 == --full ]] || usage_error "unexpected argument '$2' for test; see --help"
+    case ${1:-} in
+        '') run_selection --label-regex quick ;;
+        --all) run_selection ;;
+        --full) run_full "${@:2}" ;;
+        --slow)
+            prepare_stages --slow
+            run_stage slow
+            ;;
+        --release)
+            prepare_stages --release "${release_packages[@]}"
+            run_stage release
+            ;;
+        --help | -h) usage && return ;;
+        -*) usage_error "unknown option '$1' for test; see --help" ;;
+        *) run_selection --tests-regex "$1" ;;
+    esac
+
     show_costs
     [[ ${#failures[@]} -eq 0 ]] || fail "$(printf '%s\n' "${failures[@]}")"
 }

@@ -3,20 +3,18 @@
 # and together with Apache ZooKeeper. All third-party software comes from distribution packages. A missing dependency
 # fails the test.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
-add_executable(lock_words lock_words.cpp)
-target_link_libraries(lock_words PRIVATE app_model_run app_backend)
-set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-add_executable(inspect_external inspect_external.cpp)
-target_link_libraries(inspect_external PRIVATE app_workspaces)
-set_target_properties(inspect_external PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-add_executable(print_data_directory print_data_directory.cpp)
-target_link_libraries(print_data_directory PRIVATE app_workspaces)
-set_target_properties(print_data_directory PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+qs_test_program(lock_words lock_words.cpp LIBRARIES app_model_run app_backend)
+qs_test_program(inspect_external inspect_external.cpp LIBRARIES app_workspaces)
+qs_test_program(print_data_directory print_data_directory.cpp LIBRARIES app_workspaces)
 qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
 qs_test_program(remote_with_sasl remote_with_sasl.cpp LIBRARIES app_workspaces)
 # This GUI executable must be next to quorumscope, which it launches from its own directory.
-add_executable(drive_gui drive_gui.cpp)
-target_link_libraries(drive_gui PRIVATE app_shell Qt6::Test)
+qs_test_program(drive_gui drive_gui.cpp LIBRARIES app_shell)
+set_target_properties(drive_gui PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+# The programs that scripts find relative to the one that they are given.
+add_custom_target(headless_programs DEPENDS quorumscope quorumscope-replica quorumscope-proxy quorumscope-sim)
+add_custom_target(gui_programs DEPENDS quorumscope-gui drive_gui)
 
 set(QS_INTEROP_PYTHON /usr/bin/python3 CACHE FILEPATH "A Python interpreter that can import kazoo")
 set(python ${QS_INTEROP_PYTHON} -B -W ignore)
@@ -46,7 +44,8 @@ endmacro()
 qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults oracle kills clusters
                  monitoring)
 qs_interop_tests(interop quorumscope-replica control_commands)
-# The "zookeeper" label marks the fast tests that need Debian's packages of Apache ZooKeeper.
+# The "zookeeper" label marks the tests of `test --all` that need Debian's packages of Apache ZooKeeper, and "pytest"
+# those that need pytest.
 qs_interop_tests("interop;zookeeper" quorumscope cli_mt c_client java_client local)
 qs_interop_tests("interop;zookeeper" quorumscope-replica replica migration settings four_letter_words long_transactions
                  restore)
@@ -77,10 +76,10 @@ qs_interop_tests("interop;zookeeper" quorumscope cluster_restore)
 qs_interop_tests("interop;full" quorumscope apache_interrupted_changes cluster_environment_multipaxos examples)
 qs_interop_tests(interop quorumscope cluster_history)
 qs_interop_tests("interop;full" quorumscope cluster_history_multipaxos apache_recovery)
-qs_interop_tests(interop quorumscope pytest_plugin)
+qs_interop_tests("interop;pytest" quorumscope pytest_plugin fault_test)
 qs_interop_tests("interop;zookeeper" quorumscope junit_extension)
 qs_interop_tests("interop;full" quorumscope pytest_parallel)
-qs_interop_tests(interop quorumscope inject fault_test)
+qs_interop_tests(interop quorumscope inject)
 qs_interop_tests("interop;full" quorumscope inject_multipaxos apache_inject fault_answers)
 
 qs_interop_tests(interop quorumscope kazoo_raft kills_raft)
@@ -95,10 +94,18 @@ set(headless harness headless kazoo lock recipes faults oracle kills monitoring 
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers)
-get_property(tests DIRECTORY PROPERTY TESTS)
 list(JOIN headless "|" headless)
-list(FILTER tests INCLUDE REGEX "^interop_(${headless})(_multipaxos|_raft)?$")
-set_property(TEST ${tests} APPEND PROPERTY LABELS headless)
+get_property(tests DIRECTORY PROPERTY TESTS)
+foreach(test ${tests})
+  get_test_property(${test} LABELS labels)
+  if(test MATCHES "^interop_(${headless})(_multipaxos|_raft)?$")
+    set_property(TEST ${test} APPEND PROPERTY LABELS headless)
+    add_dependencies(prepare_${test} headless_programs)
+  elseif(NOT "engine_only" IN_LIST labels)
+    add_dependencies(prepare_${test} headless_programs gui_programs)
+  endif()
+endforeach()
+add_dependencies(prepare_interop_lock lock_words)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py

@@ -29,3 +29,5 @@ QPushButton* SegmentedControl::addSegment(const QString& name, const QString& te
 }
 
 }  // namespace qs::app
+
+#include "moc_segmented_control.cpp"

@@ -1,5 +1,7 @@
 #include "app/workspaces/clusters/cluster_config_view.h"
 
+#include <QLineEdit>
+#include <QPushButton>
 #include <QTreeWidget>
 
 #include "app/ui/style/fonts.h"

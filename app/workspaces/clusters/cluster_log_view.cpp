@@ -1,8 +1,12 @@
 #include "app/workspaces/clusters/cluster_log_view.h"
 
+#include <QComboBox>
 #include <QDesktopServices>
+#include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QScrollBar>
+#include <QTimer>
 #include <QUrl>
 
 #include "app/ui/style/event_watcher.h"

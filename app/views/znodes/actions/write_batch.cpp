@@ -4,6 +4,7 @@
 
 #include "app/common/async.h"
 #include "app/common/plain_text.h"
+#include "app/model/store/znode_text.h"
 
 namespace qs::app {
 

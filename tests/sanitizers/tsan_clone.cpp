@@ -1,4 +1,4 @@
-// Linked into the test programs of the ThreadSanitizer build. QProcess starts a program in a clone that shares memory
+// Linked into the Qt programs of the ThreadSanitizer build. QProcess starts a program in a clone that shares memory
 // with its parent until exec. The sanitizer then ignores the parent's thread too, so it misses that thread's races and
 // reports false ones. This replacement for clone() gives the child its own memory.
 #include <linux/sched.h>
