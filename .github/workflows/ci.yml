@@ -15,5 +15,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      # GitHub sets CI=true, which makes warnings errors.
-      - run: installer/bootstrap test
+      - uses: ./.github/actions/ccache
+        with:
+          name: debian-12
+      - run: .ci/run

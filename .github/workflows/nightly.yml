@@ -22,6 +22,9 @@ jobs:
         stage: [extended, portable, clang-tidy, asan, tsan]
     steps:
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/ccache
+        with:
+          name: ${{ matrix.stage }}
       - run: installer/bootstrap test --full ${{ matrix.stage }}
 
   # Debian 13 has ZooKeeper 3.9.
@@ -33,5 +36,8 @@ jobs:
       LC_ALL: C.UTF-8
     steps:
       - uses: actions/checkout@v4
-      - run: installer/bootstrap test
+      - uses: ./.github/actions/ccache
+        with:
+          name: debian-13
+      - run: installer/bootstrap test --all
       - run: ctest --preset full --tests-regex '^interop_(apache_.*|mixed|attach|fault_answers)$'
