@@ -197,6 +197,11 @@ class Servers:
         for server, process in self.processes.items():
             if kind is not None:
                 print("server %d: %s" % (server, describe_process(process)))
+            elif self.kinds[server] == "o":  # LeakSanitizer checks only a process that exits by itself.
+                process.terminate()
+                process.send_signal(signal.SIGCONT)
+                with contextlib.suppress(subprocess.TimeoutExpired):
+                    process.wait(DEADLINE)
             process.kill()
             process.wait()
         if kind is not None:

@@ -153,8 +153,11 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
     }
     m_unidentified.push_back(stream);
     auto in = std::make_shared<std::string>();
+    // A callback that owned its connection would keep that connection alive forever.
+    const std::weak_ptr weak(stream);
     stream->start(
-        [this, stream, in](std::string_view bytes) {
+        [this, weak, in](std::string_view bytes) {
+            const ConnectionPtr connection = weak.lock();
             *in += bytes;
             std::size_t used = 0;
             const std::optional<Protocol> other = registry::protocolOfConnection(*in);
@@ -163,15 +166,15 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
                       : codec::readElectionHandshake(*in, used);
             if (!handshake) {
                 logLine(LogLevel::Warn,
-                        fmt::format("election port, {}: {}", stream->peerAddress(), handshake.error().message()));
-                m_unidentified.remove(stream);
-                stream->close();
+                        fmt::format("election port, {}: {}", connection->peerAddress(), handshake.error().message()));
+                m_unidentified.remove(connection);
+                connection->close();
             } else if (*handshake) {
-                m_unidentified.remove(stream);
-                onHandshake(stream, **handshake, std::string_view(*in).substr(used));
+                m_unidentified.remove(connection);
+                onHandshake(connection, **handshake, std::string_view(*in).substr(used));
             }
         },
-        [this, stream](const std::string&) { m_unidentified.remove(stream); });
+        [this, weak](const std::string&) { m_unidentified.remove(weak.lock()); });
 }
 
 /// Returns true if `peer` may connect. With reconfiguration enabled, non-members may connect too, because they may be
@@ -243,8 +246,9 @@ void ElectionConnectionManager::adoptConnection(NodeId peer, const ConnectionPtr
     p.stream = stream;
     p.since = m_transport.now();
     const std::string rest(already);  // copied because start() replaces the callback that may own the bytes
-    stream->start([this, peer, stream](std::string_view bytes) { onBytes(peer, stream, bytes); },
-                  [this, peer, stream](const std::string&) { onEnd(peer, stream); });
+    const std::weak_ptr weak(stream);
+    stream->start([this, peer, weak](std::string_view bytes) { onBytes(peer, weak.lock(), bytes); },
+                  [this, peer, weak](const std::string&) { onEnd(peer, weak.lock()); });
     stream->setReadPaused(m_faults.isInboundCut(peer));
     stream->setReadDelay(m_faults.delayFrom(peer));
     stream->setDrainedCallback([this, peer] { writeWaiting(peer); });
