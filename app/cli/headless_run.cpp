@@ -101,7 +101,6 @@ HeadlessRun::HeadlessRun(const CommandLineOptions& options, const AnyBackendOpti
         connectStatements();
     }
     connect(&m_program, &ProgramProcess::exited, this, &HeadlessRun::onProgramExited);
-    connect(&m_program, &ProgramProcess::outputFailed, this, [this] { abort(ExitBadInput); });
     connect(&m_quit, &QuitSignals::quitRequested, this, &HeadlessRun::onSignal);
     connect(&m_ownerTimer, &QTimer::timeout, this, [this] {
         if (m_scope.program.root == 0 || !isProcessRunning(m_scope.program.root)) abort(ExitBadInput);
@@ -181,7 +180,6 @@ int HeadlessRun::exec() {
                        &HeadlessRun::onStartTimeout);
     QCoreApplication::exec();
     m_program.terminate();
-    m_output.checkStream();
     m_backend.stop();
     closeTrace();
     return m_exitCode == 0 && m_output.hasFailed() ? ExitBadInput : m_exitCode;

@@ -1,12 +1,15 @@
 #include "app/cli/output_stream.h"
 
+#include <fcntl.h>
 #include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <QSocketNotifier>
 #include <QTimer>
 #include <cerrno>
+#include <climits>
 #include <utility>
 
 #include "app/cli/quit_signals.h"
@@ -49,53 +52,101 @@ QByteArray freshLine(int terminal) {
 
 }  // namespace
 
+struct OutputStream::Relay {
+    int readEnd = -1;  ///< -1 after a write to the stream has failed.
+    int writeEnd = -1;
+    QSocketNotifier pipeHasData{QSocketNotifier::Read};
+    QSocketNotifier streamHasRoom{QSocketNotifier::Write};
+    QTimer unfinishedLineTimer;
+
+    void closeReadEnd() {
+        pipeHasData.setEnabled(false);
+        streamHasRoom.setEnabled(false);
+        if (readEnd >= 0) ::close(std::exchange(readEnd, -1));
+    }
+};
+
+OutputStream::OutputStream(int descriptor) : m_descriptor(descriptor) {}
+OutputStream::~OutputStream() = default;
+
 void OutputStream::writeLine(const QByteArray& line) {
-    if (m_sharesTerminal) return write(freshLine(m_descriptor) + line + '\n');
+    if (m_sharesCursor) return write(freshLine(m_descriptor) + line + '\n');
+    if (m_relay) relayPendingBytes();
     if (!m_isInsideLine) return write(line + '\n');
 
     const bool isFirst = m_waitingLines.isEmpty();
     m_waitingLines += line + '\n';
-    if (!m_hasProgram || m_waitingLines.size() > MaxWaitingLineBytes) return flush();
-    if (!isFirst) return;
-
-    QTimer::singleShot(UnfinishedLineTimeoutMs, [this, flushCount = m_flushCount] {
-        if (flushCount == m_flushCount) flush();
-    });
+    if (!m_relay || m_waitingLines.size() > MaxWaitingLineBytes) return flushWaitingLines();
+    if (isFirst) m_relay->unfinishedLineTimer.start(UnfinishedLineTimeoutMs);
 }
 
-void OutputStream::beginProgramOutput() {
-    m_hasProgram = true;
-    m_sharesTerminal = isTerminal();
+int OutputStream::beginRelay() {
+    if (m_relay) return m_relay->writeEnd;
+
+    int ends[2] = {-1, -1};
+    if (::isatty(m_descriptor) != 0 || ::pipe2(ends, O_CLOEXEC) != 0) return m_descriptor;
+    ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
+
+    m_relay = std::make_unique<Relay>();
+    m_relay->readEnd = ends[0];
+    m_relay->writeEnd = ends[1];
+    m_relay->pipeHasData.setSocket(ends[0]);
+    m_relay->streamHasRoom.setSocket(m_descriptor);
+    for (QSocketNotifier* notifier : {&m_relay->pipeHasData, &m_relay->streamHasRoom})
+        QObject::connect(notifier, &QSocketNotifier::activated, [this] { relayIfWritable(); });
+    m_relay->pipeHasData.setEnabled(true);
+
+    m_relay->unfinishedLineTimer.setSingleShot(true);
+    m_relay->unfinishedLineTimer.callOnTimeout([this] { flushWaitingLines(); });
+    return m_relay->writeEnd;
 }
 
-void OutputStream::writeProgramOutput(const QByteArray& bytes) {
-    const qsizetype finished = bytes.lastIndexOf('\n') + 1;
-    if (finished > 0) {
-        write(bytes.first(finished));
-        m_isInsideLine = false;
-        flush();
-    }
-    if (finished < bytes.size()) {
-        write(bytes.sliced(finished));
-        m_isInsideLine = true;
-    }
+void OutputStream::endRelay() {
+    if (!m_relay) return;
+
+    relayPendingBytes();
+    flushWaitingLines();
+    m_relay->closeReadEnd();
+    ::close(m_relay->writeEnd);
+    m_relay.reset();
 }
 
-void OutputStream::endProgramOutput() {
-    m_hasProgram = false;
-    flush();
+void OutputStream::shareCursor() {
+    m_sharesCursor = ::isatty(m_descriptor) != 0;
 }
 
-bool OutputStream::isTerminal() const {
-    return ::isatty(m_descriptor) != 0;
+/// Blocking here would delay the scenario's faults. A writable pipe always has room for PIPE_BUF bytes.
+void OutputStream::relayIfWritable() {
+    pollfd stream{m_descriptor, POLLOUT, 0};
+    const bool isWritable = ::poll(&stream, 1, 0) > 0;
+    m_relay->pipeHasData.setEnabled(isWritable);
+    m_relay->streamHasRoom.setEnabled(!isWritable);
+    if (isWritable) relay(PIPE_BUF);
 }
 
-void OutputStream::flush() {
+void OutputStream::relayPendingBytes() {
+    int pending = 0;
+    if (::ioctl(m_relay->readEnd, FIONREAD, &pending) == 0) relay(pending);
+}
+
+void OutputStream::relay(int maxBytes) {
+    QByteArray bytes(maxBytes, Qt::Uninitialized);
+    const ssize_t count = ::read(m_relay->readEnd, bytes.data(), static_cast<size_t>(maxBytes));
+    if (count <= 0) return;
+    bytes.truncate(count);
+
+    m_isInsideLine = !bytes.endsWith('\n');
+    const qsizetype lineEnd = bytes.indexOf('\n');
+    if (lineEnd >= 0) bytes.insert(lineEnd + 1, std::exchange(m_waitingLines, {}));
+    write(bytes);
+    if (m_error != 0) m_relay->closeReadEnd();
+}
+
+void OutputStream::flushWaitingLines() {
     if (m_waitingLines.isEmpty()) return;
 
-    if (std::exchange(m_isInsideLine, false)) m_waitingLines.prepend('\n');
-    write(std::exchange(m_waitingLines, {}));
-    ++m_flushCount;
+    m_isInsideLine = false;
+    write('\n' + std::exchange(m_waitingLines, {}));
 }
 
 void OutputStream::write(const QByteArray& bytes) {

@@ -3,39 +3,48 @@
 #pragma once
 
 #include <QByteArray>
+#include <memory>
 
 namespace qs::app {
 
 /// While a program is running, only the main thread may write.
 class OutputStream {
 public:
-    explicit OutputStream(int descriptor) : m_descriptor(descriptor) {}
+    explicit OutputStream(int descriptor);
+    ~OutputStream();
 
     /// Writes our own `line` and a line feed. If the program does not finish its line within five seconds, `line`
-    /// starts on a new one. On a terminal, it does so at once.
+    /// starts on a new one. Blocks while the stream is full.
     void writeLine(const QByteArray& line);
-    /// Announces a program. It writes to a terminal directly, and to any other stream through writeProgramOutput().
-    void beginProgramOutput();
-    void writeProgramOutput(const QByteArray& bytes);
-    /// Writes the lines that are waiting. Later lines do not wait.
-    void endProgramOutput();
 
-    bool isTerminal() const;
+    /// Returns the descriptor to which a program should write, which stays valid until endRelay(). A terminal is not
+    /// relayed, so that the program stays interactive. A full stream blocks the program, and a failed one breaks its
+    /// pipe.
+    int beginRelay();
+    /// Writes the rest of the program's output, and the lines that are waiting.
+    void endRelay();
+    /// If the stream is a terminal, makes writeLine() start a new line wherever a program has left the cursor.
+    void shareCursor();
+
     /// Returns the errno value of the last failed write, or 0. EINTR means that SIGINT or SIGTERM arrived while the
     /// stream was full.
     int error() const { return m_error; }
 
 private:
-    void flush();
+    struct Relay;
+
+    void relayIfWritable();
+    void relayPendingBytes();
+    void relay(int maxBytes);
+    void flushWaitingLines();
     void write(const QByteArray& bytes);
 
     int m_descriptor;
     int m_error = 0;
-    bool m_hasProgram = false;      ///< The program may still write.
-    bool m_sharesTerminal = false;  ///< The program may have left the cursor anywhere.
-    bool m_isInsideLine = false;    ///< The program has left a line unfinished.
+    bool m_sharesCursor = false;
+    bool m_isInsideLine = false;  ///< The program has left a line unfinished.
     QByteArray m_waitingLines;
-    quint64 m_flushCount = 0;  ///< Lets a timeout detect that its lines are already written.
+    std::unique_ptr<Relay> m_relay;  ///< Null unless a program writes through this stream.
 };
 
 OutputStream& standardOutput();

@@ -33,16 +33,20 @@ bool sendSignal(std::vector<qint64> processes, int number) {
     return any;
 }
 
-/// The program inherits a terminal, so that it stays interactive. Other output passes through this process.
-QProcess::ProcessChannelMode relayChannelMode() {
-    const OutputStream& output = standardOutput();
-    const OutputStream& errors = standardError();
-    if (output.isTerminal() && errors.isTerminal()) return QProcess::ForwardedChannels;
-    if (output.isTerminal()) return QProcess::ForwardedOutputChannel;
-    if (errors.isTerminal()) return QProcess::ForwardedErrorChannel;
+/// The descriptors to which a program writes.
+struct OutputDescriptors {
+    int output = STDOUT_FILENO;
+    int errors = STDERR_FILENO;
+};
 
-    // A single pipe preserves the order of the program's writes.
-    return &output == &errors ? QProcess::MergedChannels : QProcess::SeparateChannels;
+OutputDescriptors beginRelays(ProgramProcess::Output mode) {
+    if (mode == ProgramProcess::Output::Captured) return {};
+
+    const int errors = standardError().beginRelay();
+    if (mode == ProgramProcess::Output::StandardError) return {.output = errors, .errors = errors};
+
+    standardOutput().shareCursor();
+    return {.output = standardOutput().beginRelay(), .errors = errors};
 }
 
 }  // namespace
@@ -54,10 +58,15 @@ void killProcesses(const ProgramUnderTest& program) {
 }
 
 ProgramProcess::ProgramProcess() {
+    connect(&m_reaper, &QProcess::channelReadyRead, this, [this](int channel) {
+        constexpr qsizetype MaxCapturedBytes = 65'536;
+        m_reaper.setCurrentReadChannel(channel);
+        QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
+        captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
+    });
     connect(&m_reports, &QSocketNotifier::activated, this, &ProgramProcess::readReports);
     connect(&m_reaper, &QProcess::finished, this, [this] {
-        standardOutput().endProgramOutput();
-        standardError().endProgramOutput();
+        endRelays();
         readReports();
         if (isRunning()) return onExit(m_firstPid, SIGKILL);  // Somebody has killed the reaper.
         if (!m_isTerminating) emit exited();
@@ -83,19 +92,14 @@ Result<void> ProgramProcess::start(const Options& options) {
         environment.insert(QString::fromStdString(name), value);
     environment.insert(QLatin1String(RunEnvVar), QString::number(processKeyOf(::getpid())));
     m_reaper.setProcessEnvironment(environment);
-    if (options.output == Output::Captured) {
-        connect(&m_reaper, &QProcess::channelReadyRead, this, &ProgramProcess::capture);
-    } else {
-        standardOutput().beginProgramOutput();
-        standardError().beginProgramOutput();
-        m_reaper.setProcessChannelMode(relayChannelMode());
-        connect(&m_reaper, &QProcess::channelReadyRead, this, &ProgramProcess::relay);
-    }
+    m_isRelayed = options.output != Output::Captured;
+    if (m_isRelayed) m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
     m_reaper.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
-    m_reaper.setChildProcessModifier([options, reports = ends[1]] {
+    m_reaper.setChildProcessModifier([options, descriptors = beginRelays(options.output), reports = ends[1]] {
         ::fcntl(reports, F_SETFD, 0);
         if (options.hasOwnSession) ::setsid();
-        if (options.output == Output::StandardError) ::dup2(STDERR_FILENO, STDOUT_FILENO);
+        ::dup2(descriptors.output, STDOUT_FILENO);
+        ::dup2(descriptors.errors, STDERR_FILENO);
     });
     m_reaper.start(QCoreApplication::applicationFilePath(),
                    QStringList{QString::fromUtf8(ReaperOption), QString::number(ends[1])} + options.arguments);
@@ -116,23 +120,10 @@ Result<void> ProgramProcess::start(const Options& options) {
     return {};
 }
 
-void ProgramProcess::capture(int channel) {
-    constexpr qsizetype MaxCapturedBytes = 65'536;
-    m_reaper.setCurrentReadChannel(channel);
-    QByteArray& captured = m_captured.at(static_cast<std::size_t>(channel));
-    captured = captured.append(m_reaper.readAll()).right(MaxCapturedBytes);
-}
-
-/// Blocks while the stream is full, so that a slow reader cannot make the output pile up in memory.
-void ProgramProcess::relay(int channel) {
-    OutputStream& stream = channel == QProcess::StandardOutput ? standardOutput() : standardError();
-    m_reaper.setCurrentReadChannel(channel);
-    stream.writeProgramOutput(m_reaper.readAll());
-    if (stream.error() == 0) return;
-
-    // QProcess discards the rest but keeps the pipe open, so the program does not notice the error.
-    m_reaper.closeReadChannel(static_cast<QProcess::ProcessChannel>(channel));
-    if (stream.error() != EINTR && !m_isTerminating) emit outputFailed();
+void ProgramProcess::endRelays() {
+    if (!std::exchange(m_isRelayed, false)) return;
+    standardOutput().endRelay();
+    standardError().endRelay();
 }
 
 void ProgramProcess::readReports() {
@@ -201,6 +192,7 @@ void ProgramProcess::kill() {
     }
     m_reaper.kill();
     m_reaper.waitForFinished();
+    endRelays();
 }
 
 }  // namespace qs::app

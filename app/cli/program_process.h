@@ -57,12 +57,9 @@ public:
 signals:
     /// Emitted when the first process or a later one has exited, and when hasProcesses() becomes false.
     void exited();
-    /// Emitted when the program's output cannot be written, for example because the reader has closed its pipe.
-    void outputFailed();
 
 private:
-    void capture(int channel);
-    void relay(int channel);
+    void endRelays();
     void readReports();
     void onExit(int pid, int status);
     std::vector<qint64> descendants() const;
@@ -73,7 +70,8 @@ private:
     std::string m_lateFailure;
     std::string m_daemonFailure;
     std::array<QByteArray, 2> m_captured;
-    int m_firstPid = 0;  ///< 0 unless the first process is running.
+    int m_firstPid = 0;        ///< 0 unless the first process is running.
+    bool m_isRelayed = false;  ///< The output passes through standardOutput() and standardError().
     bool m_isTerminating = false;
     QSocketNotifier m_reports{QSocketNotifier::Read};
     QProcess m_reaper;

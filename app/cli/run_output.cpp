@@ -75,10 +75,6 @@ void RunOutput::print(const char* type, QJsonObject object) {
 
 void RunOutput::write(const QByteArray& bytes) {
     standardOutput().writeLine(bytes);
-    checkStream();
-}
-
-void RunOutput::checkStream() {
     if (const int error = standardOutput().error())
         fail(fmt::format("cannot write to standard output: {}", std::strerror(error)));
 }

@@ -34,8 +34,6 @@ public:
     bool hasFailed() const { return m_hasFailed; }
     void print(const std::string& lines);
     void print(const char* type, QJsonObject object);
-    /// Calls fail() if a write to standard output has failed, including a write of the program's output.
-    void checkStream();
 
 private:
     void write(const QByteArray& bytes);

@@ -224,8 +224,16 @@ class Output(Case):
     def test_closed_pipe_ends_run(self):
         process = self.start(self.CONNECTED, "--", "yes")
         process.stdout.close()
-        self.assertEqual(process.wait(DEADLINE), 2)
+        self.assertNotEqual(process.wait(DEADLINE), 0)
         self.assertIn("cannot write to standard output", process.stderr.read())
+
+    def test_slow_reader_does_not_delay_the_scenario(self):
+        self.backend = []
+        steps = REGISTERED + "wait 500ms\nclient c at 1\nclient c: create /after\nexpect response c ok\n"
+        program = "zk = connect(); threading.Thread(target=print, args=['o' * 3_000_000]).start(); "
+        process = self.start(steps, *python(program + self.AWAIT_FAULT + "open('done', 'w')"))
+        require((self.folder / "done").exists, "the scenario has ended, although nobody reads the output")
+        self.finish(process)
 
     def test_message_starts_a_new_line_of_a_terminal(self):
         controller, terminal = os.openpty()
