@@ -32,14 +32,21 @@ std::optional<ChallengeSolver::Solution> ChallengeSolver::result() const {
     return m_result;
 }
 
+bool ChallengeSolver::isSearching() const {
+    const std::lock_guard lock(m_mutex);
+    return m_isSearching;
+}
+
 void ChallengeSolver::runLoop(const std::stop_token& shutdown) {
     std::unique_lock lock(m_mutex);
     while (m_wakeUp.wait(lock, shutdown, [this] { return m_coach.has_value(); })) {
         const model_check::PaxosCoach coach = *std::exchange(m_coach, {});
         const std::stop_token stop = m_stop.get_token();
+        m_isSearching = true;
         lock.unlock();
         Solution solution = coach.solve(stop);
         lock.lock();
+        m_isSearching = false;
         if (!stop.stop_requested()) m_result = std::move(solution);
     }
 }

@@ -28,14 +28,17 @@ public:
     /// Returns the result of the last search (see PaxosCoach::solve()), or nullopt if the search is still running or
     /// was canceled.
     std::optional<Solution> result() const;
+    /// Returns true while the thread is working on a search, even a canceled one.
+    bool isSearching() const;
 
 private:
     void runLoop(const std::stop_token& shutdown);
 
-    mutable std::mutex m_mutex;                      ///< Guards the next three members.
+    mutable std::mutex m_mutex;                      ///< Guards the next four members.
     std::optional<model_check::PaxosCoach> m_coach;  ///< The starting state of the next search.
     std::stop_source m_stop;                         ///< Cancels the current search.
     std::optional<Solution> m_result;
+    bool m_isSearching = false;
     std::condition_variable_any m_wakeUp;
     std::jthread m_thread;
 };

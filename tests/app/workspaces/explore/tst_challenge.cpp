@@ -156,6 +156,12 @@ private slots:
         QCOMPARE(search.result()->size(), std::size_t{14});
         search.cancel();
         QVERIFY(!search.result());
+
+        search.solve(model_check::PaxosCoach(rules));
+        QTRY_VERIFY(search.isSearching() || search.result());
+        search.cancel();
+        QTRY_VERIFY(!search.isSearching());
+        QVERIFY(!search.result());
     }
 
     /// Selecting another message means that the user is not following the hint.
