@@ -104,7 +104,7 @@ qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/
 qs_module(views/clients USES engine/base/platform common ui/widgets model/* views/common)
 qs_module(views/messages USES engine/trace/command ui/* model/* views/common)
 qs_module(views/faults USES engine/base ui/* model/* views/common views/messages)
-qs_module(views/playback USES engine/base engine/trace/command common ui/* model/* views/common)
+qs_module(views/playback USES engine/base engine/trace/* common ui/* model/* views/common)
 qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
 qs_module(views/history/sequence USES engine/trace/record common ui/* model/* views/common)
