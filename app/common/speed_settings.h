@@ -5,7 +5,7 @@
 
 namespace qs::app {
 
-/// Local clusters run in real time and ignore these settings.
+/// Local clusters always run in real time. For them, these settings affect only the playback of their history.
 struct SpeedSettings {
     bool paused = false;
     bool autoSlowMotion = true;  ///< slow motion while messages are in flight, and real time otherwise
@@ -15,6 +15,8 @@ struct SpeedSettings {
     /// Disks, connections and clients complete their work immediately.
     bool manualDelivery = false;
     bool pausesAtCaptions = false;  ///< the GUI pauses the run at each new caption
+    /// The GUI replays the user's actions on a local cluster, and its elections, in slow motion.
+    bool replaysActions = true;
     bool operator==(const SpeedSettings&) const = default;
 };
 

@@ -65,7 +65,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_language(language),
       m_run(context.run),
       m_live(context.live),
-      m_sink(context.sink, m_run.index, m_live),
+      m_sink(context.sink, m_run.index, m_run.viewState, m_live),
       m_context{context.run, m_sink, context.live},
       m_playback(new PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
       m_actions(new EnsembleActions(
@@ -114,7 +114,13 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
     updateAppearance();
     m_files->setEndpoints(m_live.endpoints());
+    if (m_run.viewState.isReplayingAction()) m_run.viewState.setCursor({});  // The previous window was playing it.
     m_run.seekToCursor();
+    connect(&m_run.viewState, &ViewState::replayRequested, this, [this](quint64 callSeq) {
+        m_frame->open(u"explore"_s);
+        m_playback->replayRequest(callSeq);
+    });
+
     setCentralWidget(m_frame);
     m_panels = new WindowPanels(m_info, m_context, *m_frame);
     addWorkspaces();
@@ -157,7 +163,7 @@ WindowFrame* MainWindow::makeFrame() {
     auto* band = new TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
     band->setBranches(m_live.branches());
-    auto* controls = new TimeControls(m_run.index, m_live, *m_playback);
+    auto* controls = new TimeControls(m_run.index, m_run.viewState, m_live, *m_playback);
     if (m_info.capabilities.canSaveRuns) controls->layout()->addWidget(m_branchActions->createButton());
     auto* timeBar = new QWidget;
     timeBar->setBackgroundRole(QPalette::Base);
@@ -211,6 +217,7 @@ void MainWindow::addWorkspaces() {
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
         findChild<TimeBand*>()->setShowLockHolders(hasLocks);
         m_narrator->dismissStaleNotice();
+        m_playback->setAnimationVisible(workspace.name == u"explore"_s);
     });
     m_frame->open(u"explore"_s);
 }

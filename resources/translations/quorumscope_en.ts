@@ -107,6 +107,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>CaptionController</name>
+    <message numerus="yes">
+        <source>It leaves out %n other request(s).</source>
+        <translation>
+            <numerusform>It leaves out %n other request.</numerusform>
+            <numerusform>It leaves out %n other requests.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CaptionFormatter</name>
     <message numerus="yes">
         <source>%n write(s) got no response, so the outcome is unknown.</source>

@@ -1263,6 +1263,36 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>It responds to the client.</source>
         <translation>它响应客户端。</translation>
     </message>
+    <message>
+        <source>A request is sent to node %1.</source>
+        <translation>请求发往节点 %1。</translation>
+    </message>
+    <message>
+        <source>This is a slow replay of events that took %1 ms.</source>
+        <translation>这是慢速回放，这些事件实际耗时 %1 ms。</translation>
+    </message>
+    <message>
+        <source>This is a slow replay of a request that is waiting for its response.</source>
+        <translation>这是慢速回放，该请求正在等待响应。</translation>
+    </message>
+    <message>
+        <source>This is a slow replay of a request that took less than 0.1 ms.</source>
+        <translation>这是慢速回放，该请求实际耗时不到 0.1 ms。</translation>
+    </message>
+    <message>
+        <source>This is a slow replay of a request that took %1 ms.</source>
+        <translation>这是慢速回放，该请求实际耗时 %1 ms。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It leaves out %n other request(s).</source>
+        <translation>
+            <numerusform>另有 %n 个请求未画出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers are still running at full speed.</source>
+        <translation>服务器仍在全速运行。</translation>
+    </message>
 </context>
 <context>
     <name>CaptionFormatter</name>
@@ -10318,6 +10348,14 @@ token (czxid) %4</source>
         <source>Waiting</source>
         <translation>等待中</translation>
     </message>
+    <message>
+        <source>&amp;Play</source>
+        <translation>播放(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
 </context>
 <context>
     <name>Paxos</name>
@@ -13467,6 +13505,26 @@ token (czxid) %4</source>
         <source>Run &amp;until a condition...</source>
         <translation>运行到满足条件(&amp;U)...</translation>
     </message>
+    <message>
+        <source>Repla&amp;y my actions</source>
+        <translation>回放我的操作(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Pause the replay (Space)</source>
+        <translation>暂停回放（空格键）</translation>
+    </message>
+    <message>
+        <source>Play from here (Space)</source>
+        <translation>从此处播放（空格键）</translation>
+    </message>
+    <message>
+        <source>Play the recording from its start (Space)</source>
+        <translation>从头播放录制（空格键）</translation>
+    </message>
+    <message>
+        <source>Real processes keep running. You can pause a replay, or click the timeline.</source>
+        <translation>真实进程会持续运行。可以暂停回放，或单击时间线。</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackControls</name>
@@ -15172,6 +15230,14 @@ token (czxid) %4</source>
     <message>
         <source>No matching requests from %1 to this point. Earlier history is no longer stored.</source>
         <translation>从 %1 到此刻没有匹配的请求。更早的历史已不再保留。</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>回放</translation>
+    </message>
+    <message>
+        <source>Replay the selected request in slow motion on the Explore tab</source>
+        <translation>在“探索”标签页中以慢动作回放选中的请求</translation>
     </message>
 </context>
 <context>
@@ -17647,10 +17713,6 @@ token (czxid) %4</source>
 <context>
     <name>TimeControls</name>
     <message>
-        <source>real time</source>
-        <translation>实时</translation>
-    </message>
-    <message>
         <source>use real time</source>
         <translation>切换为实时</translation>
     </message>
@@ -17679,16 +17741,28 @@ token (czxid) %4</source>
         <translation>正在追赶</translation>
     </message>
     <message>
-        <source>recording</source>
-        <translation>录制文件</translation>
-    </message>
-    <message>
         <source>Time since the run started</source>
         <translation>运行开始以来的时间</translation>
     </message>
     <message>
         <source>not updating</source>
         <translation>已停止更新</translation>
+    </message>
+    <message>
+        <source>Replay my actions</source>
+        <translation>回放我的操作</translation>
+    </message>
+    <message>
+        <source>Replay your actions and every election in slow motion. The servers are not slowed down.</source>
+        <translation>以慢动作回放你的操作和每次选举。服务器不会变慢。</translation>
+    </message>
+    <message>
+        <source>Real time</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>Always show the present</source>
+        <translation>始终显示当前状态</translation>
     </message>
 </context>
 <context>

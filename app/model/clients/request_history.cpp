@@ -66,6 +66,7 @@ std::optional<RequestOutcome> RequestHistory::lastRequest(const std::string& cli
     open.request = request.request;
     open.node = request.node;
     open.requestedAt = request.requestedAt;
+    if (request.receivedAt <= t) open.receivedAt = request.receivedAt;
     return open;
 }
 

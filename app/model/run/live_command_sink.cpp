@@ -34,8 +34,8 @@ bool selectsByRole(const command::Command& command) {
 
 }  // namespace
 
-LiveCommandSink::LiveCommandSink(CommandSink& sink, const TraceIndex& index, LiveStatus& live)
-    : m_sink(sink), m_index(index), m_live(live) {
+LiveCommandSink::LiveCommandSink(CommandSink& sink, const TraceIndex& index, ViewState& state, LiveStatus& live)
+    : m_sink(sink), m_index(index), m_state(state), m_live(live) {
     connect(&live.branches(), &BranchState::runReplaced, this, [this] { ++m_runNumber; });
     connect(&live.branches(), &BranchState::replayFinished, this, [this](bool isActionPending) {
         for (const std::function<void()>& action : std::exchange(m_pending, {}))
@@ -57,6 +57,7 @@ void LiveCommandSink::whenLive(const std::function<void()>& action) {
         if (m_pending.empty()) return emit commandRejected(tr("Wait until the branch has been replayed."));
         return m_pending.push_back(action);
     }
+    if (isReplayingLiveCluster() && !m_isFollowUp) m_state.setCursor({});
     if (m_index.isLive() || m_isFollowUp) return action();
     if (const QString reason = historyReason(); !reason.isEmpty()) {
         m_last.reset();
@@ -71,8 +72,12 @@ void LiveCommandSink::forwardFollowUps(const std::function<void()>& work) {
     work();
 }
 
+bool LiveCommandSink::isReplayingLiveCluster() const {
+    return m_state.isReplayingAction() && !m_live.capabilities().hasTimeControl && !m_live.capabilities().isReadOnly;
+}
+
 QString LiveCommandSink::historyReason() const {
-    if (m_index.isLive()) return {};
+    if (m_index.isLive() || isReplayingLiveCluster()) return {};
     if (m_live.capabilities().isReadOnly) return m_sink.disabledReason(command::HealAll{});
     if (m_live.branches().mode() == BranchState::Mode::Unavailable)
         return tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first.");

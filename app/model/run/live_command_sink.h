@@ -1,5 +1,6 @@
 // Forwards commands while the view is live. While the user is viewing history, a command starts a branch and is
-// forwarded once that branch is live. If the run cannot be branched, the command is rejected. The sink also drops the
+// forwarded once that branch is live. If the run cannot be branched, the command is rejected. During the replay
+// of an action on real processes, a command ends the replay. The sink also drops the
 // second command of a double-click, so that double-clicking "Crash leader" does not crash two leaders.
 #pragma once
 
@@ -11,13 +12,14 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/run/live_status.h"
 #include "app/model/store/command_sink.h"
+#include "app/model/store/view_state.h"
 
 namespace qs::app {
 
 class LiveCommandSink : public QObject, public CommandSink {
     Q_OBJECT
 public:
-    LiveCommandSink(CommandSink& sink, const TraceIndex& index, LiveStatus& live);
+    LiveCommandSink(CommandSink& sink, const TraceIndex& index, ViewState& state, LiveStatus& live);
 
     void submit(const command::Command& command) override;
     void submitAll(const std::vector<command::Command>& commands) override;
@@ -33,6 +35,7 @@ signals:
     void commandRejected(const QString& reason);
 
 private:
+    bool isReplayingLiveCluster() const;
     /// Returns why no action is possible at the displayed position, or an empty string.
     QString historyReason() const;
     /// Returns whether `commands` came from the second click of a double-click. Only commands that select nodes by
@@ -41,6 +44,7 @@ private:
 
     CommandSink& m_sink;
     const TraceIndex& m_index;
+    ViewState& m_state;
     LiveStatus& m_live;
     std::vector<std::function<void()>> m_pending;  ///< The actions that wait for a branch to become live.
     int m_runNumber = 0;

@@ -1,6 +1,7 @@
 #include "app/model/store/view_state.h"
 
 #include <utility>
+#include "app/model/store/replay.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::app {
@@ -16,9 +17,25 @@ void ViewState::selectZnode(const QString& path) {
 
 void ViewState::setCursor(const std::optional<Cursor>& cursor) {
     // Emit even if already live, so that a view that has scrolled away returns to the live position.
-    if (cursor && cursor == m_cursor) return;
+    if (cursor && cursor == m_cursor && !m_replay) return;
+    m_replay.reset();
     m_cursor = cursor;
     if (!cursor) selectRecord(0);
+    emit cursorChanged();
+}
+
+bool ViewState::isReplayingAction() const {
+    return m_replay && m_replay->kind != Replay::Kind::History;
+}
+
+void ViewState::showReplay(std::shared_ptr<const Replay> replay, VirtualTime position) {
+    const Cursor cursor = replay->stopAt(position).cursor;
+    const bool isAtSameStop = replay == m_replay && cursor == m_cursor;
+    m_replay = std::move(replay);
+    m_replayPosition = position;
+    m_cursor = cursor;
+
+    if (isAtSameStop) return emit replayAdvanced();
     emit cursorChanged();
 }
 

@@ -4,6 +4,7 @@
 
 #include <QObject>
 #include <QString>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -13,6 +14,8 @@
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
+
+struct Replay;
 
 class ViewState : public QObject {
     Q_OBJECT
@@ -34,6 +37,11 @@ public:
     bool isAwaitingPrediction() const { return m_isAwaitingPrediction; }
     /// Returns the position in history, or nullopt if the view is live.
     const std::optional<Cursor>& cursor() const { return m_cursor; }
+    /// Returns the replay that moves the cursor, or null if there is none.
+    const Replay* replay() const { return m_replay.get(); }
+    VirtualTime replayPosition() const { return m_replayPosition; }
+    /// Returns whether the view has left the present only to replay a request or a change of the ensemble.
+    bool isReplayingAction() const;
     /// Returns the path of the znode whose value the node cards show. If it is empty, they show the znode written last.
     const QString& displayedZnode() const { return m_displayedZnode; }
     bool arePingsShown() const { return m_arePingsShown; }
@@ -54,8 +62,10 @@ public:
     void displayZnode(const QString& path) { select(m_displayedZnode, path); }
     void selectClient(const std::string& name) { select(m_client, name); }
     /// Sets the cursor and emits cursorChanged() if it changed. Passing nullopt returns to the live view, clears the
-    /// selected record, and always emits the signal.
+    /// selected record, and always emits the signal. Any call ends the replay.
     void setCursor(const std::optional<Cursor>& cursor);
+    /// Shows `replay` at `position`, and moves the cursor to its stop there.
+    void showReplay(std::shared_ptr<const Replay> replay, VirtualTime position);
     void setPingsShown(bool shown);
     void setSequenceDiagramShown(bool shown);
     void setLogCollapsed(bool collapsed);
@@ -64,6 +74,10 @@ public:
 signals:
     void selectionChanged();  ///< Emitted when a selection changes.
     void cursorChanged();
+    /// Emitted when a replay advances between two stops, where the cursor stays in place.
+    void replayAdvanced();
+    /// A view emits this to have the Explore tab replay the request whose ClientCall record is `callSeq`.
+    void replayRequested(quint64 callSeq);
     void messageFilterChanged();
     /// Emitted when isSequenceDiagramShown(), isLogCollapsed() or isPresenting() changes.
     void mainViewChanged();
@@ -85,6 +99,8 @@ private:
     std::string m_lock;
     std::optional<command::Recipe> m_recipe;
     std::optional<Cursor> m_cursor;
+    std::shared_ptr<const Replay> m_replay;
+    VirtualTime m_replayPosition;
     QString m_displayedZnode;
     bool m_isAwaitingPrediction = false;
     bool m_arePingsShown = false;

@@ -22,6 +22,11 @@ void PauseAction::setState(State state, const QString& toolTip) {
     setToolTip(toolTip.isEmpty() ? defaultTip : toolTip);
     // Skip redundant updates, because setting an icon always repaints the button.
     if (std::exchange(m_state, state) == state) return;
+    if (state == State::Stopped) {
+        setText(tr("&Play"));
+        setIconText(tr("Play"));
+        return setIcon(lineIcon(Icon::Resume));
+    }
     setText(paused ? tr("Resu&me") : tr("&Pause"));
     setIconText(paused ? tr("Resume") : waiting ? tr("Waiting") : tr("Pause"));
     setIcon(lineIcon(paused ? Icon::Resume : waiting ? Icon::Clock : Icon::Pause));

@@ -21,6 +21,7 @@ public:
         Running,
         Waiting,  ///< Not paused by the user, but a lesson or a reading pause holds time.
         Paused,
+        Stopped,  ///< Recorded history is ready to be played.
     };
 
     /// Updates the text, the icon and the tooltip. An empty `toolTip` selects the default for the state.

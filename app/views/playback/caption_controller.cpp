@@ -11,6 +11,7 @@
 #include "app/model/history/caption_causes.h"
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/command_sink.h"
+#include "app/model/store/replay.h"
 #include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/protocol_presenter.h"
@@ -164,6 +165,7 @@ void CaptionController::refreshForward() {
 
 const Caption* CaptionController::shownCaption(quint64 seq) const {
     constexpr int MaxSkipped = 200;
+    if (m_state.isReplayingAction()) seq = m_state.replay()->stopAt(m_state.replayPosition()).captionSeq;
     const Caption* caption = m_index.captions().unmergedCaptionAt(seq);
     for (int i = 0; caption && m_state.shownRecipe() && i < MaxSkipped; ++i) {
         const std::optional<command::Recipe> recipe = recipeOf(*caption, m_index);
@@ -177,6 +179,7 @@ CaptionController::CaptionParts CaptionController::currentText() const {
     const quint64 seq = m_index.shownState().seq();
     if (m_index.isLive() && !m_live.failureReason().isEmpty())
         return {tr("The ensemble has stopped."), asSentence(m_live.failureReason()), {}};
+    if (m_state.isReplayingAction()) return replayText(*m_state.replay());
     if (m_scope == Scope::Pane) return eventText(seq);
     const BranchComparison* comparison = m_live.branches().comparison();
     CaptionParts event = comparison ? CaptionParts{{}, comparison->outcome(), comparison->summary()} : eventText(seq);
@@ -211,13 +214,22 @@ CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const 
 CaptionController::CaptionParts CaptionController::stepText(const Caption& latest) const {
     const RecordStore& records = m_index.records();
     const quint64 last = m_index.shownState().seq();
-    const bool isStopped =
+    bool isStopped =
         m_index.isLive() ? m_live.speedSetting().paused : m_state.cursor().value_or(Cursor()).recordSeq != 0;
+    if (const Replay* replay = m_state.replay())
+        isStopped = replay->stopAt(m_state.replayPosition()).position == m_state.replayPosition();
     if (!isStopped || records.at(last).at != m_index.now() || m_state.shownRecipe() ||
         traitsOf(m_index.settings().protocol).hasRoles)
         return {};
     const trace::Record& input = records.at(records.startOfStep(last));
     if (input.seq <= latest.lastSeq || slow_motion::isHeartbeatOrTimerRecord(input)) return {};
+    return describeStep();
+}
+
+CaptionController::CaptionParts CaptionController::describeStep() const {
+    const RecordStore& records = m_index.records();
+    const quint64 last = m_index.shownState().seq();
+    const trace::Record& input = records.at(records.startOfStep(last));
 
     CaptionParts out;
     const QString node = toQString(input.node);
@@ -241,6 +253,43 @@ CaptionController::CaptionParts CaptionController::stepText(const Caption& lates
         if (trace::as<trace::ClientReturn>(effect)) out.description = tr("It responds to the client.");
     }
     return out;
+}
+
+CaptionController::CaptionParts CaptionController::replayText(const Replay& replay) const {
+    const quint64 seq = m_index.shownState().seq();
+    CaptionParts out;
+    if (shownCaption(seq)) {
+        out = eventText(seq);
+    } else if (seq >= replay.callSeq) {
+        out = describeStep();
+    }
+
+    const trace::Record& request = m_index.records().at(replay.callSeq);
+    if (const auto* call = trace::as<trace::ClientCall>(request); call && out.title.isEmpty()) {
+        out.title = tr("A request is sent to node %1.").arg(toQString(request.node));
+        out.description = elidedCommandText(toQString(trace::opcodeName(call->opcode) + ' ' + replay.path));
+    }
+
+    out.explanation = latestViolationText(seq);
+    if (out.explanation.isEmpty()) out.explanation = replayNote(replay);
+    return out;
+}
+
+QString CaptionController::replayNote(const Replay& replay) const {
+    const QString duration = millisecondsText(replay.realDuration);
+    QString what = tr("This is a slow replay of events that took %1 ms.").arg(duration);
+    if (replay.realDuration.isNever()) {
+        what = tr("This is a slow replay of a request that is waiting for its response.");
+    } else if (replay.realDuration < VirtualTime{100}) {
+        what = tr("This is a slow replay of a request that took less than 0.1 ms.");
+    } else if (replay.kind == Replay::Kind::Request) {
+        what = tr("This is a slow replay of a request that took %1 ms.").arg(duration);
+    }
+
+    if (replay.otherRequestCount > 0)
+        return joinSentences({what, tr("It leaves out %n other request(s).", nullptr, replay.otherRequestCount)});
+    const bool hasServers = m_live.capabilities().runsInBackground && !m_live.hasClusterStopped();
+    return hasServers ? joinSentences({what, tr("The servers are still running at full speed.")}) : what;
 }
 
 /// Describes the latest violation up to record `seq`. Returns an empty string if all invariants hold.

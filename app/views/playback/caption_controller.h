@@ -64,6 +64,11 @@ private:
     /// Describes the step at which the user has stopped, if it follows the caption `latest`. Otherwise the title is
     /// empty.
     CaptionParts stepText(const Caption& latest) const;
+    /// Describes the step that ends at the cursor. The title is empty if the step is not notable.
+    CaptionParts describeStep() const;
+    /// Describes the latest event of the replayed action, and says that this is a replay.
+    CaptionParts replayText(const Replay& replay) const;
+    QString replayNote(const Replay& replay) const;
     QString latestViolationText(quint64 seq) const;
     CaptionParts describeCommand(const trace::CommandIssued& command) const;
     QString effectOf(const std::string& text) const;

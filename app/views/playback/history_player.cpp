@@ -18,10 +18,13 @@ constexpr double MaxBacklogUs = 100'000;
 
 HistoryPlayer::HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent)
     : QObject(parent), m_index(index), m_state(state), m_live(live) {
-    // The player moves only by time. A cursor on a record means that the user has jumped to a moment.
     connect(&state, &ViewState::cursorChanged, this, [this] {
-        if (m_state.cursor() && m_state.cursor()->recordSeq != 0 && !m_index.hasLaterHistory()) stop();
+        if (m_state.replay() != m_replay.get()) m_replay.reset();
+        // Outside a replay, the player moves only by time. A cursor on a record means that the user has jumped there.
+        const bool isOnRecord = m_state.cursor() && m_state.cursor()->recordSeq != 0;
+        if (isOnRecord && !m_replay && !m_index.hasLaterHistory()) stop();
     });
+    connect(&index, &TraceIndex::updated, this, &HistoryPlayer::extendReplay);
     m_frameTimer.setInterval(FrameMs);
     m_frameTimer.setTimerType(Qt::PreciseTimer);
     connect(&m_frameTimer, &QTimer::timeout, this, [this] { advance(m_wallClock.nsecsElapsed() / 1000); });
@@ -34,6 +37,73 @@ void HistoryPlayer::play() {
     m_wallClock.start();
     m_frameTimer.start();
     emit playingChanged();
+}
+
+void HistoryPlayer::replay(const ReplaySubject& subject) {
+    if (beginReplay(subject)) play();
+}
+
+bool HistoryPlayer::beginReplay(const ReplaySubject& subject) {
+    Replay planned = planReplay(subject, m_index);
+    if (planned.stops.empty()) return false;
+
+    m_subject = subject;
+    m_replay = std::make_shared<const Replay>(std::move(planned));
+    m_state.showReplay(m_replay, {});
+    return true;
+}
+
+void HistoryPlayer::extendReplay() {
+    if (!m_replay || m_replay->isComplete) return;
+    // After a restart of the index, the records that the replay began with may be missing.
+    if (m_replay->stops.front().cursor.recordSeq + 1 < m_index.records().firstSeq()) return;
+
+    Replay planned = planReplay(m_subject, m_index);
+    if (planned.stops.size() < m_replay->stops.size()) return;
+    m_replay = std::make_shared<const Replay>(std::move(planned));
+    m_state.showReplay(m_replay, m_state.replayPosition());
+}
+
+void HistoryPlayer::advanceReplay(qint64 wallUs) {
+    // A busy window slows the replay down instead of skipping its messages.
+    const double elapsedUs = std::min(static_cast<double>(wallUs), MaxBacklogUs) * m_replay->speed;
+    const VirtualTime before = m_state.replayPosition();
+    const VirtualTime position = before + VirtualTime{static_cast<std::int64_t>(elapsedUs)};
+
+    if (m_live.speedSetting().pausesAtCaptions) {
+        const std::uint64_t caption = m_replay->stopAt(before).captionSeq;
+        const auto next = std::ranges::upper_bound(m_replay->stops, caption, {}, &Replay::Stop::captionSeq);
+        if (next != m_replay->stops.end() && next->position <= position) {
+            m_state.showReplay(m_replay, next->position);
+            return stop();
+        }
+    }
+
+    if (before >= m_replay->length) return finishReplay();
+    m_state.showReplay(m_replay, position);
+}
+
+void HistoryPlayer::finishReplay() {
+    const std::shared_ptr<const Replay> finished = m_replay;
+    const Cursor end = finished->stops.back().cursor;
+    if (finished->kind == Replay::Kind::History) {
+        if (!beginReplay({.seq = end.recordSeq})) passLastRecord();
+        return;
+    }
+
+    emit replayEnding();
+    if (m_replay != finished) return;
+
+    // A recording has no present to return to.
+    stop();
+    m_state.setCursor(m_live.capabilities().isReadOnly ? std::optional(end) : std::nullopt);
+}
+
+void HistoryPlayer::passLastRecord() {
+    if (m_index.hasLaterHistory())
+        return m_state.setCursor(Cursor{m_index.liveState().now(), m_index.records().lastSeq()});
+    stop();
+    m_state.setCursor({});
 }
 
 void HistoryPlayer::stop() {
@@ -51,6 +121,12 @@ quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
 
 void HistoryPlayer::step() {
     stop();
+    if (m_replay && m_state.isReplayingAction()) {
+        const Replay::Stop* next = m_replay->stopAfter(m_state.replayPosition());
+        if (!next) return finishReplay();
+        return m_state.showReplay(m_replay, next->position);
+    }
+
     const RecordStore& records = m_index.records();
     quint64 next = records.endOfStep(nextNotableRecord(m_index.shownState().seq()));
     if (next == 0 && m_index.hasLaterHistory()) next = records.lastSeq();  // This loads the history after it.
@@ -78,6 +154,16 @@ double HistoryPlayer::speed(quint64 eventSeq, VirtualTime next) {
 void HistoryPlayer::advance(qint64 wallUs) {
     m_wallClock.start();
     if (m_index.isLive()) return stop();
+    if (m_replay && m_state.isReplayingAction()) return advanceReplay(wallUs);
+
+    const bool isRealTime = m_index.extent().startUnixMs != 0;
+    if (!isRealTime || !m_live.speedSetting().autoSlowMotion) return advanceTime(wallUs);
+
+    if (!m_replay && !beginReplay({.seq = m_index.shownState().seq()})) return passLastRecord();
+    advanceReplay(wallUs);
+}
+
+void HistoryPlayer::advanceTime(qint64 wallUs) {
     const qint64 heldUs = std::min(wallUs, m_holdUs);
     m_holdUs -= heldUs;
     m_backlogUs = std::min(m_backlogUs + static_cast<double>(wallUs - heldUs), MaxBacklogUs);
@@ -88,7 +174,9 @@ void HistoryPlayer::advance(qint64 wallUs) {
     const double factor = speed(eventSeq, next);
     const VirtualTime reached = now + VirtualTime{static_cast<std::int64_t>(m_backlogUs * factor)};
     if (reached == now && next > now) return;
-    const VirtualTime until = std::min(reached, next);  // the speed may change at the next event
+    // In slow motion, the speed may change at the next event.
+    const bool isSlowMotion = m_live.speedSetting().autoSlowMotion || m_state.isPresenting();
+    const VirtualTime until = isSlowMotion ? std::min(reached, next) : reached;
     m_backlogUs = std::max(0.0, m_backlogUs - static_cast<double>((until - now).us) / factor);
     const std::optional<Cursor> nextCaption =
         m_live.speedSetting().pausesAtCaptions  ? m_index.captions().nextCaptionCursor(seq)
@@ -98,12 +186,7 @@ void HistoryPlayer::advance(qint64 wallUs) {
         m_state.setCursor(nextCaption);
         return stop();
     }
-    if (until >= m_index.liveState().now()) {
-        // Moving to the last record in memory loads the history after it.
-        if (m_index.hasLaterHistory()) return m_state.setCursor(Cursor{until, m_index.records().lastSeq()});
-        stop();
-        return m_state.setCursor({});
-    }
+    if (until >= m_index.liveState().now()) return passLastRecord();
     m_state.setCursor(Cursor{until, 0});
     const bool hasLeader = traitsOf(m_index.settings().protocol).hasLeader;
     for (quint64 i = seq + 1; m_live.speedSetting().autoSlowMotion && i <= m_index.shownState().seq(); ++i) {

@@ -2,6 +2,8 @@
 // move at the same speed as in the live view, and idle periods last at most one second. With "Pause at each caption",
 // the replay stops at the next caption. In presenter mode, it stops at the trainer's own captions. Replaying does not
 // affect the ensemble.
+//
+// The slow motion of a simulation scales its time. That of real processes follows a Replay, which has its own clock.
 #pragma once
 
 #include <QElapsedTimer>
@@ -11,6 +13,7 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/run/live_status.h"
+#include "app/views/playback/replay_planner.h"
 
 namespace qs::app {
 
@@ -22,6 +25,8 @@ public:
     bool isPlaying() const { return m_frameTimer.isActive(); }
     /// Starts the replay. The user must be viewing history.
     void play();
+    /// Replays the subject, and then returns to the live state.
+    void replay(const ReplaySubject& subject);
     void stop();
     /// Moves the cursor past the next step that the views show, or goes live if there is none.
     void step();
@@ -30,8 +35,18 @@ public:
 
 signals:
     void playingChanged();
+    /// Emitted before the replay of a subject returns to the live state. A receiver may start another one instead.
+    void replayEnding();
 
 private:
+    /// Shows the start of the subject's replay. Returns false if there is nothing to show.
+    bool beginReplay(const ReplaySubject& subject);
+    void extendReplay();
+    void advanceReplay(qint64 wallUs);
+    void finishReplay();
+    void advanceTime(qint64 wallUs);
+    /// Loads the history after the records in memory, or goes live if there is none.
+    void passLastRecord();
     /// Returns the ratio of virtual time to wall-clock time at the cursor. `eventSeq` identifies the next notable event
     /// (0 if there is none), and `next` is the time of that event.
     double speed(quint64 eventSeq, VirtualTime next);
@@ -41,6 +56,8 @@ private:
     const TraceIndex& m_index;
     ViewState& m_state;
     const LiveStatus& m_live;
+    ReplaySubject m_subject;
+    std::shared_ptr<const Replay> m_replay;  ///< The replay of m_subject, for as long as the views show it.
     QTimer m_frameTimer;
     QElapsedTimer m_wallClock;
     double m_backlogUs = 0;  ///< Wall-clock time that has elapsed but by which the replay has not advanced yet.

@@ -11,6 +11,7 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/playback/auto_replay.h"
 #include "app/views/playback/history_player.h"
 #include "app/views/playback/run_until_dialog.h"
 #include "engine/base/phrases.h"
@@ -56,6 +57,7 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
       m_live(live),
       m_window(window),
       m_historyPlayer(new HistoryPlayer(index, state, live, this)),
+      m_autoReplay(new AutoReplay(index, state, live, *m_historyPlayer)),
       m_pause(named(new PauseAction(this), u"transportPause"_s)),
       m_stepEvent(named(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this), u"transportStepEvent"_s)),
       m_stepMessage(named(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this), u"transportStepMessage"_s)),
@@ -93,7 +95,15 @@ QList<QAction*> PlaybackController::actions() const {
     QList<QAction*> out{m_pause, m_stepMessage, m_stepEvent};
     for (QAction* action : m_speedMenu->actions() + m_untilMenu->actions())
         if (!action->shortcut().isEmpty()) out << action;
-    return canControlTime() ? out : QList<QAction*>();
+    return canControlTime() ? out : QList<QAction*>{m_pause, m_stepMessage, m_replayActions};
+}
+
+void PlaybackController::setAnimationVisible(bool isVisible) {
+    m_autoReplay->setAnimationVisible(isVisible);
+}
+
+void PlaybackController::replayRequest(quint64 callSeq) {
+    m_historyPlayer->replay({.kind = Replay::Kind::Request, .seq = callSeq});
 }
 
 void PlaybackController::makeUntilMenu() {
@@ -155,14 +165,16 @@ void PlaybackController::makeSpeedMenu() {
     addSpeedAction(*m_speedMenu, tr("Slow &motion while messages are in flight"), {false, true, 1});
     m_realTime = addSpeedAction(*m_speedMenu, tr("&Real time"), {false, false, 1});
     addSpeedAction(*m_speedMenu, tr("&Fast (10x)"), {false, false, Fast});
-    addToggleAction(tr("Manual delivery: &hold every message"), &SpeedSettings::manualDelivery,
-                    &PlaybackController::setManualDelivery);
+    m_manualDelivery = addToggleAction(tr("Manual delivery: &hold every message"), &SpeedSettings::manualDelivery,
+                                       &PlaybackController::setManualDelivery);
     makeExclusive(*m_speedMenu);
     m_speedMenu->addSeparator();
     m_pauseAtCaptions = addToggleAction(tr("Pau&se at each caption"), &SpeedSettings::pausesAtCaptions,
                                         &PlaybackController::setPauseAtCaptions);
     m_pauseAtCaptions->setIcon(lineIcon(Icon::Caption));
     m_pauseAtCaptions->setIconVisibleInMenu(false);
+    m_replayActions = addToggleAction(tr("Repla&y my actions"), &SpeedSettings::replaysActions,
+                                      &PlaybackController::setReplaysActions);
     m_speedMenu->addSeparator();
     QMenu* others = m_speedMenu->addMenu(tr("&Other speeds"));
     for (const double speed : Speeds)
@@ -176,10 +188,10 @@ void PlaybackController::makeSpeedMenu() {
 
 void PlaybackController::requestSpeed(const SpeedSettings& setting) {
     m_speedAfterGoal.reset();
-    if (setting == m_live.speedSetting() || !canControlTime()) return;
+    if (setting == m_live.speedSetting() || (setting.paused && !canControlTime())) return;
     m_isRunningToGoal = false;
     m_live.setSpeedSetting(setting);
-    emit speedRequested(setting);
+    if (canControlTime()) emit speedRequested(setting);
 }
 
 void PlaybackController::setPaused(bool paused) {
@@ -196,7 +208,10 @@ void PlaybackController::togglePause() {
     if (m_historyPlayer->isPlaying()) {
         m_isPausedForHistory = false;
         m_historyPlayer->stop();
-    } else if (speedSetting().paused && !m_index.isLive()) {
+    } else if (!canControlTime()) {
+        if (m_index.isLive()) m_state.setCursor(Cursor{m_index.extent().startTime});  // A recording starts over.
+        m_historyPlayer->play();
+    } else if ((speedSetting().paused || m_state.replay()) && !m_index.isLive()) {
         m_isPausedForHistory = true;
         m_historyPlayer->play();
     } else {
@@ -254,6 +269,13 @@ void PlaybackController::setPauseAtCaptions(bool on) {
     m_pauseOnce = false;
     SpeedSettings wanted = speedSetting();
     wanted.pausesAtCaptions = on;
+    requestSpeed(wanted);
+}
+
+void PlaybackController::setReplaysActions(bool on) {
+    if (!on && m_state.isReplayingAction()) leaveHistory();
+    SpeedSettings wanted = speedSetting();
+    wanted.replaysActions = on;
     requestSpeed(wanted);
 }
 
@@ -368,23 +390,39 @@ void PlaybackController::stepSpeed(int direction) {
 }
 
 void PlaybackController::refreshPause() {
-    const bool paused = speedSetting().paused && !m_historyPlayer->isPlaying();
-    QString tip;
-    if (paused && !m_index.isLive()) tip = tr("Replay from here to the live state (Space)");
     using enum PauseAction::State;
+    const bool isRecording = m_live.capabilities().isReadOnly;
+    const bool canPlay = canControlTime() ? m_live.failureReason().isEmpty() : !m_index.isLive();
+    m_pause->setEnabled(canPlay || isRecording);
+    m_stepMessage->setEnabled(canPlay);
+
+    if (m_historyPlayer->isPlaying()) return m_pause->setState(Running, tr("Pause the replay (Space)"));
+    if (!canControlTime()) {
+        if (!m_index.isLive()) return m_pause->setState(Stopped, tr("Play from here (Space)"));
+        if (isRecording) return m_pause->setState(Stopped, tr("Play the recording from its start (Space)"));
+        return m_pause->setState(Running,
+                                 tr("Real processes keep running. You can pause a replay, or click the timeline."));
+    }
+
+    if (speedSetting().paused)
+        return m_pause->setState(Paused,
+                                 m_index.isLive() ? QString() : tr("Replay from here to the live state (Space)"));
     const bool isWaiting = m_live.speed().reason.phrase == Phrase::PausedForCaption && m_index.isLive();
-    m_pause->setState(paused ? Paused : isWaiting ? Waiting : Running, tip);
+    m_pause->setState(isWaiting ? Waiting : Running);
 }
 
 void PlaybackController::refresh() {
-    const bool runs = canControlTime() && m_live.failureReason().isEmpty();
     refreshPause();
-    for (QAction* action :
-         {pauseAction(), m_stepEvent, m_stepMessage, m_untilMenu->menuAction(), m_speedMenu->menuAction()})
+
+    const bool runs = canControlTime() && m_live.failureReason().isEmpty();
+    for (QAction* action : m_speedMenu->actions() << m_speedMenu->menuAction())
+        action->setEnabled(runs || !canControlTime());
+    for (QAction* action : m_untilMenu->actions() << m_stepEvent)
         action->setEnabled(runs);
-    for (QMenu* menu : {m_untilMenu, m_speedMenu})
-        for (QAction* action : menu->actions())
-            action->setEnabled(runs);
+
+    m_manualDelivery->setVisible(canControlTime());
+    m_untilMenu->menuAction()->setVisible(canControlTime());
+    m_replayActions->setVisible(!canControlTime() && !m_live.capabilities().isReadOnly);
 }
 
 }  // namespace qs::app

@@ -1,6 +1,8 @@
 // Controls virtual time: pause, step, speed, run until and record. It owns the actions for menus and buttons, and emits
 // the user's requests as signals. When viewing history, Resume replays the recorded run. It can also pause the run at
 // each new caption. The speed is stored in LiveStatus so that it outlives the window.
+//
+// Real processes cannot be paused. For them, the same actions control only replays and the playback of history.
 #pragma once
 
 #include <QObject>
@@ -16,6 +18,7 @@ class QMenu;
 
 namespace qs::app {
 
+class AutoReplay;
 class HistoryPlayer;
 
 class PlaybackController : public QObject {
@@ -36,6 +39,12 @@ public:
     QAction* realTimeAction() const { return m_realTime; }
     /// Returns the checkable action that makes the run pause at each new caption.
     QAction* pauseAtCaptionsAction() const { return m_pauseAtCaptions; }
+    /// Returns the checkable action that turns the replays of real processes on and off.
+    QAction* replayActionsAction() const { return m_replayActions; }
+    /// See AutoReplay::setAnimationVisible().
+    void setAnimationVisible(bool isVisible);
+    /// Replays the request whose ClientCall record is `callSeq`.
+    void replayRequest(quint64 callSeq);
 
 public slots:
     /// Pauses or resumes the run. Resuming also turns off manual delivery and returns from history to the live state.
@@ -80,6 +89,7 @@ private:
     QAction* addSpeedAction(QMenu& menu, const QString& title, const SpeedSettings& setting);
     QAction* addToggleAction(const QString& title, bool SpeedSettings::*field, void (PlaybackController::*set)(bool));
     void setPauseAtCaptions(bool on);
+    void setReplaysActions(bool on);
     /// Returns the first record of the latest caption, or 0 if there is no caption yet.
     quint64 latestCaptionSeq() const;
     void pauseIfNewCaption();
@@ -97,6 +107,7 @@ private:
     LiveStatus& m_live;
     QWidget& m_window;
     HistoryPlayer* m_historyPlayer;
+    AutoReplay* m_autoReplay;
     PauseAction* m_pause;
     QAction* m_stepEvent;
     QAction* m_stepMessage;
@@ -104,6 +115,8 @@ private:
     QMenu* m_speedMenu;
     QAction* m_realTime = nullptr;
     QAction* m_pauseAtCaptions = nullptr;
+    QAction* m_manualDelivery = nullptr;
+    QAction* m_replayActions = nullptr;
     quint64 m_latestCaptionSeq = 0;  ///< The last result of latestCaptionSeq().
     /// The speed to restore when the run-until condition is met, or nullopt to stay paused.
     std::optional<SpeedSettings> m_speedAfterGoal;

@@ -10,6 +10,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/segmented_control.h"
 
 namespace qs::app {
 
@@ -24,17 +25,29 @@ constexpr int SpeedWidth = 108;  ///< Fits the widest speed label and the menu a
 
 }  // namespace
 
-TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, const PlaybackController& playback,
-                           QWidget* parent)
+TimeControls::TimeControls(const TraceIndex& index, const ViewState& state, const LiveStatus& live,
+                           const PlaybackController& playback, QWidget* parent)
     : PlaybackControls(u"time"_s, playback.pauseAction(), parent),
       m_index(index),
+      m_state(state),
       m_live(live),
       m_step(addButton(u"timeStep"_s, playback.stepAction(), 1)),
       m_speedButton(makeToolButton(u"timePace"_s, {}, {}, this)),
-      m_speedMenu(playback.speedMenu()) {
+      m_speedMenu(playback.speedMenu()),
+      m_replaySwitch(new SegmentedControl(this)) {
     openMenuOnPress(*m_speedButton);
     m_speedButton->setMenu(playback.speedMenu());
     m_row->addWidget(m_speedButton);
+
+    m_replaySwitch->addSegment(
+        u"replayActions"_s, tr("Replay my actions"),
+        tr("Replay your actions and every election in slow motion. The servers are not slowed down."));
+    m_replaySwitch->addSegment(u"showRealTime"_s, tr("Real time"), tr("Always show the present"));
+    m_row->addWidget(m_replaySwitch);
+    connect(m_replaySwitch, &SegmentedControl::activated, this, [action = playback.replayActionsAction()](int segment) {
+        if (action->isChecked() != (segment == 0)) action->trigger();
+    });
+
     TimeControls::updateSizes();
     connect(&m_live, &LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
     connect(m_speedButton, &QToolButton::clicked, playback.realTimeAction(), &QAction::trigger);
@@ -45,7 +58,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     });
     connect(&m_index, &TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
     connect(&m_live, &LiveStatus::refreshRequested, this, &TimeControls::refreshTime);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &TimeControls::refreshTime);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &TimeControls::refreshSpeed);
     refreshSpeed();
 }
 
@@ -55,26 +68,38 @@ void TimeControls::updateSizes() {
     m_speedButton->setFixedWidth(scaled(SpeedWidth));
 }
 
+/// Returns an empty string if the speed button has nothing to say or to offer.
+QString TimeControls::speedButtonText() const {
+    const SpeedStatus& speed = m_live.speed();
+    const SpeedSettings& setting = m_live.speedSetting();
+    const bool isRealTime = !m_live.capabilities().hasTimeControl;
+    // A backend that runs in real time gives a reason only if its trace has become unavailable.
+    if (isRealTime && !speed.reason.empty()) return tr("not updating");
+    if (m_showsCatchingUp) return tr("catching up");
+
+    if (isRealTime) {
+        const bool isViewingHistory = !m_index.isLive() && !m_state.isReplayingAction();
+        return isViewingHistory || m_live.capabilities().isReadOnly ? speedLabel(setting) : QString();
+    }
+
+    if (m_live.isExternalClientWaiting()) return tr("use real time");
+    // Automatic slow motion varies the speed, so show the factor that currently applies.
+    const bool isVarying = setting.autoSlowMotion && !setting.manualDelivery && speed.currentSpeed > 0;
+    return isVarying ? speedText(speed.currentSpeed) : speedLabel(setting);
+}
+
 void TimeControls::refreshSpeed() {
     const SpeedStatus& speed = m_live.speed();
     const bool waits = m_live.isExternalClientWaiting();
-    // Automatic slow motion varies the speed, so show the factor that currently applies.
-    const bool isVarying =
-        m_live.speedSetting().autoSlowMotion && !m_live.speedSetting().manualDelivery && speed.currentSpeed > 0;
     m_showsCatchingUp = m_index.extent().isCatchingUp;
-    // A backend that runs in real time gives a reason only if its trace has become unavailable.
-    const bool hasLostTrace = !m_live.capabilities().hasTimeControl && !speed.reason.empty();
-    m_speedButton->setText(hasLostTrace                            ? tr("not updating")
-                           : m_showsCatchingUp                     ? tr("catching up")
-                           : m_live.capabilities().isReadOnly      ? tr("recording")
-                           : !m_live.capabilities().hasTimeControl ? tr("real time")
-                           : waits                                 ? tr("use real time")
-                           : isVarying                             ? speedText(speed.currentSpeed)
-                                                                   : speedLabel(m_live.speedSetting()));
     offerRealTime(waits);
-    for (QWidget* button : findChildren<QPushButton*>())
-        button->setVisible(m_live.capabilities().hasTimeControl);
-    m_speedButton->setEnabled(m_live.capabilities().hasTimeControl);
+
+    const QString text = speedButtonText();
+    m_speedButton->setText(text);
+    m_speedButton->setVisible(!text.isEmpty());
+    m_replaySwitch->setVisible(text.isEmpty());
+    m_replaySwitch->setCurrentIndex(m_live.speedSetting().replaysActions ? 0 : 1);
+
     QStringList tip;
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
     if (m_live.capabilities().hasTimeControl) {

@@ -1,6 +1,7 @@
 // The Pause, Step and speed buttons, and the virtual clock. All widths are fixed. While the run is playing, the clock
 // updates once per second, or more often in slow motion. If an external client is kept waiting because playback is
-// slow, clicking the speed button switches to real time.
+// slow, clicking the speed button switches to real time. On real processes, the switch for replays takes the
+// place of the speed button, except while the user views history.
 #pragma once
 
 #include <QTimer>
@@ -13,26 +14,31 @@ class QToolButton;
 
 namespace qs::app {
 
+class SegmentedControl;
+
 class TimeControls : public PlaybackControls {
     Q_OBJECT
 public:
-    TimeControls(const TraceIndex& index, const LiveStatus& live, const PlaybackController& playback,
-                 QWidget* parent = nullptr);
+    TimeControls(const TraceIndex& index, const ViewState& state, const LiveStatus& live,
+                 const PlaybackController& playback, QWidget* parent = nullptr);
 
 protected:
     void updateSizes() override;
 
 private:
+    QString speedButtonText() const;
     void refreshSpeed();
     void refreshTime();
     void refreshTimeSoon();
     void offerRealTime(bool offered);
 
     const TraceIndex& m_index;
+    const ViewState& m_state;
     const LiveStatus& m_live;
     QPushButton* m_step;
     QToolButton* m_speedButton;
     QMenu* const m_speedMenu;
+    SegmentedControl* m_replaySwitch;
     bool m_showsCatchingUp = false;
     QTimer m_throttleTimer{this};  ///< Runs after each clock update until the next one is due.
     bool m_isClockStale = false;   ///< The time has changed since the last clock update.

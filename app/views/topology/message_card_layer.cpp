@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/model/history/caption_causes.h"
+#include "app/model/store/replay.h"
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
@@ -34,6 +35,13 @@ trace::TextRef valueIn(const InFlightMessage& flight) {
 
 QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
     return pillSize(text) + QSizeF(valueIn(flight).index == 0 ? 0 : MarkWidth, 0);
+}
+
+/// Returns the fraction of its link that the message has traveled. A replay sets its own pace.
+qreal shownProgress(const InFlightMessage& flight, const ViewState& state, VirtualTime time) {
+    const Replay* replay = state.replay();
+    if (!replay || flight.isBlocked || !replay->flights.contains(flight.sentSeq)) return flight.progressAt(time);
+    return replay->flights.at(flight.sentSeq).progressAt(state.replayPosition());
 }
 
 /// Returns true if two messages on one link are duplicates at nearly the same position, so that their cards would
@@ -288,7 +296,7 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
             return false;
         const QLineF line = linkLine(layout, {flight.from, flight.message.to});
         const QSizeF size = QSizeF(VoteDotSize, VoteDotSize) * layout.scale;
-        const qreal progress = motion == MotionMode::Static ? 0.2 : flight.progressAt(time);
+        const qreal progress = motion == MotionMode::Static ? 0.2 : shownProgress(flight, m_state, time);
         const auto box =
             findFreeBox(line, size, progress, [&layout](const QRectF& each) { return !overlapsAnyNode(layout, each); });
         const QRectF plain = boxAt(line, {MessageDotSize, MessageDotSize}, progress);
@@ -309,7 +317,7 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     m_omittedMessageCount = 0;
     m_corner = layout.tallyArea.topRight() - QPointF(12, 12) * layout.scale;
     const auto progressOf = [&](const InFlightMessage& flight) {
-        return motion != MotionMode::Static ? flight.progressAt(time) : flight.isBlocked ? 0 : 0.5;
+        return motion != MotionMode::Static ? shownProgress(flight, m_state, time) : flight.isBlocked ? 0 : 0.5;
     };
     const auto moves = [motion](const InFlightMessage& flight) {
         return motion == MotionMode::Moving && !flight.isBlocked;

@@ -1,5 +1,7 @@
 #include "app/views/topology/message_visibility_filter.h"
 
+#include "app/model/store/replay.h"
+
 namespace qs::app {
 
 MessageVisibilityFilter::MessageVisibilityFilter(const TraceIndex& index, bool isPartitioned) {
@@ -12,6 +14,16 @@ MessageVisibilityFilter::MessageVisibilityFilter(const TraceIndex& index, bool i
             if (!cut || !isPartitioned) m_visible[from.value] |= bit;
         }
     }
+}
+
+bool MessageVisibilityFilter::isMessageVisible(const InFlightMessage& flight, const ViewState& state) const {
+    const MessageKind kind = flight.message.kind;
+    const Links& links = kind == MessageKind::Notification || kind == MessageKind::PreVote ? m_open : m_visible;
+    if (!NodeSet{links[flight.from.value]}.contains(flight.message.to)) return false;
+
+    if (state.replay()) return state.replay()->flights.contains(flight.sentSeq);
+    if (flight.message.opensSession && !flight.isBlocked && !state.arePingsShown()) return false;
+    return state.isMessageKindShown(kind);
 }
 
 }  // namespace qs::app

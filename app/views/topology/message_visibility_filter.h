@@ -12,6 +12,7 @@ namespace qs::app {
 /// - heartbeats, unless the user shows them
 /// - messages to stopped nodes or across a partition
 /// - messages that open a session, if heartbeats are hidden and the message is not held
+/// - during a replay, the messages that it leaves out
 ///
 /// On a cut link that is not part of a partition, all messages except votes are shown as waiting.
 class MessageVisibilityFilter {
@@ -20,12 +21,7 @@ public:
     /// `isPartitioned` is true if the cut links form a partition.
     MessageVisibilityFilter(const TraceIndex& index, bool isPartitioned);
 
-    bool isMessageVisible(const InFlightMessage& flight, const ViewState& state) const {
-        const MessageKind kind = flight.message.kind;
-        const auto& links = kind == MessageKind::Notification || kind == MessageKind::PreVote ? m_open : m_visible;
-        if (flight.message.opensSession && !flight.isBlocked && !state.arePingsShown()) return false;
-        return state.isMessageKindShown(kind) && (links[flight.from.value] >> flight.message.to.value & 1U) != 0;
-    }
+    bool isMessageVisible(const InFlightMessage& flight, const ViewState& state) const;
     bool operator==(const MessageVisibilityFilter&) const = default;
 
 private:

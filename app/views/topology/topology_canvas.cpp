@@ -79,6 +79,7 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
         invalidateScene();
     });
     connect(&m_input, &TopologyInputHandler::changed, this, &TopologyCanvas::invalidateScene);
+    connect(&state, &ViewState::replayAdvanced, this, &TopologyCanvas::invalidateScene);
     connect(&state, &ViewState::messageFilterChanged, this, &TopologyCanvas::invalidateScene);
 }
 

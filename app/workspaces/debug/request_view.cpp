@@ -7,6 +7,7 @@
 #include <QScrollBar>
 #include <QStyledItemDelegate>
 #include <QTableView>
+#include <QToolButton>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
@@ -115,7 +116,9 @@ RequestView::RequestView(const ViewContext& context, QWidget* parent)
       m_placeholder(muted(named(wrappingLabel(m_table), u"noRequests"_s))),
       m_title(new ElidedLabel),
       m_omitted(muted(named(new WrappedLabel(this), u"omittedRequests"_s))),
-      m_traceReads(named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)) {
+      m_traceReads(named(new QCheckBox(tr("Record all reads"), this), u"traceReads"_s)),
+      m_replay(makeToolButton(u"replayRequest"_s, tr("Replay"),
+                              tr("Replay the selected request in slow motion on the Explore tab"), this)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     setUpTable();
@@ -152,7 +155,12 @@ QWidget* RequestView::createHeader() {
     setUpFilterField(*m_search, tr("Client, path or result"), tr("Search requests"));
     m_search->setToolTip(tr("Search requests (Ctrl+F)"));
     m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
-    hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_search});
+    hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_replay, m_search});
+    m_replay->setEnabled(false);
+    connect(m_replay, &QToolButton::clicked, this, [this] {
+        emit m_context.run.viewState.replayRequested(m_table->currentIndex().data(RequestModel::SeqRole).toULongLong());
+    });
+    connect(m_model, &RequestModel::modelReset, this, [this] { m_replay->setEnabled(false); });
     connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchTimer.start(SearchDelayMs); });
     connect(m_search, &QLineEdit::returnPressed, this, &RequestView::search);
     return head;
@@ -183,6 +191,8 @@ void RequestView::connectTable() {
         if (m_autoScroll) bar.setValue(maximum);
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
+        const quint64 seq = now.data(RequestModel::SeqRole).toULongLong();
+        m_replay->setEnabled(trace::as<trace::ClientCall>(m_context.run.index.records().at(seq)) != nullptr);
         if (!now.isValid() || m_refreshing) return;
         m_autoScroll = false;  // stop scrolling so that the second click of a double-click hits the same row
         const QString client = now.data(RequestModel::ClientNameRole).toString();

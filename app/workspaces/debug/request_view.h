@@ -12,6 +12,7 @@ class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QTableView;
+class QToolButton;
 
 namespace qs::app {
 
@@ -46,6 +47,7 @@ private:
     QLabel* m_title;
     WrappedLabel* m_omitted;  ///< Explains which requests are not recorded.
     QCheckBox* m_traceReads;
+    QToolButton* m_replay;
     bool m_wasTracingReads = false;
     bool m_autoScroll = true;   ///< Keeps the newest request visible.
     bool m_refreshing = false;  ///< True during a refresh, when the current row can change without user input.

@@ -227,7 +227,8 @@ private slots:
         for (const trace::Batch& batch : longRun(3))
             index.append(batch);
         LiveStatus status;
-        LiveCommandSink sink(target, index, status);
+        ViewState state;
+        LiveCommandSink sink(target, index, state, status);
         QSignalSpy refused(&sink, &LiveCommandSink::commandRejected);
         index.seekToRecord(5);
         sink.submit(command::HealAll{});
@@ -247,7 +248,8 @@ private slots:
         } target;
         TraceIndex index({Membership::ofSize(3, 0)});
         LiveStatus status;
-        LiveCommandSink sink(target, index, status);
+        ViewState state;
+        LiveCommandSink sink(target, index, state, status);
         const command::Command kill = command::Kill{{command::NodeSelector::leader()}};
         const command::Command cut = command::parse("cut minority<->majority").value();
         for (int i = 0; i < 2; ++i) {

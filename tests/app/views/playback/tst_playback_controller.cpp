@@ -33,7 +33,7 @@ struct Fixture {
     QWidget window;
     ViewState state;
     PlaybackController& playback = *new PlaybackController(index, state, live, window);
-    TimeControls& row = *new TimeControls(index, live, playback, &window);
+    TimeControls& row = *new TimeControls(index, state, live, playback, &window);
     QSignalSpy speeds{&playback, &PlaybackController::speedRequested};
     QSignalSpy goals{&playback, &PlaybackController::runUntilRequested};
     QPushButton* pause = row.findChild<QPushButton*>(u"timePause"_s);
@@ -62,11 +62,8 @@ private slots:
         const QRect place = b.pause->geometry();
         b.live.setCapabilities({});
         b.live.setSpeed({1.0, {}, 120});
-        QCOMPARE(b.speed->text(), u"real time"_s);
-        QVERIFY2(b.speed->toolTip().contains(u"120 events/s"_s), qPrintable(b.speed->toolTip()));
-        for (QAction* action : b.playback.actions())
-            QVERIFY2(!action->isEnabled(), qPrintable(action->text()));
-        QVERIFY(!b.pause->isVisible() && !b.pause->isEnabled() && !b.step->isEnabled());
+        QVERIFY(!b.speed->isVisible() && b.row.findChild<QPushButton*>(u"replayActions"_s)->isVisible());
+        QVERIFY(!b.pause->isEnabled() && !b.step->isEnabled());
         QCOMPARE(b.pause->geometry(), place);
         b.playback.setPaused(true);
         b.playback.stepSpeed(1);

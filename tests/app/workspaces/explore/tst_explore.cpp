@@ -182,7 +182,7 @@ private slots:
     void historyStatusDescribesLiveRun() {
         Fixture b;
         ZabButtonRow row(b.context, b.writer);
-        LiveCommandSink sink(b, b.run.index, b.live);
+        LiveCommandSink sink(b, b.run.index, b.run.viewState, b.live);
         const auto* status = row.findChild<QLabel*>();
         QVERIFY(status);
         b.run.index.seekToTime(VirtualTime::ofMs(1000));

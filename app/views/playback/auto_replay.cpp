@@ -1,0 +1,110 @@
+#include "app/views/playback/auto_replay.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+/// Older events are history, such as those from before the window opened a cluster.
+constexpr VirtualTime MaxSubjectAge = VirtualTime::ofMs(15'000);
+
+}  // namespace
+
+AutoReplay::AutoReplay(const TraceIndex& index, ViewState& state, const LiveStatus& live, HistoryPlayer& player)
+    : QObject(&player),
+      m_index(index),
+      m_state(state),
+      m_live(live),
+      m_player(player),
+      m_readSeq(index.records().lastSeq()),
+      m_shownSeq(m_readSeq) {
+    connect(&index, &TraceIndex::updated, this, &AutoReplay::readNewRecords);
+    connect(&state, &ViewState::cursorChanged, this, &AutoReplay::onCursorChanged);
+    connect(&player, &HistoryPlayer::replayEnding, this, &AutoReplay::startWaitingSubject);
+}
+
+void AutoReplay::setAnimationVisible(bool isVisible) {
+    m_isAnimationVisible = isVisible;
+    if (!isVisible && m_state.isReplayingAction() && m_player.isPlaying()) m_state.setCursor({});
+}
+
+bool AutoReplay::isEnabled() const {
+    const Capabilities& capabilities = m_live.capabilities();
+    const bool isViewingHistory = m_state.cursor() && !m_state.isReplayingAction();
+    return !capabilities.hasTimeControl && !capabilities.isReadOnly && m_live.speedSetting().replaysActions &&
+           m_isAnimationVisible && !m_state.shownRecipe() && !isViewingHistory;
+}
+
+void AutoReplay::readNewRecords() {
+    const RecordStore& records = m_index.records();
+    if (!isEnabled()) {
+        m_waiting.reset();
+        m_readSeq = m_shownSeq = std::max(records.lastSeq(), m_index.extent().lastSeq);
+        return;
+    }
+
+    m_readSeq = std::max(m_readSeq, records.lastSeqAt(m_index.extent().endTime - MaxSubjectAge));
+    while (m_readSeq < records.lastSeq())
+        noteSubjectOf(records.at(++m_readSeq));
+    if (!m_state.cursor()) startWaitingSubject();
+}
+
+void AutoReplay::noteSubjectOf(const trace::Record& record) {
+    const RecordStore& records = m_index.records();
+    const trace::Record& waiting = records.at(m_waiting ? m_waiting->seq : 0);
+    const bool isElectionWaiting = trace::as<trace::RoleChanged>(waiting) != nullptr;
+
+    if (const auto* changed = trace::as<trace::RoleChanged>(record)) {
+        if (changed->role == m_index.intervals().spanAt(record.node, record.seq - 1).role) return;
+        if (isElectionWaiting && record.at - waiting.at < ReplayQuietPeriod) return;
+
+        const Replay* current = m_state.replay();
+        const bool isInCurrentReplay =
+            current && current->kind == Replay::Kind::Change && record.seq <= current->stops.back().cursor.recordSeq;
+        if (!isInCurrentReplay) m_waiting = {.kind = Replay::Kind::Change, .seq = record.seq};
+        return;
+    }
+
+    // An election that is ready to be shown is more important than the requests that follow it.
+    if (isElectionWaiting && m_state.replay()) return;
+
+    const auto* issued = trace::as<trace::CommandIssued>(record);
+    if (isUserRequest(record)) {
+        m_waiting = {.kind = Replay::Kind::Request, .seq = record.seq};
+    } else if (issued && issued->source == trace::CommandSource::User) {
+        // A client's command is replayed when its request reaches a node.
+        if (records.tables().text(issued->text).starts_with("client ")) return;
+
+        m_waiting = {.kind = Replay::Kind::Change, .seq = record.seq};
+        m_shownSeq = std::max(m_shownSeq, record.seq);
+    }
+}
+
+bool AutoReplay::isUserRequest(const trace::Record& record) const {
+    const trace::ClientCall* call = asProgramRequest(record);
+    const ConnectionSpan* connection = call ? m_index.clientIndex().connection(call->connection) : nullptr;
+    return connection && !connection->isExternal && !m_index.liveState().recipes().clientOf(call->session);
+}
+
+void AutoReplay::onCursorChanged() {
+    if (m_state.replay()) {
+        m_shownSeq = std::max(m_shownSeq, m_state.cursor()->recordSeq);
+        return;
+    }
+
+    // The user has left the replay, or it has ended. What has happened until now is no longer news.
+    m_waiting.reset();
+    m_shownSeq = std::max(m_readSeq, m_shownSeq);
+}
+
+void AutoReplay::startWaitingSubject() {
+    if (!m_waiting) return;
+
+    m_waiting->earliestSeq = m_shownSeq + 1;
+    const Replay replay = planReplay(*m_waiting, m_index);
+    if (replay.hasMotion()) m_player.replay(*m_waiting);
+    if (replay.hasMotion() || replay.isComplete || replay.stops.empty()) m_waiting.reset();
+}
+
+}  // namespace qs::app
