@@ -47,52 +47,33 @@ std::optional<QRectF> findSpace(const QRectF& area, QSizeF size, const std::vect
     return best;
 }
 
-/// Returns the free box nearest to `leader`. If possible, the box avoids the leader's links and their fault labels, and
-/// leaves room for node labels that are wider than usual, such as those with a long role name or a fault.
-std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeId leader, const QRectF& area) {
-    constexpr qreal LinkPenalty = 2000;
-    constexpr qreal FaultLabelPenalty = 400;
-    constexpr qreal WideLabelPenalty = 400;
-    const qreal overhang = layout.hasCards() ? 0 : 64 * layout.scale;
-    const QSizeF faultLabels = QSizeF(190, 48) * layout.scale;
-    const NodeSet nodes = layout.sideOf(leader).nodes;
-    std::vector<QLineF> links;
-    for (const NodeId other : nodes.nodes())
-        if (other != leader) links.push_back(lineBetweenNodes(layout, leader, other));
-    const std::vector<QRectF> obstacles = nodeObstacles(layout, nodes);
-    const auto penalty = [&](const QRectF& box) {
-        const QRectF widened = box.adjusted(-overhang, 0, overhang, 0);
-        qreal out = overlapsAny(widened, obstacles) ? WideLabelPenalty : 0;
-        for (const QLineF& link : links) {
-            const QRectF labels(link.center() - QPointF(faultLabels.width(), faultLabels.height()) / 2, faultLabels);
-            out += lineIntersectsBox(link, box) ? LinkPenalty : labels.intersects(box) ? FaultLabelPenalty : 0;
-        }
-        return out * layout.scale;
-    };
-    return findSpace(area, QuorumTallySize * layout.scale, obstacles, layout.nodeCenters.at(leader), layout.scale,
-                     penalty);
+/// Returns the top right corner of `area`, or nullopt if a node is in the way of a tally there.
+std::optional<QRectF> freeTallyCorner(const TopologyLayout& layout, NodeSet nodes, const QRectF& area) {
+    QRectF corner({}, QuorumTallySize * layout.scale);
+    corner.moveTopRight(area.topRight());
+    const bool fits = corner.left() >= area.left() && corner.bottom() <= area.bottom();
+    if (!fits || overlapsAny(inflated(corner, 2), nodeObstacles(layout, nodes))) return std::nullopt;
+    return corner;
 }
 
-/// Returns the free box nearest to the top right corner of `area`, with as many rows as fit beside the links.
-QRectF findElectionSpace(const TopologyLayout& layout, NodeSet nodes, int voterCount, const QRectF& area) {
-    constexpr int MaxCandidateRows = 4;
+/// Returns the top right corner of `area`, or else the nearest free box. If possible, that box avoids the links, and
+/// leaves room for node labels that are wider than usual, such as those with a long role name or a fault.
+std::optional<QRectF> findTallySpace(const TopologyLayout& layout, NodeSet nodes, const QRectF& area) {
+    constexpr qreal LinkPenalty = 4000;
+    constexpr qreal WideLabelPenalty = 2000;
+    const qreal overhang = layout.hasCards() ? 0 : 64 * layout.scale;
     const std::vector<QRectF> obstacles = nodeObstacles(layout, nodes);
-    QPolygonF mesh;
-    for (const NodeId node : nodes.nodes())
-        mesh << layout.nodeCenters.at(node);
-    const auto penalty = [&](const QRectF& box) { return mesh.intersects(box) ? area.width() + area.height() : 0; };
-    const qreal width = std::max(QuorumTallySize.width(), 66 + 18.0 * voterCount);
-    QRectF out;
-    const auto costOf = [&](const QRectF& box) {
-        return penalty(box) + QLineF(area.topRight(), box.topRight()).length();
+    const auto meetsWideLabel = [&](const QRectF& box) {
+        return overlapsAny(box.adjusted(-overhang, 0, overhang, 0), obstacles);
     };
-    for (int rows = std::min(nodes.size(), MaxCandidateRows); rows >= (out.isNull() || penalty(out) > 0 ? 1 : 2);
-         --rows) {
-        const auto box = findSpace(area, QSizeF(width, ElectionRowHeight * (rows + 1) + 2) * layout.scale, obstacles,
-                                   area.topRight(), layout.scale, penalty);
-        if (box && (out.isNull() || costOf(*box) + 1 < costOf(out))) out = *box;
-    }
-    return out;
+    if (const auto corner = freeTallyCorner(layout, nodes, area); corner && !meetsWideLabel(*corner)) return corner;
+
+    const auto penalty = [&](const QRectF& box) {
+        qreal out = meetsWideLabel(box) ? WideLabelPenalty : 0;
+        if (overlapsAnyLink(layout, box)) out += LinkPenalty;
+        return out * layout.scale;
+    };
+    return findSpace(area, QuorumTallySize * layout.scale, obstacles, area.topRight(), layout.scale, penalty);
 }
 
 /// Returns `count` points of a regular polygon in clockwise order, stretched to fill the square from -1 to 1. Two
@@ -137,8 +118,7 @@ bool areLinksReadable(const TopologyLayout& layout, const std::vector<NodeId>& n
 bool hasSpaceForClient(const TopologyLayout& layout, NodeSet nodes, const Membership& membership, const QRectF& area) {
     std::vector<QRectF> obstacles = nodeObstacles(layout, nodes);
     if (membership.isQuorum(nodes)) {
-        // The last voter is elected if all logs are equal.
-        const auto tally = findTallySpace(layout, nodes.intersect(membership.voters).nodes().back(), area);
+        const auto tally = findTallySpace(layout, nodes, area);
         if (!tally) return false;
         obstacles.push_back(*tally);
     }
@@ -147,37 +127,60 @@ bool hasSpaceForClient(const TopologyLayout& layout, NodeSet nodes, const Member
         .has_value();
 }
 
-/// Tries several arrangements of the side's cards in `area`. Returns false if none is usable.
-bool placeNodeCards(TopologyLayout& layout, PartitionSideRegion& side, const Membership& membership,
-                    const QRectF& area) {
+struct RingArrangement {
+    qreal stretch = 1;  ///< The width of the ring relative to its preferred width.
+    bool isUpright = false;
+    bool isInCorner = false;  ///< Whether the ring is in the bottom left corner, which leaves more contiguous space.
+};
+
+/// In order of preference.
+constexpr RingArrangement RingArrangements[] = {{},
+                                                {.stretch = 1.4},
+                                                {.isUpright = true},
+                                                {.isInCorner = true},
+                                                {.isUpright = true, .isInCorner = true},
+                                                {.stretch = 0.65, .isInCorner = true}};
+
+/// Positions the side's cards on a ring within `area`.
+void arrangeRing(TopologyLayout& layout, PartitionSideRegion& side, const RingArrangement& arrangement,
+                 const QRectF& area) {
     const std::vector<NodeId> nodes = side.nodes.nodes();
     const auto count = static_cast<qreal>(nodes.size());
+    const std::vector<QPointF> ring = unitRing(nodes.size(), arrangement.isUpright);
+    const QRectF extent = QPolygonF(QList<QPointF>(ring.begin(), ring.end())).boundingRect();
+
     // The distance from the center of the ring to the outermost card centers.
     const QSizeF available = (area.size() - layout.cardSize) / 2;
     const QSizeF preferred = QSizeF(110 + 48 * count, 60 + 24 * count) * layout.scale;
-    if (!available.isValid()) return false;
-    struct Arrangement {
-        qreal stretch;  ///< The width of the ring relative to its preferred width.
-        bool isUpright;
-        bool isInCorner;  ///< Whether the ring is in the top left corner, which leaves more contiguous space.
-    };
-    for (const Arrangement each :
-         {Arrangement{1, false, false}, {1.4, false, false}, {1, true, false}, {1, false, true}, {1, true, true}}) {
-        if (each.isUpright && nodes.size() != 2) continue;
-        const std::vector<QPointF> ring = unitRing(nodes.size(), each.isUpright);
-        const QRectF extent = QPolygonF(QList<QPointF>(ring.begin(), ring.end())).boundingRect();
-        const qreal reachX = std::min(available.width(), preferred.width() * each.stretch) * extent.right();
-        const qreal reachY = std::min(available.height(), preferred.height()) * extent.bottom();
-        side.center = area.center();
-        if (each.isInCorner) side.center -= QPointF(available.width() - reachX, available.height() - reachY);
-        for (std::size_t i = 0; i < nodes.size(); ++i) {
-            QPointF offset(ring[i].x() * reachX, ring[i].y() * reachY);
-            // Keep the bottom pair of five nodes close together, which leaves the corners to client cards.
-            const qreal halfPitch = (layout.cardSize.width() + MinNodeCardDistance.width() * layout.scale) / 2 + 1;
-            if (nodes.size() == 5 && (i == 2 || i == 3)) offset.setX(std::clamp(offset.x(), -halfPitch, halfPitch));
-            layout.nodeCenters[nodes[i]] = (side.center + offset).toPoint();
+    const qreal reachX = std::min(available.width(), preferred.width() * arrangement.stretch) * extent.right();
+    const qreal reachY = std::min(available.height(), preferred.height()) * extent.bottom();
+    side.center = area.center();
+    if (arrangement.isInCorner) side.center += QPointF(reachX - available.width(), available.height() - reachY);
+
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        QPointF offset(ring[i].x() * reachX, ring[i].y() * reachY);
+        // Keep the bottom pair of five nodes close together, which leaves the corners to client cards.
+        const qreal halfPitch = (layout.cardSize.width() + MinNodeCardDistance.width() * layout.scale) / 2 + 1;
+        if (nodes.size() == 5 && (i == 2 || i == 3)) offset.setX(std::clamp(offset.x(), -halfPitch, halfPitch));
+        layout.nodeCenters[nodes[i]] = (side.center + offset).toPoint();
+    }
+}
+
+/// Tries several arrangements of the side's cards in `area`, and prefers those that leave the corner to the tally.
+/// Returns false if none is usable.
+bool placeNodeCards(TopologyLayout& layout, PartitionSideRegion& side, const Membership& membership,
+                    const QRectF& area) {
+    if (!(area.size() - layout.cardSize).isValid()) return false;
+
+    for (const bool needsCorner : {true, false}) {
+        for (const RingArrangement& arrangement : RingArrangements) {
+            if (arrangement.isUpright && side.nodes.size() != 2) continue;
+
+            arrangeRing(layout, side, arrangement, area);
+            if (needsCorner && !freeTallyCorner(layout, side.nodes, area)) continue;
+            if (areLinksReadable(layout, side.nodes.nodes()) && hasSpaceForClient(layout, side.nodes, membership, area))
+                return true;
         }
-        if (areLinksReadable(layout, nodes) && hasSpaceForClient(layout, side.nodes, membership, area)) return true;
     }
     return false;
 }
@@ -231,13 +234,8 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
         out = std::move(cards);
         break;
     }
-    for (const NodeId voter : membership.voters.nodes())
-        if (const auto box = findTallySpace(out, voter, usableArea(out.sideOf(voter), size, scale)))
-            out.quorumTallyBoxes[voter] = *box;
-    for (const PartitionSideRegion& side : out.sides)
-        if (membership.isQuorum(side.nodes))
-            out.electionTallyBox =
-                findElectionSpace(out, side.nodes, membership.voters.size(), usableArea(side, size, scale));
+    for (PartitionSideRegion& side : out.sides)
+        side.tallyBox = findTallySpace(out, side.nodes, usableArea(side, size, scale)).value_or(QRectF());
     return out;
 }
 

@@ -9,11 +9,10 @@ namespace qs::app {
 // The following lengths are in pixels at a font scale of 1.
 constexpr qreal NodeCardHeight = 84;
 constexpr qreal ClientCardHeight = 66;
-constexpr qreal ElectionRowHeight = 21;  ///< Of the title and of each candidate in the tally of an election.
 
-/// Arranges the nodes of each partition side as cards on a ring, and reserves space for the quorum tallies. Falls back
-/// to computeLayout() unless every link has space for a message label, no link passes behind a card, and every side has
-/// space for a client card.
+/// Arranges the nodes of each partition side as cards on a ring, and reserves its top right corner for the tally. Falls
+/// back to computeLayout() unless every link has space for a message label, no link passes behind a card, and every
+/// side has space for a client card.
 TopologyLayout computeCardLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
                                  qreal scale = 1);
 

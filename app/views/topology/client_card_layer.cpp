@@ -46,13 +46,6 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
     if (scene.sides != painted.sides) m_attempted = {};
     // A new leader has its tally in another place, and fault labels can move. Move the cards that are in the way.
     std::vector<QRectF> reserved = linkFaultBoxes(scene, layout);
-    // Votes fill the inside of the ring.
-    if (scene.election) {
-        const QSizeF size = QSizeF(2, 2) * layout.nodeRadius;
-        reserved.emplace_back(layout.sideOf(scene.election->votes.front().second.nodes().front()).center -
-                                  QPointF(size.width(), size.height()) / 2,
-                              size);
-    }
     std::vector<QRectF> movable = quorumTallyAreas(scene, layout);
     movable.insert(movable.end(), reserved.begin(), reserved.end());
     const auto removeCardsIn = [this](const QRectF& area) {

@@ -32,6 +32,18 @@ QPointF endOf(const TopologyLayout& layout, NodeId node, NodeId other) {
     return {c.x(), d.y() > 0 ? box->bottom() : box->top()};
 }
 
+/// Returns the links within the partition sides, each from its lower to its higher node ID.
+std::vector<DirectedLink> linksWithinSides(const TopologyLayout& layout) {
+    std::vector<DirectedLink> out;
+    for (const PartitionSideRegion& side : layout.sides) {
+        const std::vector<NodeId> nodes = side.nodes.nodes();
+        for (const NodeId a : nodes)
+            for (const NodeId b : nodes)
+                if (a < b) out.emplace_back(a, b);
+    }
+    return out;
+}
+
 }  // namespace
 
 Camera Camera::zoomedBy(qreal factor, QPointF view) const {
@@ -116,6 +128,12 @@ bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box) {
     });
 }
 
+bool overlapsAnyLink(const TopologyLayout& layout, const QRectF& box) {
+    return std::ranges::any_of(linksWithinSides(layout), [&](DirectedLink link) {
+        return lineIntersectsBox(lineBetweenNodes(layout, link.first, link.second), box);
+    });
+}
+
 std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point) {
     for (const auto& [id, center] : layout.nodeCenters) {
         if (const auto box = boxOf(layout, id)) {
@@ -130,16 +148,12 @@ std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point) {
 std::optional<DirectedLink> linkAt(const TopologyLayout& layout, QPointF point, qreal tolerance) {
     std::optional<DirectedLink> best;
     qreal nearest = tolerance;
-    for (const PartitionSideRegion& group : layout.sides) {
-        const std::vector<NodeId> nodes = group.nodes.nodes();
-        for (const NodeId a : nodes) {
-            for (const NodeId b : nodes) {
-                if (a == b) continue;
-                const qreal d = distanceToSegment(point, linkLine(layout, {a, b}));
-                if (d >= nearest) continue;
-                nearest = d;
-                best = DirectedLink{a, b};
-            }
+    for (const auto& [a, b] : linksWithinSides(layout)) {
+        for (const DirectedLink& link : {DirectedLink{a, b}, DirectedLink{b, a}}) {
+            const qreal distance = distanceToSegment(point, linkLine(layout, link));
+            if (distance >= nearest) continue;
+            nearest = distance;
+            best = link;
         }
     }
     return best;

@@ -54,6 +54,8 @@ bool lineIntersectsBox(const QLineF& line, const QRectF& box);
 bool overlapsAny(const QRectF& box, const std::vector<QRectF>& others);
 /// Returns true if the box overlaps the circle or card of any node.
 bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box);
+/// Returns true if a link between two nodes of one partition side crosses the box.
+bool overlapsAnyLink(const TopologyLayout& layout, const QRectF& box);
 /// Returns the node whose disc or border contains the point, if any.
 std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point);
 /// Returns the directed link nearest to the point, if it is within `tolerance`. Links between partition sides are not

@@ -243,8 +243,6 @@ private:
 
     void paintTallies() {
         const QRectF& area = m_layout.tallyArea;
-        m_p.setPen(QPen(m_theme.border, 1));
-        m_p.drawLine(area.topLeft(), area.topRight());
         if (m_paxos.tallies.empty()) {
             const QString text = tr("No ballots yet. Vote tallies will appear here.");
             return PaxosValueLabel(m_theme)
@@ -252,53 +250,37 @@ private:
                 .paintCentered(m_p, area.center());
         }
         constexpr qreal MinTallyWidth = 300;
+        constexpr qreal MaxTallyWidth = 460;
+        constexpr qreal TallyHeight = 72;
         const auto fit = std::max<std::size_t>(2, static_cast<std::size_t>(area.width() / (MinTallyWidth * m_scale)));
         const std::vector<BallotTallyItem> shown = selectTallies(fit, m_paxos.tallies);
-        const qreal width = area.width() / static_cast<qreal>(shown.size());
-        for (std::size_t i = 0; i < shown.size(); ++i)
-            paintTally(shown[i], {static_cast<qreal>(i) * width, area.top(), width, area.height()});
-    }
-
-    /// Paints one slice per acceptor. A slice is filled with `color` if the acceptor has answered the ballot's current
-    /// phase, and with `pale` if it has only promised.
-    void paintAcceptorSlices(const BallotTallyItem& tally, const QRectF& box, const QColor& color, const QColor& pale) {
-        const auto count = static_cast<int>(tally.acceptorStates.size());
-        const auto stateOf = [&](int i) { return tally.acceptorStates[static_cast<std::size_t>(i % count)]; };
-        const auto isFilled = [&](int i) { return stateOf(i) >= (tally.value ? 2 : 1); };
-        m_p.setPen(Qt::NoPen);
-        for (int i = 0; i < count; ++i) {
-            m_p.setBrush(isFilled(i) ? color : stateOf(i) >= 1 ? pale : m_theme.surface);
-            m_p.drawPie(box, (90 * count - 360 * i) * 16 / count, -360 * 16 / count);
-        }
-        for (int i = 1; count > 1 && i <= count; ++i) {
-            const qreal angle = 2 * M_PI * i / count;
-            m_p.setPen(QPen(isFilled(i - 1) && isFilled(i) ? m_theme.surface : color, 1.5));
-            m_p.drawLine(box.center(), box.center() + QPointF(std::sin(angle), -std::cos(angle)) * box.width() / 2);
+        const qreal width = std::min(area.width() / static_cast<qreal>(shown.size()), MaxTallyWidth * m_scale);
+        QRectF box(area.left(), area.center().y() - TallyHeight * m_scale / 2, width, TallyHeight * m_scale);
+        for (const BallotTallyItem& tally : shown) {
+            paintTally(tally, box.adjusted(6 * m_scale, 0, -6 * m_scale, 0));
+            box.translate(width, 0);
         }
     }
 
-    void paintTally(const BallotTallyItem& tally, const QRectF& area) {
-        const qreal radius = std::min(28 * m_scale, area.height() * 0.28);
-        const qreal edge = std::min(26 * m_scale, area.width() * 0.05);
-        const QPointF c(area.left() + edge + radius, area.center().y());
+    void paintTally(const BallotTallyItem& tally, const QRectF& box) {
         const QColor color = tally.value ? valueColor(tally.value.index, m_theme) : m_theme.followerNode;
-        const QColor pale = tally.value ? valueFill(tally.value.index, m_theme) : m_theme.followerTint;
-        paintAcceptorSlices(tally, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale);
-        QPen rim(color, tally.isChosen ? 2.6 : 1.6);
-        if (!tally.hasQuorum && !tally.isChosen) rim.setDashPattern({3, 2});
-        drawCircle(m_p, rim, Qt::NoBrush, c, radius + 2);
-        const qreal left = c.x() + radius + 16 * m_scale;
+        drawRoundedRect(m_p, QPen(tally.isChosen ? color : m_theme.controlBorder, 1), m_theme.surface, box, 6);
+
+        const QRectF row = box.adjusted(4, box.height() / 3, -4, -box.height() / 3);
+        paintTallyMarks(m_p, tally.acceptors, m_scene, row, color, m_theme);
+
         PaxosValueLabel title(m_theme);
-        title.add(tally.title, uiFont(FontSize::Button, true), m_theme.text);
+        title.add(tally.title, smallFont(true), m_theme.text);
         if (tally.value) {
-            title.add(tally.value, uiFont(FontSize::Button, true));
+            title.add(tally.value, smallFont(true));
         } else {
-            title.add(tr("no value yet"), normalFont(), m_theme.mutedText);
+            title.add(tr("no value yet"), smallFont(), m_theme.mutedText);
         }
-        title.paint(m_p, {left, c.y() - 11 * m_scale});
-        const QFont font = smallFont();
-        const QString text = elideWords(tally.summary, font, area.right() - left - 8);
-        PaxosValueLabel(m_theme).add(text, font, m_theme.mutedText).paint(m_p, {left, c.y() + 12 * m_scale});
+        title.paintCentered(m_p, row.center() - QPointF(0, row.height()));
+
+        const QFont font = uiFont(FontSize::Small);
+        drawText(m_p, font, m_theme.text, row.translated(0, row.height()), Qt::AlignCenter,
+                 elideWords(tally.summary, font, row.width()));
     }
 
     QPainter& m_p;

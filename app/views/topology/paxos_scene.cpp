@@ -77,11 +77,12 @@ private:
         out.isChosen = std::ranges::any_of(m_paxos.chosenValues(), [&](const ChosenValue& chosen) {
             return chosen.ballot == ballot || (chosen.value == view.value && m_rules.isQuorum(view.acceptedBy));
         });
-        out.hasQuorum = m_rules.isQuorum(out.value ? view.acceptedBy : view.promisedBy);
+        const NodeSet counted = out.value ? view.acceptedBy : view.promisedBy;
         for (const NodeId acceptor : m_rules.acceptors.nodes())
-            out.acceptorStates.push_back(view.acceptedBy.contains(acceptor)   ? 2
-                                         : view.promisedBy.contains(acceptor) ? 1
-                                                                              : 0);
+            out.acceptors.push_back({.id = acceptor,
+                                     .isLogged = view.promisedBy.contains(acceptor),
+                                     .isAcknowledged = counted.contains(acceptor),
+                                     .isUnreachable = !m_state.node(acceptor).isAlive});
         out.summary = out.value ? acceptanceSummary(ballot, view, out.isChosen) : promiseSummary(ballot, view);
         return out;
     }

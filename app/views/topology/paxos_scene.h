@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/model/history/trace_index.h"
+#include "app/model/text/protocol_presenter.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/topology/geometry.h"
 #include "engine/base/paxos_rules.h"
@@ -35,10 +36,9 @@ struct PaxosNodeItem {
 struct BallotTallyItem {
     QString title;  ///< For example, "Ballot 1.2".
     IndexedPaxosValue value;
-    QString summary;                  ///< Which acceptors have promised or accepted, and how many more are needed.
-    std::vector<int> acceptorStates;  ///< For each acceptor: 0 for no response, 1 for promised, 2 for accepted.
-    /// True if a quorum has accepted the ballot's value. Before the ballot has a value, true if a quorum has promised.
-    bool hasQuorum = false;
+    QString summary;  ///< Which acceptors have promised or accepted, and how many more are needed.
+    /// An acceptor has acknowledged once it has answered the ballot's current phase. A promise counts as logged.
+    std::vector<TallyVoter> acceptors;
     bool isChosen = false;
     bool operator==(const BallotTallyItem&) const = default;
 };

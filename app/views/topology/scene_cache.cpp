@@ -107,13 +107,9 @@ QRegion SceneCache::dirtyRegion(const TopologyScene& scene, const ClientCardLaye
     }
     for (const QRectF& box : cards.dirtyRects(scene.cards, layout))
         add(box);
-    if (scene.election != m_scene.election) add(layout.electionTallyBox.adjusted(-2, -2, 2, 2));
-    if (scene.proposals != m_scene.proposals) {
-        for (const TopologyScene* each : {&m_scene, &scene})
-            for (const ProposalItem& tally : each->proposals)
-                if (const QRectF box = quorumTallyBox(layout, tally.leader); !box.isNull())
-                    add(cardBoundingBox(box, layout.nodeCenters.at(tally.leader)));
-    }
+    if (scene.election != m_scene.election || scene.proposals != m_scene.proposals)
+        for (const PartitionSideRegion& side : layout.sides)
+            add(side.tallyBox.adjusted(-2, -2, 2, 2));
     return out;
 }
 

@@ -1,13 +1,10 @@
-// Paints the quorum tally of a proposal: its zxid, one mark per voter, and the number of ACKs. Also paints the tally of
-// an election.
+// Paints the quorum tally of a proposal or an election: its title, one mark per voter, and the count.
 #include <algorithm>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
-#include "app/views/topology/card_layout.h"
 #include "app/views/topology/scene_painter.h"
-#include "app/views/topology/topology_text.h"
 
 namespace qs::app {
 
@@ -18,8 +15,8 @@ constexpr qreal MinNumberedMarkSize = 14;
 
 /// The mark is filled once the voter's ACK has been counted, solid if the voter has logged the proposal, and dashed
 /// otherwise. An unreachable voter that has sent no ACK is struck through.
-void paintTallyVoter(QPainter& p, const TallyVoter& voter, const QRectF& box, const QColor& color, const Theme& theme) {
-    const QString name = box.width() < MinNumberedMarkSize ? QString() : QString::number(voter.id.value);
+void paintTallyVoter(QPainter& p, const TallyVoter& voter, const QString& name, const QRectF& box, const QColor& color,
+                     const Theme& theme) {
     if (voter.isAcknowledged) return paintNodeBadge(p, box, name, color, theme);
     QPen outline(voter.isLogged ? color : theme.mutedText, 1.3);
     if (!voter.isLogged) outline.setDashPattern({2.5, 2});
@@ -29,7 +26,12 @@ void paintTallyVoter(QPainter& p, const TallyVoter& voter, const QRectF& box, co
     if (voter.isUnreachable) p.drawLine(box.bottomLeft(), box.topRight());
 }
 
-void paintQuorumTally(QPainter& p, const ProposalItem& tally, const QRectF& box, qreal scale, const Theme& theme) {
+void paintQuorumTally(QPainter& p, const ProposalItem& tally, const TopologyScene& scene, const TopologyLayout& layout,
+                      const Theme& theme) {
+    const QRectF box = quorumTallyBox(layout, tally.leader);
+    if (box.isNull()) return;
+
+    const qreal scale = layout.scale;
     const QColor color = tally.isCommitted ? theme.statusOk : theme.proposal;
     drawRoundedRect(p, QPen(tally.isCommitted ? color : theme.controlBorder, 1), theme.surface, box, 6);
     const QRectF inside = box.adjusted(4 * scale, 3 * scale, -4 * scale, -3 * scale);
@@ -40,87 +42,60 @@ void paintQuorumTally(QPainter& p, const ProposalItem& tally, const QRectF& box,
     drawLine(tally.title, uiFont(FontSize::Table, true), color, Qt::AlignTop);
     drawLine(tally.ackCountText, uiFont(FontSize::Small), theme.text, Qt::AlignBottom);
 
-    const auto count = static_cast<qreal>(tally.voters.size());
-    const qreal pitch = std::min((VoterMarkSize + 5) * scale, inside.width() / count);
-    QRectF mark({}, QSizeF(1, 1) * std::min(VoterMarkSize * scale, pitch - 1));
-    mark.moveCenter(inside.center() + QPointF(-pitch * (count - 1) / 2, scale));
-    for (const TallyVoter& voter : tally.voters) {
-        paintTallyVoter(p, voter, mark, color, theme);
-        mark.translate(pitch, 0);
-    }
+    QRectF row(0, 0, inside.width(), VoterMarkSize * scale);
+    row.moveCenter(inside.center() + QPointF(0, scale));
+    paintTallyMarks(p, tally.voters, scene, row, color, theme);
 }
 
-/// Paints one row of voters for each candidate, and a line at the quorum. Candidates without space share the last row.
-void paintElectionTally(QPainter& p, const ElectionItem& election, const QRectF& box, qreal scale, const Theme& theme) {
-    constexpr qreal NameWidth = 52;
-    const auto maxRows = static_cast<std::size_t>(box.height() / (ElectionRowHeight * scale)) - 1;
-    const QFont bold = uiFont(FontSize::Small, true);
-    QRectF row(box.left() + 8 * scale, box.top(), box.width() - 14 * scale, ElectionRowHeight * scale);
-    const auto unusedRows = static_cast<qreal>(maxRows - std::min(maxRows, election.votes.size()));
-    drawRoundedRect(p, QPen(theme.controlBorder, 1), theme.surface, box.adjusted(0, 0, 0, -unusedRows * row.height()),
-                    6);
-    drawText(p, bold, theme.text, row, Qt::AlignVCenter, election.title);
-    drawText(p, uiFont(FontSize::Small), theme.mutedText, row, Qt::AlignVCenter | Qt::AlignRight, election.quorumText);
+/// Returns true if the partition side that consists of `nodes` has a tally, a leader, or enough voters to elect one.
+bool needsTallySpace(const TopologyScene& scene, NodeSet nodes) {
+    const auto side = std::ranges::find(scene.sides, nodes, &PartitionSideItem::nodes);
+    if (side == scene.sides.end()) return true;
+    if (side->status == SideStatus::Electing || side->status == SideStatus::LostLeader) return true;
 
-    const qreal pitch = std::min((VoterMarkSize + 5) * scale, (row.width() - NameWidth * scale) / election.voterCount);
-    const qreal side = std::min(VoterMarkSize * scale, pitch - 3);
-    const auto markAt = [&](int column) {
-        return QRectF(row.left() + NameWidth * scale + pitch * column, row.center().y() - side / 2, side, side);
+    const auto leadsHere = [nodes](const NodeItem& node) {
+        return nodes.contains(node.id) && node.role == trace::Role::Leading;
     };
-    int column = 0;
-    for (std::size_t i = 0; i < election.votes.size(); ++i) {
-        const auto& [candidate, voters] = election.votes[i];
-        const QColor color = candidateColor(candidate, theme);
-        const bool isShared = election.votes.size() > maxRows && i + 1 >= maxRows && i > 0;
-        if (isShared && maxRows == 1) return;
-        if (i < maxRows) {
-            row.translate(0, row.height());
-            column = 0;
-            drawText(p, bold, isShared ? theme.mutedText : color, row, Qt::AlignVCenter,
-                     isShared ? TopologyText::tr("Others") : TopologyText::tr("Node %1").arg(candidate.value));
-        }
-        for (const NodeId voter : voters.nodes())
-            paintNodeBadge(p, markAt(column++), QString::number(voter.value), color, theme);
-        if (isShared) continue;
-        while (column < election.voterCount)
-            drawEllipse(p, QPen(theme.controlBorder, 1, Qt::DashLine), Qt::NoBrush, markAt(column++));
-        if (election.quorumSize > 0)
-            p.fillRect(
-                QRectF(markAt(election.quorumSize).left() - (pitch - side) / 2 - 0.75, row.top(), 1.5, row.height()),
-                theme.text);
-    }
+    const auto isHere = [nodes](const ProposalItem& tally) { return nodes.contains(tally.leader); };
+    return std::ranges::any_of(scene.nodes, leadsHere) || std::ranges::any_of(scene.proposals, isHere);
 }
 
 }  // namespace
 
+void paintTallyMarks(QPainter& p, const std::vector<TallyVoter>& voters, const TopologyScene& scene, const QRectF& row,
+                     const QColor& color, const Theme& theme) {
+    const auto count = static_cast<qreal>(voters.size());
+    const qreal pitch = std::min(row.height() * 1.25, row.width() / count);
+    QRectF mark({}, QSizeF(1, 1) * std::min(row.height(), pitch - 1));
+    mark.moveCenter(row.center() - QPointF(pitch * (count - 1) / 2, 0));
+
+    for (const TallyVoter& voter : voters) {
+        // The tally of a reconfiguration includes a voter that has been removed.
+        const auto node = std::ranges::find(scene.nodes, voter.id, &NodeItem::id);
+        const QString name = node == scene.nodes.end() ? QString::number(voter.id.value) : node->name;
+        paintTallyVoter(p, voter, mark.width() < MinNumberedMarkSize ? QString() : name, mark, color, theme);
+        mark.translate(pitch, 0);
+    }
+}
+
 QRectF quorumTallyBox(const TopologyLayout& layout, NodeId leader) {
-    const auto box = layout.quorumTallyBoxes.find(leader);
-    return box == layout.quorumTallyBoxes.end() ? QRectF() : box->second;
+    return layout.nodeCenters.contains(leader) ? layout.sideOf(leader).tallyBox : QRectF();
 }
 
 std::vector<QRectF> quorumTallyAreas(const TopologyScene& scene, const TopologyLayout& layout) {
+    if (!scene.hasTallies) return {};
+
     std::vector<QRectF> out;
-    if (scene.election && !layout.electionTallyBox.isNull()) out.push_back(layout.electionTallyBox);
-    for (const NodeItem& node : scene.nodes) {
-        const bool leads = node.alive && node.role == trace::Role::Leading && !node.candidacy;
-        const bool hasTally = std::ranges::count(scene.proposals, node.id, &ProposalItem::leader) > 0;
-        if (const QRectF box = quorumTallyBox(layout, node.id); (leads || hasTally) && !box.isNull())
-            out.push_back(box);
-    }
+    for (const PartitionSideRegion& side : layout.sides)
+        if (!side.tallyBox.isNull() && needsTallySpace(scene, side.nodes)) out.push_back(side.tallyBox);
     return out;
 }
 
 void paintQuorumTallies(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
-    if (scene.election && !layout.electionTallyBox.isNull())
-        paintElectionTally(p, *scene.election, layout.electionTallyBox, layout.scale, theme);
-    for (const ProposalItem& tally : scene.proposals) {
-        const QRectF box = quorumTallyBox(layout, tally.leader);
-        if (box.isNull()) continue;
-        p.setPen(QPen(theme.leaderNode, 1.4, Qt::DotLine));
-        p.drawLine(layout.nodeCenters.at(tally.leader), box.center());
-        paintQuorumTally(p, tally, box, layout.scale, theme);
-    }
+    if (scene.election) paintQuorumTally(p, *scene.election, scene, layout, theme);
+    for (const ProposalItem& tally : scene.proposals)
+        paintQuorumTally(p, tally, scene, layout, theme);
 }
 
 }  // namespace qs::app

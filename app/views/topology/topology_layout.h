@@ -17,8 +17,9 @@ enum class LabelSide { Right, Left, Below, Above };
 /// The region of a group of nodes that can reach each other.
 struct PartitionSideRegion {
     NodeSet nodes;
-    QRectF box;      ///< The frame drawn around this side of the partition. Null if there is no partition.
-    QPointF center;  ///< The point between the voters.
+    QRectF box;            ///< The frame drawn around this side of the partition. Null if there is no partition.
+    QPointF center;        ///< The point between the voters.
+    QRectF tallyBox = {};  ///< Where the side's quorum tally is drawn. Null if there is no space.
 };
 
 struct TopologyLayout {
@@ -29,13 +30,10 @@ struct TopologyLayout {
     std::vector<PartitionSideRegion> sides;
     std::map<NodeId, QSizeF> nodeBoxSizes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
     QSizeF cardSize;                        ///< The size of every node if nodes are drawn as cards. Otherwise empty.
-    /// Where each voter's quorum tally is drawn while it leads. A voter is missing if there is no space.
-    std::map<NodeId, QRectF> quorumTallyBoxes;
-    QRectF electionTallyBox;  ///< On the side that has a quorum. Null if there is no such side, or no space.
-    QRectF headlineArea;      ///< Area for the Paxos status headline. Null if the view has no headline.
-    QRectF tallyArea;         ///< Area for the ballot tallies. Null if there are none.
-    bool isCompact = false;   ///< Whether the only label of a node is NodeItem::clientsText.
-    bool hasLabels = true;    ///< False if the sides of a partition are too narrow for the labels of their nodes.
+    QRectF headlineArea;                    ///< Area for the Paxos status headline. Null if the view has no headline.
+    QRectF tallyArea;                       ///< Area for the ballot tallies. Null if there are none.
+    bool isCompact = false;                 ///< Whether the only label of a node is NodeItem::clientsText.
+    bool hasLabels = true;  ///< False if the sides of a partition are too narrow for the labels of their nodes.
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< Font scale relative to the default size.
 

@@ -37,9 +37,9 @@ NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& in
     return index.membership().isQuorum(out) ? out : NodeSet();
 }
 
-/// Counts the votes that the `voters` currently cast in their newest round. A node that merely looks for an established
-/// leader causes no election.
-std::optional<ElectionItem> electionOf(const std::vector<NodeItem>& nodes, NodeSet voters,
+/// Counts the votes for the candidate that is ahead in the newest round of the `voters`. A node that merely looks for
+/// an established leader causes no election.
+std::optional<ProposalItem> electionOf(const std::vector<NodeItem>& nodes, NodeSet voters,
                                        const Membership& membership) {
     std::map<std::uint32_t, std::map<NodeId, NodeSet>> rounds;
     for (const NodeItem& node : nodes) {
@@ -51,14 +51,20 @@ std::optional<ElectionItem> electionOf(const std::vector<NodeItem>& nodes, NodeS
         }
     }
     if (rounds.empty()) return std::nullopt;
+
     const auto& [round, votes] = *rounds.rbegin();
-    ElectionItem out{
-        TopologyText::tr("Round %1").arg(round), {}, membership.voters.size(), 0, {votes.rbegin(), votes.rend()}};
-    std::ranges::stable_sort(out.votes, std::greater(), [](const auto& each) { return each.second.size(); });
-    if (membership.weights.empty() && membership.groups.empty()) {
-        out.quorumSize = out.voterCount / 2 + 1;
-        out.quorumText = TopologyText::tr("quorum: %1 of %2").arg(out.quorumSize).arg(out.voterCount);
-    }
+    const auto rank = [](const auto& each) { return std::pair(each.second.size(), each.first); };
+    const auto& [candidate, supporters] = *std::ranges::max_element(votes, {}, rank);
+    const QString count = TopologyText::tr("%1 of %2 votes").arg(supporters.size()).arg(membership.voters.size());
+
+    ProposalItem out;
+    // The candidate may have crashed or be on another side. The tally belongs to the side of its supporters.
+    out.leader = voters.contains(candidate) ? candidate : supporters.nodes().front();
+    out.title = TopologyText::tr("node %1 in round %2").arg(candidate.value).arg(round);
+    out.ackCountText = withQuorumSize(count, membership);
+    for (const NodeId voter : membership.voters.nodes())
+        out.voters.push_back(
+            {.id = voter, .isAcknowledged = supporters.contains(voter), .isUnreachable = !voters.contains(voter)});
     return out;
 }
 
@@ -174,6 +180,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
         s.nodes.back().role = trace::Role::Following;
         s.nodes.back().isVoter = true;
     }
+    s.hasTallies = traitsOf(index.settings().protocol).hasLeader;
     s.election = electionOf(s.nodes, voting, index.membership());
     addLinks(s, index, state, focus);
     std::vector<PlacedClient> clients = clientsAt(index.shownState(), requests);

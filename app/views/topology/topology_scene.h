@@ -73,16 +73,6 @@ struct PartitionSideItem {
     bool operator==(const PartitionSideItem&) const = default;
 };
 
-/// The tally of an election among nodes that form a quorum.
-struct ElectionItem {
-    QString title;
-    QString quorumText;
-    int voterCount = 0;
-    int quorumSize = 0;                             ///< 0 if weights or groups define the quorum.
-    std::vector<std::pair<NodeId, NodeSet>> votes;  ///< Each candidate and its voters, with the most votes first.
-    bool operator==(const ElectionItem&) const = default;
-};
-
 struct TopologyScene {
     std::vector<PartitionSideItem> sides;  ///< The sides of the partition. Empty if there is no partition.
     /// Describes the network if links are cut but do not form a partition. Otherwise nullopt.
@@ -91,7 +81,9 @@ struct TopologyScene {
     std::vector<NodeItem> nodes;
     /// At most one per partition side: the oldest uncommitted proposal of the newest leader, or else its last proposal.
     std::vector<ProposalItem> proposals;
-    std::optional<ElectionItem> election;
+    /// The votes for the candidate that is ahead. They replace the proposal of that partition side.
+    std::optional<ProposalItem> election;
+    bool hasTallies = false;  ///< Whether the protocol has a leader, whose proposals are tallied.
     std::vector<ClientCard> cards;
     std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
     MessageVisibilityFilter visibleLinks;

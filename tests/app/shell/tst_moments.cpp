@@ -168,7 +168,7 @@ private slots:
             const TopologyScene scene = f.scene();
             for (const std::size_t node : {0U, 2U})
                 QVERIFY(scene.nodes[node].candidacy.value().decidingField == 0U);
-            QCOMPARE(scene.election.value().votes.front().second.size(), 2);
+            QCOMPARE(std::ranges::count(scene.election.value().voters, true, &TallyVoter::isAcknowledged), 2);
             QCOMPARE(zabPresenter().cardOf(f.run.index.node(NodeId{3}), "/hello", f.run.index).fields[1].value,
                      NoFieldValue);
         });

@@ -157,7 +157,19 @@ private slots:
         for (const QSizeF size : {QSizeF(1204, 456), QSizeF(1364, 600)}) {
             const TopologyLayout layout = computeCardLayout(bench.index.membership(), {}, size);
             for (const QRectF& label : linkFaultBoxes(scene, layout))
-                QVERIFY(!label.intersects(layout.quorumTallyBoxes.at(NodeId{3})));
+                QVERIFY(!label.intersects(layout.sides.front().tallyBox));
+        }
+    }
+
+    /// The smallest size is that of a 1280x720 window with an open panel.
+    void tallyIsInTopRightCorner() {
+        for (const QSizeF size : {QSizeF(820, 333), QSizeF(1204, 333), QSizeF(1260, 480)}) {
+            for (int voters = 1; voters <= 5; ++voters) {
+                const TopologyLayout layout = computeCardLayout(Membership::ofSize(voters, 0), {}, size);
+                QVERIFY(layout.hasCards());
+                QCOMPARE(layout.sides.front().tallyBox.topRight(),
+                         usableArea(layout.sides.front(), size, 1).topRight());
+            }
         }
     }
 
