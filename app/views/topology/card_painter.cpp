@@ -1,5 +1,6 @@
 // Positions and paints client cards.
 #include <QFontMetricsF>
+#include <QRegularExpression>
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -23,7 +24,7 @@ constexpr std::array<qreal, 4> CardWidths{210, 190, 170, 150};
 /// A narrower card is preferred if its distance to the node is less than this fraction of the wider card's distance.
 constexpr qreal NarrowerCardDistanceRatio = 0.6;
 /// Minimum distance from a card to nodes, labels, other cards and the frame of its partition side.
-constexpr qreal CardGap = 10;
+constexpr qreal CardGap = 8;
 constexpr qreal CardStep = 12;  ///< Distance between candidate positions.
 /// Penalty for a card position that covers a link, in pixels of extra distance from the node.
 constexpr qreal LinkCost = 2000;
@@ -33,7 +34,7 @@ constexpr qreal CrowdingCost = 150;
 constexpr QSizeF NotificationSpace(150, 34);
 constexpr qreal MessageHalfWidth = 18;  ///< Half the width of a message, including its arrow.
 constexpr qreal CardPadding = 8;
-constexpr qreal PlugSize = 17;
+constexpr qreal PlugSize = 16;
 constexpr qreal StatusIconSize = 13;
 
 /// Returns the width needed to show the whole request.
@@ -42,10 +43,13 @@ qreal preferredWidth(const ClientCard& card, qreal scale) {
     return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, MaxCardWidth * scale);
 }
 
-/// Returns the minimum width at which the response is not elided.
-qreal minWidthOf(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Small, true)).horizontalAdvance(card.responseText) + 2;
-    return textWidth + (StatusIconSize + 5 + 2 * CardPadding) * scale;
+/// Returns coordinates from `first` to exactly `last` that are at most `step` apart, or none if `last` is smaller.
+std::vector<qreal> gridCoordinates(qreal first, qreal last, qreal step) {
+    std::vector<qreal> out;
+    for (qreal at = first; at < last; at += step)
+        out.push_back(at);
+    if (first <= last) out.push_back(last);
+    return out;
 }
 
 /// Searches for the best free position for one node's card.
@@ -73,8 +77,9 @@ public:
     /// Returns the best position within `bounds`, or nullopt if the card does not fit.
     std::optional<Candidate> search(const QRectF& bounds, QSizeF size) {
         const qreal step = CardStep * m_layout.scale;
-        for (qreal y = bounds.top(); y + size.height() <= bounds.bottom(); y += step)
-            for (qreal x = bounds.left(); x + size.width() <= bounds.right(); x += step)
+        const std::vector<qreal> columns = gridCoordinates(bounds.left(), bounds.right() - size.width(), step);
+        for (const qreal y : gridCoordinates(bounds.top(), bounds.bottom() - size.height(), step))
+            for (const qreal x : columns)
                 tryPosition({{x, y}, size});
         return m_best;
     }
@@ -141,7 +146,11 @@ QColor statusColor(CardResponseStatus sign, const Theme& theme) {
     return theme.mutedText;
 }
 
-Icon iconOf(CardResponseStatus sign) {
+Icon iconOf(const ClientCard& card) {
+    // The eye disappears when a one-time watch fires.
+    if (card.showsWatch) return card.symbol.isWatching ? Icon::Watch : Icon::Messages;
+
+    const CardResponseStatus sign = card.status;
     if (sign == CardResponseStatus::Success) return Icon::Checkmark;
     return sign == CardResponseStatus::Failure || sign == CardResponseStatus::Outdated ? Icon::Close : Icon::Clock;
 }
@@ -152,6 +161,46 @@ void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QF
     p.setFont(font);
     p.setPen(color);
     drawTextLine(p, line, text, elision);
+}
+
+/// Wraps `text` from `line` onto the line below it.
+void drawTwoCardLines(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
+    // The only words that can exceed a line are event types such as NodeChildrenChanged, which break at a capital.
+    static const QRegularExpression lastBreak(QStringLiteral(R"(^.+(?= |\p{Han})|^.+(?=\p{Lu}))"));
+    const QFontMetricsF metrics(font);
+    QString head = text;
+    while (!head.isEmpty() && metrics.horizontalAdvance(head) > line.width() + 1)
+        head = lastBreak.match(head).captured();
+
+    drawCardLine(p, line, head, font, color);
+    drawCardLine(p, line.translated(0, line.height()), text.mid(head.size()).trimmed(), font, color, Qt::ElideRight);
+}
+
+/// Paints the request and the response in the two rows of `body`. A response that needs both rows replaces the request.
+void paintCardBody(QPainter& p, const ClientCard& card, const QRectF& body, qreal scale, const Theme& theme) {
+    const QFont plain = uiFont(FontSize::Small);
+    const QFont bold = uiFont(FontSize::Small, true);
+    const qreal iconSize = StatusIconSize * scale;
+    const qreal indent = iconSize + 4 * scale;
+    const qreal responseWidth = QFontMetricsF(bold).horizontalAdvance(card.responseText);
+    const bool wraps = indent + responseWidth > body.width() + 1;
+
+    QRectF row = body.adjusted(0, 0, 0, -body.height() / 2);
+    if (!wraps) {
+        drawCardLine(p, row, card.requestText, plain, theme.text);
+        row.translate(0, row.height());
+    }
+    if (card.responseText.isEmpty()) return;
+
+    const QColor color = card.showsWatch ? theme.request : statusColor(card.status, theme);
+    paintIcon(p, iconOf(card), {row.left(), row.center().y() - iconSize / 2, iconSize, iconSize}, color);
+    row.setLeft(row.left() + indent);
+    if (wraps) return drawTwoCardLines(p, row, card.responseText, bold, color);
+    drawCardLine(p, row, card.responseText, bold, color);
+
+    const qreal latencyStart = row.width() - QFontMetricsF(plain).horizontalAdvance(card.latencyText) - 1;
+    if (!card.showsWatch && latencyStart >= responseWidth + 5 * scale)
+        drawCardLine(p, row.adjusted(latencyStart, 0, 0, 0), card.latencyText, plain, theme.mutedText);
 }
 
 void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {
@@ -173,36 +222,20 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     const bool titleFits = QFontMetricsF(small).horizontalAdvance(card.title) + 1 <= titleLine.width();
     drawCardLine(p, titleLine, titleFits ? card.title : card.shortTitle, small, theme.mutedText, Qt::ElideRight);
     drawCardLine(p, line(0, inside.width() - moreWidth + 6), more, small, theme.mutedText);
-    drawCardLine(p, line(1, 0), card.requestText, uiFont(FontSize::Small), theme.text);
-    if (card.responseText.isEmpty()) return;
-    const QColor color = card.showsWatch ? theme.request : statusColor(card.status, theme);
-    // The eye disappears when a one-time watch fires.
-    const Icon icon = !card.showsWatch ? iconOf(card.status) : card.symbol.isWatching ? Icon::Watch : Icon::Messages;
-    const qreal sign = StatusIconSize * scale;
-    paintIcon(p, icon, {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
-    drawCardLine(p, line(2, sign + 5 * scale), card.responseText, uiFont(FontSize::Small, true), color);
-    const qreal responseEnd =
-        sign + 10 * scale + QFontMetricsF(uiFont(FontSize::Small, true)).horizontalAdvance(card.responseText);
-    const qreal latencyStart = inside.width() - QFontMetricsF(small).horizontalAdvance(card.latencyText) - 1;
-    if (!card.showsWatch && latencyStart >= responseEnd)
-        drawCardLine(p, line(2, latencyStart), card.latencyText, small, theme.mutedText);
+    paintCardBody(p, card, line(1, 0) | line(2, 0), scale, theme);
 }
 
-/// Returns the widest card rectangle that covers no link, unless a narrower one is much closer to the node. The card is
-/// wide enough for its response if the partition side allows. Returns nullopt if the card does not fit.
+/// Returns the widest card rectangle that covers no link, unless a narrower one is much closer to the node.
+/// Returns nullopt if the card does not fit.
 std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout& layout, const QRectF& bounds,
                                    const std::vector<QRectF>& occupied, const ClientCardPositions& placed) {
     const QPointF node = layout.nodeCenters.at(card.node);
     const auto distance = [&node](const QRectF& rect) { return QLineF(node, rect.center()).length(); };
     std::vector<qreal> widths{preferredWidth(card, layout.scale)};
-    const qreal minWidth = minWidthOf(card, layout.scale);
     for (const qreal width : CardWidths)
-        widths.push_back(std::max(minWidth, width * layout.scale));
+        if (width * layout.scale < widths.front()) widths.push_back(width * layout.scale);
     std::optional<PositionSearch::Candidate> best;
-    widths.push_back(0);  // as a last resort, elide the response
-    for (const qreal candidate : widths) {
-        if (candidate == 0 && best) break;
-        const qreal width = candidate == 0 ? CardWidths.back() * layout.scale : candidate;
+    for (const qreal width : widths) {
         const QSizeF size(std::min(width, bounds.width()), ClientCardHeight * layout.scale);
         const auto found = PositionSearch(card.node, layout, occupied, placed).search(bounds, size);
         if (!found || (best && found->isOnLink && !best->isOnLink)) continue;

@@ -32,19 +32,15 @@ std::vector<QRectF> cardObstacles(const TopologyScene& scene, const TopologyLayo
 
 void ClientCardLayer::reset() {
     m_positions.clear();
+    m_lastPositions.clear();
     m_attempted = {};
 }
 
 void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painted, const TopologyLayout& layout,
                                QSizeF canvas) {
-    // Cards should not cover the labels of cut or faulty links.
-    const auto faults = [](const LinkItem& link) { return link.faults.size(); };
-    if (scene.connectivity.has_value() != painted.connectivity.has_value() ||
-        !std::ranges::equal(scene.links, painted.links, {}, faults, faults))
-        reset();
     // The partition changed and may have freed space, so retry the cards that did not fit.
     if (scene.sides != painted.sides) m_attempted = {};
-    // A new leader has its tally in another place, and fault labels can move. Move the cards that are in the way.
+    // Fault labels and the tally of a minority side come and go. Move the cards that are in the way.
     std::vector<QRectF> reserved = linkFaultBoxes(scene, layout);
     std::vector<QRectF> movable = quorumTallyAreas(scene, layout);
     movable.insert(movable.end(), reserved.begin(), reserved.end());
@@ -65,13 +61,28 @@ void ClientCardLayer::placeAll(TopologyScene& scene, const TopologyScene& painte
     if (std::exchange(m_attempted, nodes) != nodes) {
         std::vector<QRectF> obstacles = cardObstacles(scene, layout, nodes);
         obstacles.insert(obstacles.end(), reserved.begin(), reserved.end());
-        placeCards(m_positions, scene.cards, layout, canvas, obstacles);
+        placeNewCards(scene.cards, layout, canvas, obstacles);
     }
     for (const ClientCard& card : scene.cards) {
         if (m_positions.contains(card.node)) continue;
         const auto node = std::ranges::find(scene.nodes, card.node, &NodeItem::id);
         if (node != scene.nodes.end()) node->clients.push_back(card.symbol);
     }
+}
+
+void ClientCardLayer::placeNewCards(const std::vector<ClientCard>& cards, const TopologyLayout& layout, QSizeF canvas,
+                                    const std::vector<QRectF>& obstacles) {
+    for (const ClientCard& card : cards) {
+        const auto last = m_lastPositions.find(card.node);
+        if (last == m_lastPositions.end() || overlapsAny(last->second, obstacles)) continue;
+
+        const auto isInTheWay = [&last](const auto& other) { return other.second.intersects(last->second); };
+        if (std::ranges::none_of(m_positions, isInTheWay)) m_positions.insert(*last);
+    }
+
+    placeCards(m_positions, cards, layout, canvas, obstacles);
+    for (const auto& [node, box] : m_positions)
+        m_lastPositions[node] = box;
 }
 
 std::vector<QRectF> ClientCardLayer::dirtyRects(const std::vector<ClientCard>& cards,

@@ -1,5 +1,6 @@
 // Positions the client cards of the topology canvas, and finds the card at a point. A card keeps its position until
-// the layout changes or labels need the space. All coordinates are scene coordinates.
+// the layout changes or a label needs the space, and returns to that position after it has collapsed. All coordinates
+// are scene coordinates.
 #pragma once
 
 #include "app/views/topology/topology_scene.h"
@@ -22,9 +23,13 @@ public:
     const ClientCard* cardAt(QPointF point) const;
 
 private:
+    void placeNewCards(const std::vector<ClientCard>& cards, const TopologyLayout& layout, QSizeF canvas,
+                       const std::vector<QRectF>& obstacles);
+
     ClientCardPositions m_positions;
-    NodeSet m_attempted;                 ///< The nodes that had cards when positions were last computed.
-    std::vector<QRectF> m_movableAreas;  ///< The tallies and fault labels when positions were last computed.
+    ClientCardPositions m_lastPositions;  ///< Includes the cards that have collapsed.
+    NodeSet m_attempted;                  ///< The nodes that had cards when positions were last computed.
+    std::vector<QRectF> m_movableAreas;   ///< The tallies and fault labels when positions were last computed.
     std::vector<ClientCard> m_paintedCards;
     ClientCardPositions m_paintedPositions;
 };

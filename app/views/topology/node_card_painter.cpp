@@ -154,7 +154,10 @@ private:
         QFont font = uiFont(FontSize::Small);
         font.setItalic(true);
         const QString mark = tr("inferred");
-        line.setLeft(std::max(line.left() + 4 * m_scale, line.right() - widthOf(mark, font) - 1));
+        const qreal width = widthOf(mark, font);
+        if (width + 4 * m_scale > line.width()) return;
+
+        line.setLeft(line.right() - width);
         write(line, mark, font, m_theme.mutedText);
     }
 

@@ -282,6 +282,29 @@ private slots:
         QCOMPARE(cardAfter("client ben: get /config", 0), watching);
     }
 
+    void clientCardsKeepTheirPlaces() {
+        RunFixture bench;
+        const QSizeF size(820, 356);
+        const TopologyLayout layout = computeCardLayout(bench.run.index.membership(), {}, size);
+        ClientCardLayer cards;
+        TopologyScene painted;
+        ClientCardPositions first;
+        for (const char* text : {"client ada at 1", "client ben at 2", "client cleo at 3", "client ada: create /a",
+                                 "client ben: get -w /a", "client cleo: get /a", "cut 1<->2", "heal all", "kill leader",
+                                 "restart all", "client ada: set /a a-value-that-would-get-a-much-wider-card"}) {
+            bench.executeCommand(text);
+            for (const int millis : {20, 200, 9000}) {
+                bench.pass(millis);
+                TopologyScene scene = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests);
+                cards.placeAll(scene, painted, layout, size);
+                painted = scene;
+                for (const auto& [node, box] : cards.positions())
+                    QVERIFY2(first.try_emplace(node, box).first->second == box, text);
+            }
+        }
+        QCOMPARE(first.size(), std::size_t{3});
+    }
+
     void nodeCardsShowTheDisplayedZnode() {
         SimulatorFixture bench(3);
         const auto cards = [&bench] {
