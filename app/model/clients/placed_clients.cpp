@@ -89,7 +89,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
 }
 
 void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const ClientIndex& index,
-                 const trace::Tables& tables) {
+                 const RequestTracker& requests, const trace::Tables& tables) {
     constexpr std::ptrdiff_t MaxWatches = 64;
     constexpr std::ptrdiff_t MaxEvents = 256;
     const std::vector<WatchEvent>& events = index.watchEvents();
@@ -98,13 +98,22 @@ void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, 
     for (auto event = eventsEnd - std::min(MaxEvents, eventsEnd - events.begin()); event != eventsEnd; ++event)
         lastEvents[event->session] = &*event;
 
+    // A disconnected client is known only by its name.
+    std::map<std::string_view, const WatchEvent*> lastEventsByName;
+    for (const auto& [session, event] : lastEvents) {
+        const WatchEvent*& last = lastEventsByName[requests.builtInClientNameOf(session)];
+        if (!last || last->seq < event->seq) last = event;
+    }
+
     for (PlacedClient& client : clients) {
         const ConnectionSpan* connection = index.connection(client.connection);
-        if (!connection) continue;
-        if (const auto event = lastEvents.find(connection->session); event != lastEvents.end()) {
-            client.watches.lastEvent = *event->second;
-            client.watches.lastEventPath = tables.text(event->second->path);
+        const WatchEvent* event = connection ? lastEvents[connection->session] : lastEventsByName[client.name];
+        if (event) {
+            client.watches.lastEvent = *event;
+            client.watches.lastEventPath = tables.text(event->path);
         }
+        if (!connection) continue;
+
         const auto end = std::ranges::upper_bound(connection->watches, state.seq(), {}, &WatchSpan::setSeq);
         const auto begin = end - std::min(MaxWatches, end - connection->watches.begin());
         for (auto watch = end; watch != begin && !client.watches.hasOthers;) {

@@ -15,7 +15,7 @@ enum class ClientLinkState : std::uint8_t { Good, Delayed, Cut };
 /// Returns the state of a client's link to `node`. `client` is the name used in commands.
 ClientLinkState linkStateOf(const ClusterState& state, const std::string& client, NodeId node);
 
-/// A client's watches on its current connection.
+/// A client's watches on its current connection, and its last notification on any connection.
 struct ClientWatches {
     std::string newestPath;  ///< The path of the most recently set active watch, or empty if there is none.
     bool hasOthers = false;  ///< Whether other watches are active too.
@@ -50,10 +50,10 @@ struct SelectedClient {
 /// Returns all clients that have a session and all built-in clients waiting for one, sorted by node and name.
 std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests);
 
-/// Sets the watches of each connected client. To bound the cost per frame, only a client's 64 most recent watches and
+/// Sets the watches of each client. To bound the cost per frame, only a client's 64 most recent watches and
 /// the ensemble's 256 most recent watch events are examined.
 void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const ClientIndex& index,
-                 const trace::Tables& tables);
+                 const RequestTracker& requests, const trace::Tables& tables);
 
 /// Returns the node that serves a built-in client, or a null ID if no node does.
 NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);

@@ -141,6 +141,7 @@ QColor statusColor(CardResponseStatus sign, const Theme& theme) {
             return theme.statusWarning;
         case CardResponseStatus::Pending:
         case CardResponseStatus::Outdated:
+        case CardResponseStatus::EarlierRead:
             break;
     }
     return theme.mutedText;

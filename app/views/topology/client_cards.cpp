@@ -109,6 +109,7 @@ QString responseText(const PlacedClient& client, bool isPaused) {
             return last.error == NotReadOnly ? CardText::tr("refused: read-only") : errorReasonText(last.error);
         case CardResponseStatus::Success:
         case CardResponseStatus::StaleRead:
+        case CardResponseStatus::EarlierRead:
             break;
     }
     if (last.getResult) return readResultText(*last.getResult);
@@ -185,6 +186,41 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     return out;
 }
 
+/// An exists request on a missing znode can set a watch, although it returns an error.
+bool hasFoundNoZnode(const RequestOutcome& outcome) {
+    return outcome.request.verb == command::ClientVerb::Exists && outcome.error == tree::ErrorCode::NoNode;
+}
+
+/// Returns true if the last request of a built-in client has set a watch.
+bool hasSetWatch(const PlacedClient& client) {
+    const std::optional<RequestOutcome>& last = client.lastRequest;
+    if (client.isExternal || client.hasCrashed || !last) return false;
+
+    const bool asksForWatch = last->request.watch || last->request.verb == command::ClientVerb::AddWatch;
+    return asksForWatch && (statusOf(*last) == CardResponseStatus::Success || hasFoundNoZnode(*last));
+}
+
+/// Keeps an old response from looking like the present state once the card no longer shows a watch.
+void markPastResponse(ClientCard& card, const PlacedClient& client, VirtualTime now) {
+    if (card.showsWatch || client.sessionLostAt || client.isFrozen) return;
+
+    if (!client.connection && hasSetWatch(client)) {
+        card.responseText = CardText::tr("watch suspended");
+        card.status = CardResponseStatus::Pending;
+        card.latencyText.clear();
+        return;
+    }
+
+    if (card.status != CardResponseStatus::Success || !client.lastRequest->getResult) return;
+    const RequestOutcome& read = *client.lastRequest;
+    const bool isSameConnection = client.connection && client.connectedSince <= read.respondedAt;
+    if (isSameConnection && now - read.respondedAt < RecentDuration) return;
+
+    card.responseText = CardText::tr("read %1 earlier").arg(readDataText(*read.getResult));
+    card.status = CardResponseStatus::EarlierRead;
+    card.latencyText.clear();
+}
+
 /// Shows the client's watch, or its last notification, in place of a response that needs no attention.
 void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) {
     const ClientWatches& watches = client.watches;
@@ -193,9 +229,7 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
         card.message = {ClientMessage::Kind::Notification, type, watches.lastEvent->at};
     if (client.sessionLostAt || client.isFrozen) return;
     const std::optional<RequestOutcome>& last = client.lastRequest;
-    // An exists request on a missing znode sets a watch, although it returns an error.
-    const bool isMissing =
-        last && last->request.verb == command::ClientVerb::Exists && last->error == tree::ErrorCode::NoNode;
+    const bool isMissing = last && hasFoundNoZnode(*last);
     const bool isRefreshed = card.status == CardResponseStatus::StaleRead && wasNotified(client);
     const bool hasSucceeded = !last || card.status == CardResponseStatus::Success || isRefreshed || isMissing;
     const bool isRecentWrite = last && isWrite(last->request.verb) && now - last->respondedAt < RecentDuration;
@@ -233,6 +267,7 @@ bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
     if (client.sessionLostAt)
         return client.connectedSince <= *client.sessionLostAt || now - client.connectedSince < RecentDuration;
     if (client.isFrozen || client.linkState != ClientLinkState::Good || !client.watches.newestPath.empty()) return true;
+    if (hasSetWatch(client)) return true;
     if (wasNotified(client) && now - lastActivityAt(client) < RecentDuration) return true;
     if (!client.lastRequest) return false;
     const VirtualTime answered = client.lastRequest->respondedAt;
@@ -279,6 +314,7 @@ std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, c
         if (message) clients[i].lastRequest->respondedAt = VirtualTime::never();
         out.push_back(cardOf(clients[i], context));
         showWatches(out.back(), clients[i], context.now);
+        markPastResponse(out.back(), clients[i], context.now);
         const bool isNotifying = out.back().message && context.now < out.back().message->arrivesAt();
         if (message && !isNotifying) out.back().message = message;
         out.back().otherClientCount = count[node] - 1;

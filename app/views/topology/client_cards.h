@@ -15,8 +15,8 @@
 namespace qs::app {
 
 /// The status of the response shown on a client card. A response is Outdated if the request was refused but the client
-/// has since recovered.
-enum class CardResponseStatus { Pending, Success, Failure, Unknown, Outdated, StaleRead };
+/// has since recovered. An EarlierRead says nothing about the current value.
+enum class CardResponseStatus { Pending, Success, Failure, Unknown, Outdated, StaleRead, EarlierRead };
 
 /// The symbol that represents a client next to its node.
 struct ClientSymbol {
@@ -74,7 +74,7 @@ struct ClientCardContext {
 ///
 /// A card normally disappears a few seconds after the response. A refusal stays visible until shortly after the client
 /// is served again. A write with an unknown outcome stays visible until the client's next request. A client that
-/// has a watch keeps its card.
+/// has a watch keeps its card, as does a built-in client whose last request set one.
 std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const ClientCardContext& context,
                                            NodeId selected);
 

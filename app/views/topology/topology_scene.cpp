@@ -184,7 +184,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     s.election = electionOf(s.nodes, voting, index.membership());
     addLinks(s, index, state, focus);
     std::vector<PlacedClient> clients = clientsAt(index.shownState(), requests);
-    findWatches(clients, index.shownState(), index.clientIndex(), index.tables());
+    findWatches(clients, index.shownState(), index.clientIndex(), requests, index.tables());
     for (PlacedClient& client : clients)
         noteFirstRecovery(client, index);
     const auto isLost = [&](Zxid zxid) { return presenter.hasLostWrite(zxid, index); };

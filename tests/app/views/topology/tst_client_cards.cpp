@@ -113,6 +113,15 @@ private slots:
         QCOMPARE(cardsOf({quiet}, NodeId{4}).size(), std::size_t{1});
     }
 
+    void oldReadHasNoCheckMark() {
+        PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
+        ada.lastRequest->getResult = ReadResult{"a", 0};
+        QVERIFY(cardsOf({ada}, NodeId{4}).at(0).status == CardResponseStatus::EarlierRead);
+
+        ada.lastRequest->respondedAt = Now;
+        QVERIFY(cardsOf({ada}).at(0).status == CardResponseStatus::Success);
+    }
+
     void labelsWriteCommittedBeforeCut() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};

@@ -282,6 +282,28 @@ private slots:
         QCOMPARE(cardAfter("client ben: get /config", 0), watching);
     }
 
+    void watcherNeverReturnsToItsOldRead() {
+        RunFixture bench;
+        for (const char* text : {"client ada at 1", "client ben at 2", "client ben: create /a v1",
+                                 "client ada: get -w /a", "client ben: set /a v2", "client ben: get -w /a"}) {
+            bench.executeCommand(text);
+            bench.pass(300);
+        }
+
+        bench.executeCommand("kill leader");
+        QStringList textsOfBen;
+        for (int i = 0; i < 500; ++i) {
+            bench.pass(20);
+            const auto cards = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests).cards;
+            QCOMPARE(cards.size(), std::size_t{2});
+            QCOMPARE(cards[0].responseText, u"NodeDataChanged /a"_s);
+            QVERIFY(cards[1].showsWatch || cards[1].status != CardResponseStatus::Success);
+            textsOfBen << cards[1].responseText;
+        }
+        QVERIFY(textsOfBen.contains(u"watch suspended"_s));
+        QCOMPARE(textsOfBen.last(), u"watching /a"_s);
+    }
+
     void clientCardsKeepTheirPlaces() {
         RunFixture bench;
         const QSizeF size(820, 356);
