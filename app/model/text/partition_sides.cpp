@@ -147,6 +147,17 @@ QString storeAvailability(const ClusterState& state) {
 
 }  // namespace
 
+NodeSet nodesCutOffFromLeader(const ClusterState& state) {
+    const NodeId leader = state.leader();
+    const std::set<Link>& cuts = state.cutLinks();
+    NodeSet out;
+    for (const auto& [id, node] : state.nodes()) {
+        const bool isCut = cuts.contains({id, leader}) || cuts.contains({leader, id});
+        if (isCut && isRunning(node)) out.insert(id);
+    }
+    return out;
+}
+
 std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& state) {
     const std::set<Link>& cuts = state.cutLinks();
     if (cuts.empty() || !sidesOf(state).empty()) return std::nullopt;
@@ -155,9 +166,15 @@ std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& sta
     NodeSet able;
     for (const NodeId voter : running.nodes())
         if (state.membership().isQuorum(reachableVoters(voter, state))) able.insert(voter);
+    const NodeSet cutOff = nodesCutOffFromLeader(state);
     ConnectivitySummary out{connectivityTitle(state), {}};
     if (able.empty()) {
         out.quorumSummary = PartitionText::tr("No node can reach a quorum, so none can lead.");
+    } else if (able == running && !cutOff.empty()) {
+        // Reaching a quorum is not enough, because no node relays the leader's messages.
+        out.quorumSummary = (cutOff.size() == 1 ? PartitionText::tr("Node %1 is cut off from the leader.")
+                                                : PartitionText::tr("Nodes %1 are cut off from the leader."))
+                                .arg(nodeListPhrase(cutOff));
     } else if (able == running) {
         out.quorumSummary = state.membership().observers.empty()
                                 ? PartitionText::tr("Every node can still reach a quorum.")

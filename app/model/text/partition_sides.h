@@ -42,10 +42,13 @@ QString sideStatusText(const PartitionSide& side);
 /// Returns the side's share of the votes and its status, such as "3 of 5: has quorum".
 QString partitionSideTitle(const PartitionSide& side, const Membership& membership);
 
+/// Returns the running nodes whose link to the serving leader is cut in at least one direction.
+NodeSet nodesCutOffFromLeader(const ClusterState& state);
+
 /// Describes a partial or one-way network partition, which does not split the nodes into disjoint sides.
 struct ConnectivitySummary {
     QString title;          ///< For example, "Only node 3 can reach all others".
-    QString quorumSummary;  ///< A sentence that says which voters can reach a quorum.
+    QString quorumSummary;  ///< A sentence that says which voters can reach a quorum or the leader.
     bool operator==(const ConnectivitySummary&) const = default;
 };
 /// Describes a partial or one-way partition. Returns nullopt if no link is cut or if the cut links split the nodes into

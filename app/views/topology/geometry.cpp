@@ -102,6 +102,17 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link) {
     return {a + along * trim + offset, b - along * trim + offset};
 }
 
+std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap) {
+    std::vector<QRectF> out;
+    for (const qreal x : {anchor.center().x() - size.width() / 2, anchor.left(), anchor.right() - size.width()})
+        for (const qreal y : {anchor.top() - gap - size.height(), anchor.bottom() + gap})
+            out.emplace_back(QPointF(x, y), size);
+    for (const qreal y : {anchor.top(), anchor.bottom() - size.height()})
+        for (const qreal x : {anchor.right() + gap, anchor.left() - gap - size.width()})
+            out.emplace_back(QPointF(x, y), size);
+    return out;
+}
+
 bool lineIntersectsBox(const QLineF& line, const QRectF& box) {
     if (box.contains(line.p1()) || box.contains(line.p2())) return true;
     const QLineF sides[] = {{box.topLeft(), box.topRight()},

@@ -48,6 +48,9 @@ QLineF lineBetweenNodes(const TopologyLayout& layout, NodeId a, NodeId b);
 /// get no offset.
 QLineF linkLine(const TopologyLayout& layout, DirectedLink link);
 
+/// Returns boxes of the given size that are `gap` away from `anchor`. Those centered above and below it come first.
+std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap);
+
 /// Returns true if the segment crosses the box or ends inside it.
 bool lineIntersectsBox(const QLineF& line, const QRectF& box);
 /// Returns true if the box overlaps any of `others`.

@@ -8,6 +8,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
+#include "app/views/topology/node_notes.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -317,12 +318,13 @@ QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout) {
         const QPointF more = clientSymbolCenter(layout, node, 0);
         box |= QRectF(more.x(), more.y() - height, 10 + OverflowWidth * height, 3 * height);
     }
-    return box;
+    return box | node.noteBox;
 }
 
 std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out;
     for (const NodeItem& node : scene.nodes) {
+        if (!node.noteBox.isNull()) out.push_back(node.noteBox);
         if (layout.hasCards()) continue;
         out.push_back(NodeLabel(node, layout).box());
         if (isCrowned(node)) out.push_back(crownBox(layout.nodeCenters.at(node.id), layout.nodeRadius));
@@ -348,6 +350,8 @@ void paintNodes(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
     p.setRenderHint(QPainter::Antialiasing);
     for (const NodeItem& node : scene.nodes) {
         if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;
+        const QColor background = nodeBackgroundColor(scene, node.id, theme);
+        paintNodeNotes(p, node, theme, background);
         if (layout.hasCards()) {
             // A node that has the keyboard focus looks selected.
             NodeItem card = node;
@@ -357,7 +361,6 @@ void paintNodes(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
             continue;
         }
         paintClients(p, node, layout, theme);
-        const QColor background = nodeBackgroundColor(scene, node.id, theme);
         paintNodeCircle(p, node, layout, theme, background);
         NodeLabel(node, layout).paint(p, node, theme, background);
         if (node.id != scene.focusedNode) continue;

@@ -10,6 +10,7 @@
 
 #include "app/model/run/manual_delivery.h"
 #include "app/ui/widgets/builders.h"
+#include "app/views/topology/node_notes.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_text.h"
 
@@ -179,6 +180,7 @@ void TopologyCanvas::refreshScene(bool animate) {
     updateLayout(m_index.membership(), animate && !m_reducedMotion);
     if (nodeLayout().hasCards()) addNodeCardData(m_scene, m_index, m_state);
     m_cards.placeAll(m_scene, m_cache.scene(), nodeLayout(), sceneSize());
+    placeNodeNotes(m_scene, nodeLayout(), m_cards.positions());
 }
 
 /// Schedules a repaint of whatever has changed since the last frame. A hidden canvas catches up when it is shown.

@@ -1,6 +1,8 @@
 #include "app/views/topology/topology_scene.h"
 
 #include "app/model/clients/client_info.h"
+#include "app/model/history/caption.h"
+#include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
@@ -105,6 +107,24 @@ void noteFirstRecovery(PlacedClient& client, const TraceIndex& index) {
             client.connectedSince = span->startTime;
 }
 
+/// Adds a note to each node that has given up on the leader because their link is cut.
+void addCutOffNotes(std::vector<NodeItem>& nodes, const ClusterState& state) {
+    const NodeSet cutOff = nodesCutOffFromLeader(state);
+    for (NodeItem& node : nodes) {
+        if (!cutOff.contains(node.id)) continue;
+        if (node.role != trace::Role::Looking && state.node(node.id).isServing) continue;
+
+        NodeSet peers = reachableVoters(node.id, state);
+        peers.erase(node.id);
+        if (peers.size() == 1) {
+            node.note =
+                TopologyText::tr("Reaches node %1, but needs a direct link to the leader.").arg(nodeListPhrase(peers));
+        } else {
+            node.note = TopologyText::tr("Needs a direct link to the leader.");
+        }
+    }
+}
+
 bool touches(DirectedLink item, NodeId a, NodeId b) {
     if (!item.second) return item.first == a || item.first == b;
     return item == DirectedLink{a, b} || item == DirectedLink{b, a};
@@ -166,7 +186,6 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     }
     const ProtocolPresenter& presenter = presenterOf(index);
     if (traitsOf(index.settings().protocol).hasRoles) s.paxos = buildPaxosScene(index);
-    if (!s.paxos) s.connectivity = connectivitySummaryOf(index.shownState());
     s.visibleLinks = MessageVisibilityFilter(index, !s.sides.empty());
     if (focus.isKeyboardFocus && !focus.focusedItem.second) s.focusedNode = focus.focusedItem.first;
     if (focus.focusedItem.second) s.focusedLink = focus.focusedItem;
@@ -180,6 +199,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
         s.nodes.back().role = trace::Role::Following;
         s.nodes.back().isVoter = true;
     }
+    if (sides.empty()) addCutOffNotes(s.nodes, index.shownState());
     s.hasTallies = traitsOf(index.settings().protocol).hasLeader;
     s.election = electionOf(s.nodes, voting, index.membership());
     addLinks(s, index, state, focus);
@@ -211,6 +231,7 @@ void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients,
     scene.cards.clear();
     for (NodeItem& node : scene.nodes) {
         node.clients.clear();
+        node.note.clear();
         std::vector<std::string> names;
         for (const PlacedClient& client : clients)
             if (client.node == node.id && client.connection && !client.name.empty()) names.push_back(client.name);

@@ -36,6 +36,8 @@ struct NodeItem {
     NodeCardData data;  ///< Set by addNodeCardData().
     std::optional<Candidacy> candidacy;
     bool isCrashed = false;  ///< The node is down, and was not stopped gracefully.
+    QString note;            ///< Explains why the node cannot follow the leader. Usually empty.
+    QRectF noteBox;          ///< Set by placeNodeNotes(). Null if the note is not drawn.
     bool operator==(const NodeItem&) const = default;
 };
 
@@ -75,7 +77,7 @@ struct PartitionSideItem {
 
 struct TopologyScene {
     std::vector<PartitionSideItem> sides;  ///< The sides of the partition. Empty if there is no partition.
-    /// Describes the network if links are cut but do not form a partition. Otherwise nullopt.
+    /// Describes the network if links are cut but do not form a partition. Only views without captions set it.
     std::optional<ConnectivitySummary> connectivity;
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;

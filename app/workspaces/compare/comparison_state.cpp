@@ -67,6 +67,7 @@ TopologyScene staticSceneOf(const TraceIndex& index) {
     const ViewState noSelection;
     TopologyScene out = buildScene(index, noSelection, {});
     makeCompact(out, {}, {});
+    out.connectivity = connectivitySummaryOf(index.shownState());
     for (PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
         side.title = CompareText::tr("No node is running");

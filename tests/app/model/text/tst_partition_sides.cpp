@@ -172,19 +172,23 @@ private slots:
         QTest::addColumn<QString>("title");
         QTest::addColumn<QString>("whoLeads");
         const QString each = u"Every node can still reach a quorum."_s;
+        const QString one = u"Node 2 is cut off from the leader."_s;
+        const QString two = u"Nodes 1 and 2 are cut off from the leader."_s;
         const auto row = [](const char* name, const QString& cuts, const QString& title, const QString& whoLeads) {
             QTest::newRow(name) << cuts << title << whoLeads;
         };
-        row("bridge", u"14 15 24 25"_s, u"Only node 3 can reach all others"_s, each);
+        row("bridge", u"14 15 24 25"_s, u"Only node 3 can reach all others"_s, two);
         row("bridge without its middle", u"14 15 24 25 x3"_s, {}, {});
         row("two links, and one node down", u"25 15 x3"_s, u"Only node 4 can reach all others"_s,
             u"Only nodes 1, 2 and 4 can reach a quorum."_s);
-        row("ring", u"13 14 24 25 35"_s, u"No node is connected to all others"_s, each);
+        row("ring", u"13 14 24 25 35"_s, u"No node is connected to all others"_s,
+            u"Nodes 2 and 3 are cut off from the leader."_s);
         row("chain", u"13 14 15 24 25 35"_s, u"No node is connected to all others"_s,
             u"Only nodes 2, 3 and 4 can reach a quorum."_s);
-        row("one link", u"25"_s, u"Nodes 2 and 5 cannot reach each other"_s, each);
-        row("one way", u">25"_s, u"Node 5 cannot receive from node 2"_s, each);
-        row("two links", u"25 15"_s, u"Only nodes 3 and 4 can reach all others"_s, each);
+        row("one link", u"25"_s, u"Nodes 2 and 5 cannot reach each other"_s, one);
+        row("between followers", u"12"_s, u"Nodes 1 and 2 cannot reach each other"_s, each);
+        row("one way", u">25"_s, u"Node 5 cannot receive from node 2"_s, one);
+        row("two links", u"25 15"_s, u"Only nodes 3 and 4 can reach all others"_s, two);
         row("sides", u"14 15 24 25 34 35"_s, {}, {});
         row("none", {}, {}, {});
     }

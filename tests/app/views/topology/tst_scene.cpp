@@ -371,6 +371,24 @@ private slots:
         QCOMPARE(valuesAfter({"heal all", "client ada: get /k"}), u"ccc"_s);
     }
 
+    void explainsWhyNodeStaysLooking() {
+        SimulatorFixture bench(3);
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        canvas.resize(820, 356);
+        const auto nodesAfter = [&](const char* text) {
+            bench.executeCommand(text);
+            bench.pass(20'000);
+            canvas.grab();
+            return canvas.scene().nodes;
+        };
+
+        const std::vector<NodeItem> nodes = nodesAfter("cut 1<->3");
+        QCOMPARE(nodes[0].note, u"Reaches node 2, but needs a direct link to the leader."_s);
+        QVERIFY(!nodes[0].noteBox.isNull());
+        QVERIFY(nodes[1].note.isEmpty() && nodes[2].note.isEmpty());
+        QVERIFY(nodesAfter("heal all")[0].note.isEmpty());
+    }
+
     /// Votes that a LOOKING node sends over a cut link never arrive.
     void hidesVotesOnCutLinks() {
         SimulatorFixture bench(5);

@@ -313,7 +313,7 @@ private slots:
             run.runFor(VirtualTime::ofMs(1000));
             return run.buildState()->systems[system].scene.connectivity->quorumSummary;
         };
-        QCOMPARE(textFor(0), u"Every node can still reach a quorum."_s);
+        QCOMPARE(textFor(0), u"Node 1 is cut off from the leader."_s);
         QCOMPARE(textFor(1), u"Each node serves requests on its own."_s);
         plan.systems[1].config.eventualSettings.rules = {2, 2};
         QCOMPARE(textFor(1), u"Every node can still reach enough peers to respond."_s);

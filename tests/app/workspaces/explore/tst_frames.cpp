@@ -14,6 +14,7 @@
 #include "app/views/topology/card_layout.h"
 #include "app/views/topology/client_card_layer.h"
 #include "app/views/topology/message_card_layer.h"
+#include "app/views/topology/node_notes.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/paxos_painter.h"
 #include "app/views/topology/scene_painter.h"
@@ -199,6 +200,7 @@ public:
             m_clients.reset();
         }
         m_clients.placeAll(scene, m_previous, m_layout, m_size);
+        placeNodeNotes(scene, m_layout, m_clients.positions());
         m_previous = scene;
 
         std::vector<std::pair<QString, QRectF>> labels;
