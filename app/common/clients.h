@@ -17,6 +17,7 @@ enum class BusyPortPolicy : std::uint8_t { NextBlock, Fail };
 struct ReplicaEndpoint {
     NodeId node;
     quint16 port = 0;  ///< 0 if the replica is not listening
+    qint64 pid = 0;    ///< 0 if the replica has no process of its own
     bool operator==(const ReplicaEndpoint&) const = default;
 };
 

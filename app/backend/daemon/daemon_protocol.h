@@ -13,7 +13,7 @@
 
 namespace qs::app::daemon_protocol {
 
-inline constexpr quint32 Version = 11;
+inline constexpr quint32 Version = 12;
 
 // --- Daemon to client
 

@@ -391,7 +391,8 @@ void ServerSupervisor::onExited(NodeId server) {
 void ServerSupervisor::announceEndpoints() {
     QList<ReplicaEndpoint> out;
     for (const auto& [server, s] : m_servers)
-        out.append({server, s.process->isAlive() ? clientPort(server) : quint16{0}});
+        out.append(s.process->isAlive() ? ReplicaEndpoint{server, clientPort(server), s.process->pid()}
+                                        : ReplicaEndpoint{server});
     emit endpointsChanged(out);
 }
 

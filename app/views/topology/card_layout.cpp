@@ -17,6 +17,8 @@ constexpr QSizeF QuorumTallySize(172, 64);
 constexpr QSizeF TypicalClientCardSize(190, ClientCardHeight);
 /// Two cards need this horizontal or this vertical distance, so that a message label fits between them.
 constexpr QSizeF MinNodeCardDistance(116, 28);
+constexpr QSizeF ProcessLabelSize(156, 14);
+constexpr qreal ProcessLabelGap = 7;  ///< Leaves space for the halo of a selected card.
 constexpr qreal LayoutGap = 10;
 constexpr qreal SearchStep = 12;
 
@@ -170,13 +172,17 @@ void arrangeRing(TopologyLayout& layout, PartitionSideRegion& side, const RingAr
 /// Returns false if none is usable.
 bool placeNodeCards(TopologyLayout& layout, PartitionSideRegion& side, const Membership& membership,
                     const QRectF& area) {
-    if (!(area.size() - layout.cardSize).isValid()) return false;
+    // Process labels may extend into the margin around the area.
+    const qreal labelReach = (ProcessLabelSize.height() + ProcessLabelGap) * layout.scale;
+    const qreal inset = layout.hasProcessLabels ? labelReach - LayoutGap + 2 : 0;
+    const QRectF ringArea = area.adjusted(0, inset, 0, -inset);
+    if (!(ringArea.size() - layout.cardSize).isValid()) return false;
 
     for (const bool needsCorner : {true, false}) {
         for (const RingArrangement& arrangement : RingArrangements) {
             if (arrangement.isUpright && side.nodes.size() != 2) continue;
 
-            arrangeRing(layout, side, arrangement, area);
+            arrangeRing(layout, side, arrangement, ringArea);
             if (needsCorner && !freeTallyCorner(layout, side.nodes, area)) continue;
             if (areLinksReadable(layout, side.nodes.nodes()) && hasSpaceForClient(layout, side.nodes, membership, area))
                 return true;
@@ -187,11 +193,23 @@ bool placeNodeCards(TopologyLayout& layout, PartitionSideRegion& side, const Mem
 
 }  // namespace
 
+QRectF processLabelBox(const TopologyLayout& layout, NodeId node) {
+    if (!layout.hasProcessLabels) return {};
+
+    const QRectF card = nodeRect(layout, node);
+    QRectF label({}, ProcessLabelSize * layout.scale);
+    const qreal distance = (card.height() + label.height()) / 2 + ProcessLabelGap * layout.scale;
+    const bool isInUpperHalf = card.center().y() < layout.sideOf(node).center.y() - 1;
+    label.moveCenter(card.center() + QPointF(0, isInUpperHalf ? -distance : distance));
+    return label;
+}
+
 std::vector<QRectF> nodeObstacles(const TopologyLayout& layout, NodeSet nodes) {
     std::vector<QRectF> out;
     for (const NodeId node : nodes.nodes()) {
         const QRectF rect = nodeRect(layout, node);
         out.push_back(layout.hasCards() ? rect : rect.adjusted(0, -0.6 * layout.nodeRadius, 0, 0));
+        if (layout.hasProcessLabels) out.push_back(processLabelBox(layout, node));
         if (layout.hasCards() || !layout.hasLabels) continue;
         QRectF label(0, 0, NodeLabelWidth * layout.scale, NodeLabelHeight * layout.scale);
         label.moveCenter(rect.center());
@@ -213,7 +231,7 @@ QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale) {
 }
 
 TopologyLayout computeCardLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
-                                 qreal scale) {
+                                 qreal scale, bool hasProcessLabels) {
     TopologyLayout out = computeLayout(membership, sides, size, scale);
     const auto isCrowded = [scale](const PartitionSideRegion& side) {
         return side.nodes.size() >= 4 && side.box.width() < 3 * NodeLabelWidth * scale;
@@ -226,6 +244,7 @@ TopologyLayout computeCardLayout(const Membership& membership, const std::vector
     for (const qreal width : NodeCardWidths) {
         TopologyLayout cards = out;
         cards.cardSize = QSizeF(width, NodeCardHeight) * scale;
+        cards.hasProcessLabels = hasProcessLabels;
         cards.nodeRadius = cards.cardSize.height() / 2;
         const auto place = [&](PartitionSideRegion& side) {
             return placeNodeCards(cards, side, membership, usableArea(side, size, scale));

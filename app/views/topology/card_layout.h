@@ -14,7 +14,11 @@ constexpr qreal ClientCardHeight = 60;
 /// back to computeLayout() unless every link has space for a message label, no link passes behind a card, and every
 /// side has space for a client card.
 TopologyLayout computeCardLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
-                                 qreal scale = 1);
+                                 qreal scale = 1, bool hasProcessLabels = false);
+
+/// Returns the box above or below a node's card that names its process. The box is null if the layout has no such
+/// labels.
+QRectF processLabelBox(const TopologyLayout& layout, NodeId node);
 
 /// Returns the part of a canvas of the given size in which client cards and tallies of the side may be placed.
 QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale);

@@ -55,7 +55,15 @@ void placeNodeNotes(TopologyScene& scene, const TopologyLayout& layout, const Cl
     }
 }
 
-void paintNodeNotes(QPainter& p, const NodeItem& node, const Theme& theme, const QColor& background) {
+void paintNodeNotes(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme,
+                    const QColor& background) {
+    if (layout.hasProcessLabels && !node.processText.isEmpty()) {
+        const QRectF box = processLabelBox(layout, node.id);
+        p.fillRect(box, background);
+        drawText(p, uiFont(FontSize::Small), theme.mutedText, box, Qt::AlignCenter | Qt::TextDontClip,
+                 node.processText);
+    }
+
     if (!node.noteBox.isNull()) {
         p.fillRect(node.noteBox, background);
         drawText(p, uiFont(FontSize::Small), theme.lookingNode, node.noteBox, NoteFlags, node.note);

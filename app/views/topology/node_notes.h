@@ -9,6 +9,7 @@ namespace qs::app {
 /// short warning instead. Notes never displace the client cards at `cards`.
 void placeNodeNotes(TopologyScene& scene, const TopologyLayout& layout, const ClientCardPositions& cards);
 
-void paintNodeNotes(QPainter& p, const NodeItem& node, const Theme& theme, const QColor& background);
+void paintNodeNotes(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme,
+                    const QColor& background);
 
 }  // namespace qs::app

@@ -8,6 +8,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/style/painting.h"
 #include "app/views/common/message_style.h"
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/node_notes.h"
 #include "app/views/topology/scene_painter.h"
 
@@ -318,13 +319,14 @@ QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout) {
         const QPointF more = clientSymbolCenter(layout, node, 0);
         box |= QRectF(more.x(), more.y() - height, 10 + OverflowWidth * height, 3 * height);
     }
-    return box | node.noteBox;
+    return box | node.noteBox | processLabelBox(layout, node.id);
 }
 
 std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out;
     for (const NodeItem& node : scene.nodes) {
         if (!node.noteBox.isNull()) out.push_back(node.noteBox);
+        if (layout.hasProcessLabels) out.push_back(processLabelBox(layout, node.id));
         if (layout.hasCards()) continue;
         out.push_back(NodeLabel(node, layout).box());
         if (isCrowned(node)) out.push_back(crownBox(layout.nodeCenters.at(node.id), layout.nodeRadius));
@@ -351,7 +353,7 @@ void paintNodes(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
     for (const NodeItem& node : scene.nodes) {
         if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;
         const QColor background = nodeBackgroundColor(scene, node.id, theme);
-        paintNodeNotes(p, node, theme, background);
+        paintNodeNotes(p, node, layout, theme, background);
         if (layout.hasCards()) {
             // A node that has the keyboard focus looks selected.
             NodeItem card = node;

@@ -130,6 +130,14 @@ void TopologyCanvas::setReducedMotion(bool reduced) {
     update();
 }
 
+void TopologyCanvas::setProcessLabels(std::map<NodeId, QString> labels) {
+    if (labels == m_processLabels) return;
+
+    m_processLabels = std::move(labels);
+    reserveProcessLabels();
+    invalidateScene();
+}
+
 void TopologyCanvas::setOverlayRect(const QRectF& box) {
     if (std::exchange(m_overlayRect, box) != box) update();
 }
@@ -179,6 +187,7 @@ void TopologyCanvas::refreshScene(bool animate) {
     m_traffic = m_flights.trafficSummary(m_scene);
     updateLayout(m_index.membership(), animate && !m_reducedMotion);
     if (nodeLayout().hasCards()) addNodeCardData(m_scene, m_index, m_state);
+    addProcessLabels(m_scene, m_index, m_processLabels);
     m_cards.placeAll(m_scene, m_cache.scene(), nodeLayout(), sceneSize());
     placeNodeNotes(m_scene, nodeLayout(), m_cards.positions());
 }
@@ -267,8 +276,13 @@ std::optional<SelectedClient> TopologyCanvas::clientOf(const HitTestResult& hit)
 }
 
 QString TopologyCanvas::toolTipFor(DirectedLink item) const {
-    return item.second ? TopologyText::toolTip(item, m_index)
-                       : TopologyText::toolTip(m_index.node(item.first), m_index, m_time);
+    if (item.second) return TopologyText::toolTip(item, m_index);
+
+    QStringList lines{TopologyText::toolTip(m_index.node(item.first), m_index, m_time)};
+    const auto node = std::ranges::find(m_scene.nodes, item.first, &NodeItem::id);
+    if (node != m_scene.nodes.end()) lines << node->note << node->processText;
+    lines.removeAll(QString());
+    return lines.join(u'\n');
 }
 
 QString TopologyCanvas::toolTipFor(QPointF point) const {

@@ -34,6 +34,8 @@ public:
     /// Sets an extra tooltip line for each node, such as the CPU usage of its process. The lines describe the live
     /// state and are omitted when viewing history.
     void setNodeToolTipNotes(std::map<NodeId, QString> notes) { m_notes = std::move(notes); }
+    /// Sets the text that identifies the running process of each node. It appears beside cards and in tooltips.
+    void setProcessLabels(std::map<NodeId, QString> labels);
     /// Sets the source of the requests shown on client cards. `requests` must outlive the canvas.
     void setRequestTracker(const RequestTracker& requests) { m_requests = &requests; }
     /// Sets the function that adds client actions to a node's context menu.
@@ -103,6 +105,7 @@ private:
     /// The source of the requests shown on client cards. If null, no cards are shown.
     const RequestTracker* m_requests = nullptr;
     std::map<NodeId, QString> m_notes;
+    std::map<NodeId, QString> m_processLabels;
     /// The area that another widget covers and that message labels avoid, in widget coordinates.
     QRectF m_overlayRect;
     bool m_paused = false;

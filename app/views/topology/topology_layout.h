@@ -33,7 +33,8 @@ struct TopologyLayout {
     QRectF headlineArea;                    ///< Area for the Paxos status headline. Null if the view has no headline.
     QRectF tallyArea;                       ///< Area for the ballot tallies. Null if there are none.
     bool isCompact = false;                 ///< Whether the only label of a node is NodeItem::clientsText.
-    bool hasLabels = true;  ///< False if the sides of a partition are too narrow for the labels of their nodes.
+    bool hasLabels = true;          ///< False if the sides of a partition are too narrow for the labels of their nodes.
+    bool hasProcessLabels = false;  ///< Whether each card has space beside it for NodeItem::processText.
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< Font scale relative to the default size.
 

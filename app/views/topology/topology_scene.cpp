@@ -257,4 +257,15 @@ void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewSt
     }
 }
 
+void addProcessLabels(TopologyScene& scene, const TraceIndex& index, const std::map<NodeId, QString>& labels) {
+    for (NodeItem& node : scene.nodes) {
+        const auto label = labels.find(node.id);
+        if (label == labels.end() || !node.alive) continue;
+
+        const std::vector<NodeSpan>& spans = index.intervals().spans(node.id);
+        const auto later = std::ranges::upper_bound(spans, index.shownState().seq(), {}, &NodeSpan::seq);
+        if (std::ranges::all_of(later, spans.end(), &NodeSpan::isAlive)) node.processText = label->second;
+    }
+}
+
 }  // namespace qs::app

@@ -36,6 +36,7 @@ struct NodeItem {
     NodeCardData data;  ///< Set by addNodeCardData().
     std::optional<Candidacy> candidacy;
     bool isCrashed = false;  ///< The node is down, and was not stopped gracefully.
+    QString processText;     ///< The PID and the port of a real process. Set by addProcessLabels().
     QString note;            ///< Explains why the node cannot follow the leader. Usually empty.
     QRectF noteBox;          ///< Set by placeNodeNotes(). Null if the note is not drawn.
     bool operator==(const NodeItem&) const = default;
@@ -119,5 +120,7 @@ void makeCompact(TopologyScene& scene, const std::vector<PlacedClient>& clients,
 std::string displayedZnodePath(const TraceIndex& index, const ViewState& state);
 /// Sets the data of every node's card. Views that draw circles do not need the data.
 void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewState& state);
+/// Labels the nodes with their current processes. In history, omits a node that has stopped since the displayed time.
+void addProcessLabels(TopologyScene& scene, const TraceIndex& index, const std::map<NodeId, QString>& labels);
 
 }  // namespace qs::app

@@ -65,6 +65,10 @@ void TopologyView::setEnlarged(bool on) {
     if (std::exchange(m_isEnlarged, on) != on) relayout();
 }
 
+void TopologyView::reserveProcessLabels() {
+    if (!std::exchange(m_hasProcessLabels, true)) relayout();
+}
+
 void TopologyView::relayout() {
     constexpr qreal Steps = 20;  // quantize the scale so that a small resize does not rescale the scene
     const auto scaleToFit = [area = QSizeF(contentsRect().size())](QSizeF scene) {
@@ -103,7 +107,7 @@ void TopologyView::placeNodes(bool animate) {
     const qreal labelHeight = m_hasClientLabels ? QFontMetricsF(uiFont(FontSize::Small)).height() : 0;
     m_to = hasRoles()    ? computePaxosLayout(m_roles, sceneSize(), fontScale())
            : m_isCompact ? computeCompactLayout(m_members, m_sides, sceneSize(), labelHeight, fontScale())
-                         : computeCardLayout(m_members, m_sides, sceneSize(), fontScale());
+                         : computeCardLayout(m_members, m_sides, sceneSize(), fontScale(), m_hasProcessLabels);
     m_from = animate ? m_layout : m_to;
     m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
     m_cards.reset();

@@ -50,6 +50,8 @@ protected:
     virtual void relayout();
     /// Moves the nodes if the partition sides of m_scene or the members have changed.
     void updateLayout(const Membership& members, bool animate);
+    /// Leaves space beside the cards for NodeItem::processText from now on.
+    void reserveProcessLabels();
     QSizeF sceneSize() const { return QSizeF(contentsRect().size()) / m_fitScale; }
     qreal fitScale() const { return m_fitScale; }
     Theme theme() const { return m_theme ? *m_theme : themeOf(palette()); }
@@ -73,6 +75,7 @@ private:
     bool m_isCompact = false;
     bool m_isEnlarged = false;
     bool m_hasClientLabels = false;
+    bool m_hasProcessLabels = false;
     qreal m_fitScale = 1;  ///< The magnification of the whole scene.
     Camera m_camera;
     std::optional<Theme> m_theme;

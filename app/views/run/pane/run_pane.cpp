@@ -27,6 +27,13 @@ std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
     return notes;
 }
 
+std::map<NodeId, QString> processLabels(const QList<ReplicaEndpoint>& endpoints) {
+    std::map<NodeId, QString> labels;
+    for (const ReplicaEndpoint& each : endpoints)
+        if (each.pid != 0) labels[each.node] = RunPane::tr("PID %1 · port %2").arg(each.pid).arg(each.port);
+    return labels;
+}
+
 /// Creates the topology view, which displays the trace. The theme, pause state, server resource usage and live time
 /// come from LiveStatus.
 TopologyCanvas* createTopologyView(const ViewContext& context) {
@@ -49,6 +56,8 @@ TopologyCanvas* createTopologyView(const ViewContext& context) {
     };
     connectTo(&LiveStatus::playbackChanged, updateManualDelivery);
     connectTo(&LiveStatus::hintChanged, updateManualDelivery);
+    connectTo(&LiveStatus::connectionsChanged,
+              [canvas, &live] { canvas->setProcessLabels(processLabels(live.endpoints())); });
     connectTo(&LiveStatus::replicaUsageChanged,
               [canvas, &live] { canvas->setNodeToolTipNotes(usageLabels(live.replicaUsage())); });
     connectTo(&LiveStatus::displayTimeChanged, [canvas, &live, &index] {

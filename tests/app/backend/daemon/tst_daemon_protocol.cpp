@@ -26,7 +26,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::Hello{},
         daemon_protocol::TraceBlock{QByteArray("\0QS\n", 4)},
         daemon_protocol::Response{false, errorsForAllServers()},
-        daemon_protocol::EndpointsUpdate{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
+        daemon_protocol::EndpointsUpdate{{{NodeId{1}, 2181, 29406}, {NodeId{2}, 0}}},
         daemon_protocol::LeaderUpdate{NodeId{3}},
         daemon_protocol::RecordRate{12.5},
         daemon_protocol::UsageReport{{{NodeId{1}, {0.25, 7'000'000}}}},

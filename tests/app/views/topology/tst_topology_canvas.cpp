@@ -13,6 +13,7 @@
 #include "app/views/topology/topology_canvas.h"
 #include "app/views/topology/topology_commands.h"
 #include "tests/support/batches.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/simulator_fixture.h"
 
 namespace tst_topology_canvas {
@@ -530,6 +531,21 @@ private slots:
         f.index.goLive();
         f.canvas.setNodeToolTipNotes({});
         QCOMPARE(f.canvas.toolTipFor(f.center(1)), before);
+    }
+
+    void cardsNameOnlyTheirOwnProcess() {
+        Fixture f;
+        f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
+        f.batches.add(VirtualTime::ofMs(9), 1, trace::NodeStarted{2});
+        f.flush();
+        f.canvas.setProcessLabels({{NodeId{1}, u"restarted"_s}, {NodeId{2}, u"original"_s}});
+        const auto isPainted = [&f](const QString& text) {
+            return std::ranges::count(test::TextRecorder(f.canvas).texts, text, &test::PaintedText::text) == 1;
+        };
+        QVERIFY(isPainted(u"restarted"_s) && isPainted(u"original"_s));
+
+        f.index.seekToTime(VirtualTime::ofMs(1));
+        QVERIFY(!isPainted(u"restarted"_s) && isPainted(u"original"_s));
     }
 
     void returnKeyTooltipUpdatesLive() {
