@@ -2398,6 +2398,14 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1, delayed</source>
         <translation>%1，有延迟</translation>
     </message>
+    <message>
+        <source>watch suspended</source>
+        <translation>Watch 已暂停</translation>
+    </message>
+    <message>
+        <source>read %1 earlier</source>
+        <translation>此前读到 %1</translation>
+    </message>
 </context>
 <context>
     <name>CatchingUp</name>
@@ -10302,6 +10310,14 @@ token (czxid) %4</source>
         <source>Only nodes %1 can reach a quorum.</source>
         <translation>只有节点 %1 能连通多数派。</translation>
     </message>
+    <message>
+        <source>Node %1 is cut off from the leader.</source>
+        <translation>节点 %1 与 Leader 之间的链路已切断。</translation>
+    </message>
+    <message>
+        <source>Nodes %1 are cut off from the leader.</source>
+        <translation>节点 %1 与 Leader 之间的链路已切断。</translation>
+    </message>
 </context>
 <context>
     <name>PathBar</name>
@@ -15630,6 +15646,10 @@ token (czxid) %4</source>
         <source>%1% CPU · %2 MiB</source>
         <translation>%1% CPU · %2 MiB</translation>
     </message>
+    <message>
+        <source>PID %1 · port %2</source>
+        <translation>PID %1 · 端口 %2</translation>
+    </message>
 </context>
 <context>
     <name>RunUntilDialog</name>
@@ -17491,6 +17511,10 @@ token (czxid) %4</source>
         <source>Double-click its %1</source>
         <translation>双击它的 %1</translation>
     </message>
+    <message>
+        <source>Click the node, then %1</source>
+        <translation>单击节点，然后选择“%1”</translation>
+    </message>
 </context>
 <context>
     <name>Text</name>
@@ -17934,14 +17958,6 @@ token (czxid) %4</source>
         <translation>投递下一条被暂扣的消息</translation>
     </message>
     <message>
-        <source>Remove delay</source>
-        <translation>取消延迟</translation>
-    </message>
-    <message>
-        <source>Delay by 200 ms</source>
-        <translation>延迟 200 ms</translation>
-    </message>
-    <message>
         <source>Stall for 2 s</source>
         <translation>阻塞 2 秒</translation>
     </message>
@@ -18008,6 +18024,61 @@ token (czxid) %4</source>
     <message>
         <source>Time out all followers</source>
         <translation>让所有 Follower 超时</translation>
+    </message>
+    <message>
+        <source>Remove delay of %1 → %2</source>
+        <translation>取消 %1 → %2 的延迟</translation>
+    </message>
+    <message>
+        <source>Delay %1 → %2 by 200 ms</source>
+        <translation>将 %1 → %2 延迟 200 ms</translation>
+    </message>
+</context>
+<context>
+    <name>TopologyControls</name>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Isolate</source>
+        <translation>隔离</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>恢复连接</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>More actions for this node</source>
+        <translation>该节点的更多操作</translation>
+    </message>
+    <message>
+        <source>Cut link</source>
+        <translation>切断链路</translation>
+    </message>
+    <message>
+        <source>Heal link</source>
+        <translation>恢复链路</translation>
+    </message>
+    <message>
+        <source>Cut one direction, or delay messages</source>
+        <translation>单向切断或延迟消息</translation>
+    </message>
+    <message>
+        <source>Reset zoom</source>
+        <translation>重置缩放</translation>
+    </message>
+    <message>
+        <source>Set a watch through a client of this node</source>
+        <translation>通过该节点的客户端设置 Watch</translation>
     </message>
 </context>
 <context>
@@ -18231,28 +18302,32 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>Others</source>
-        <translation>其他</translation>
-    </message>
-    <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>Round %1</source>
-        <translation>第 %1 轮</translation>
-    </message>
-    <message>
-        <source>quorum: %1 of %2</source>
-        <translation>多数派：%1/%2</translation>
-    </message>
-    <message>
         <source>Node %1 is not running. Data synced to its disk is preserved.</source>
         <translation>节点 %1 未运行。已同步到磁盘的数据仍然保留。</translation>
     </message>
     <message>
         <source>gives up on the current leader or candidate</source>
         <translation>放弃当前的 Leader 或候选者</translation>
+    </message>
+    <message>
+        <source>no link to the leader</source>
+        <translation>无法直连 Leader</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1/%2 票</translation>
+    </message>
+    <message>
+        <source>node %1 in round %2</source>
+        <translation>节点 %1，第 %2 轮</translation>
+    </message>
+    <message>
+        <source>Reaches node %1, but needs a direct link to the leader.</source>
+        <translation>可连通节点 %1，但必须直连 Leader。</translation>
+    </message>
+    <message>
+        <source>Needs a direct link to the leader.</source>
+        <translation>必须直连 Leader。</translation>
     </message>
 </context>
 <context>

@@ -11,6 +11,8 @@
 
 namespace qs::test {
 
+using namespace Qt::StringLiterals;
+
 struct PaintedText {
     QString text;
     QRectF ink;  ///< In widget coordinates.

@@ -16,15 +16,14 @@ class FaultActions {
     Q_DECLARE_TR_FUNCTIONS(TopologyCanvas)
 };
 
-/// Returns true if the node is cut off from all other nodes in both directions.
+}  // namespace
+
 bool isIsolated(NodeId node, const ClusterState& state) {
     const auto& cuts = state.cutLinks();
     return state.nodes().size() > 1 && std::ranges::all_of(state.nodes(), [&](const auto& other) {
                return other.first == node || (cuts.contains({node, other.first}) && cuts.contains({other.first, node}));
            });
 }
-
-}  // namespace
 
 std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterState& state) {
     const command::NodeSelection it = command::selectNode(node.id);

@@ -20,6 +20,9 @@ struct FaultMenuItem {
     bool isEnabled = true;
 };
 
+/// Returns true if the node is cut off from all other nodes in both directions.
+bool isIsolated(NodeId node, const ClusterState& state);
+
 /// Returns the actions for the four most common faults. The action for an active fault clears that fault.
 std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterState& state);
 

@@ -113,6 +113,23 @@ std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap) {
     return out;
 }
 
+QRectF leastCoveringBox(std::vector<QRectF> candidates, const QRectF& bounds, const std::vector<QRectF>& obstacles) {
+    for (QRectF& box : candidates) {
+        box.moveLeft(std::max(bounds.left(), std::min(box.left(), bounds.right() - box.width())));
+        box.moveTop(std::max(bounds.top(), std::min(box.top(), bounds.bottom() - box.height())));
+    }
+
+    const auto coveredArea = [&obstacles](const QRectF& box) {
+        qreal sum = 0;
+        for (const QRectF& obstacle : obstacles) {
+            const QRectF common = obstacle & box;
+            sum += common.width() * common.height();
+        }
+        return sum;
+    };
+    return std::ranges::min(candidates, {}, coveredArea);
+}
+
 bool lineIntersectsBox(const QLineF& line, const QRectF& box) {
     if (box.contains(line.p1()) || box.contains(line.p2())) return true;
     const QLineF sides[] = {{box.topLeft(), box.topRight()},
@@ -168,6 +185,14 @@ std::optional<DirectedLink> linkAt(const TopologyLayout& layout, QPointF point, 
         }
     }
     return best;
+}
+
+std::vector<DirectedLink> linksCrossedBy(const TopologyLayout& layout, const QLineF& stroke) {
+    std::vector<DirectedLink> out = linksWithinSides(layout);
+    std::erase_if(out, [&](DirectedLink link) {
+        return stroke.intersects(lineBetweenNodes(layout, link.first, link.second)) != QLineF::BoundedIntersection;
+    });
+    return out;
 }
 
 }  // namespace qs::app

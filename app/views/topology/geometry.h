@@ -51,6 +51,9 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link);
 /// Returns boxes of the given size that are `gap` away from `anchor`. Those centered above and below it come first.
 std::vector<QRectF> boxesAround(const QRectF& anchor, QSizeF size, qreal gap);
 
+/// Moves each candidate into `bounds`, and returns the first that covers the smallest area of `obstacles`.
+QRectF leastCoveringBox(std::vector<QRectF> candidates, const QRectF& bounds, const std::vector<QRectF>& obstacles);
+
 /// Returns true if the segment crosses the box or ends inside it.
 bool lineIntersectsBox(const QLineF& line, const QRectF& box);
 /// Returns true if the box overlaps any of `others`.
@@ -64,5 +67,7 @@ std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point);
 /// Returns the directed link nearest to the point, if it is within `tolerance`. Links between partition sides are not
 /// drawn and never match.
 std::optional<DirectedLink> linkAt(const TopologyLayout& layout, QPointF point, qreal tolerance = 7);
+/// Returns the links that `stroke` crosses, each from its lower to its higher node ID.
+std::vector<DirectedLink> linksCrossedBy(const TopologyLayout& layout, const QLineF& stroke);
 
 }  // namespace qs::app

@@ -17,6 +17,7 @@ namespace qs::app {
 namespace {
 
 constexpr qreal ScissorsRadius = 13;
+constexpr qreal LinkHaloWidth = 13;
 constexpr qreal PillPadding = 8;
 
 void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
@@ -60,10 +61,18 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
 }
 
 void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
-    p.setPen(QPen(link.hasNonCutFault() ? theme.statusError
-                  : link.isFaded        ? theme.border
-                                        : theme.linkStroke,
-                  link.isActive && !link.isFaded ? 2 : 1));
+    const bool isProminent = link.isActive && !link.isFaded;
+    QPen pen = isProminent ? QPen(theme.linkStroke, 2) : QPen(theme.controlBorder, 1);
+    if (link.hasNonCutFault()) pen.setColor(theme.statusError);
+    p.setPen(pen);
+    p.drawLine(line);
+}
+
+/// The halo is pale and lies behind the line, so that it cannot be mistaken for a working link.
+void paintLinkHalo(QPainter& p, const QLineF& line, const Theme& theme) {
+    QColor color = theme.accent;
+    color.setAlpha(40);
+    p.setPen(QPen(color, LinkHaloWidth, Qt::SolidLine, Qt::RoundCap));
     p.drawLine(line);
 }
 
@@ -158,6 +167,9 @@ void paintPillShape(QPainter& p, const QRectF& box, qreal angle, const QColor& c
 void paintLinks(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     const std::vector<QRectF> occupied = reservedAreas(scene, layout);
+    for (const LinkItem& link : scene.links)
+        if (link.hasHalo) paintLinkHalo(p, lineBetweenNodes(layout, link.from, link.to), theme);
+
     // Draw cut and faulty links last, so that they appear on top.
     for (const bool marked : {false, true}) {
         for (const LinkItem& link : scene.links) {
@@ -170,11 +182,20 @@ void paintLinks(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
             }
         }
     }
-    if (!scene.focusedLink) return;
-    const QLineF line = linkLine(layout, *scene.focusedLink);
-    p.setPen(QPen(theme.accent, 3));
-    p.drawLine(line);
-    paintArrow(p, line, theme.accent);
+}
+
+QPointF cutMarkPosition(const TopologyScene& scene, const TopologyLayout& layout, DirectedLink link) {
+    return scissorsPosition(lineBetweenNodes(layout, link.first, link.second), reservedAreas(scene, layout));
+}
+
+void paintCuttingStroke(QPainter& p, const QLineF& stroke, const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(QPen(theme.statusError, 2, Qt::DotLine, Qt::RoundCap));
+    p.drawLine(stroke);
+
+    QRectF icon({}, QSizeF(1.6, 1.6) * ScissorsRadius);
+    icon.moveBottomLeft(stroke.p2());
+    paintIcon(p, Icon::Partition, icon, theme.statusError);
 }
 
 void paintLinkFaults(QPainter& p, const TopologyScene& scene, const std::vector<QRectF>& boxes, const Theme& theme) {

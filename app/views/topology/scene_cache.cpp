@@ -38,8 +38,8 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
         m_pixmap = QPixmap(m_links.size());
         m_pixmap.setDevicePixelRatio(device.devicePixelRatioF());
     }
-    bool linksChanged = isInvalid || scene.links != m_scene.links || scene.focusedLink != m_scene.focusedLink ||
-                        scene.sides != m_scene.sides || scene.connectivity != m_scene.connectivity;
+    bool linksChanged = isInvalid || scene.links != m_scene.links || scene.sides != m_scene.sides ||
+                        scene.connectivity != m_scene.connectivity;
     if (linksChanged || scene != m_scene) {
         // Fault labels and the connectivity note avoid these boxes, so they move only if these do.
         std::vector<QRectF> labels = scene.paxos ? std::vector<QRectF>() : occupiedBoxes(scene, layout);

@@ -25,6 +25,10 @@ QColor nodeBackgroundColor(const TopologyScene& scene, NodeId node, const Theme&
 // --- link_painter.cpp ----------------------------------------------------------------------------------------------
 
 void paintLinks(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
+/// Returns the point at which the link shows its scissors if it is cut.
+QPointF cutMarkPosition(const TopologyScene& scene, const TopologyLayout& layout, DirectedLink link);
+/// Paints the line that the user drags across links to cut them.
+void paintCuttingStroke(QPainter& p, const QLineF& stroke, const Theme& theme);
 /// Paints the link fault labels. `boxes` must be the result of linkFaultBoxes().
 void paintLinkFaults(QPainter& p, const TopologyScene& scene, const std::vector<QRectF>& boxes, const Theme& theme);
 /// Returns a box for each link fault label. The box is null if the label does not fit anywhere near its link.

@@ -21,6 +21,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qreal ZoomStep = 1.2;
+constexpr qreal LinkHoverReach = 12;       ///< A link stays hovered within this distance of its line or its buttons.
 constexpr qreal NodeSpotlightRatio = 2.2;  ///< Spotlight radius as a multiple of the node radius.
 /// With reduced motion, the minimum virtual time between repaints that only update the timers.
 constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
@@ -59,7 +60,8 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
       m_clocks(index, state),
       m_flights(index, state),
       m_commands(index, state, sink),
-      m_input(*this, index, state, m_commands) {
+      m_input(*this, index, state, m_commands),
+      m_controls(*this, index, sink) {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAccessibleDescription(
@@ -79,6 +81,7 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
         m_time = m_index.now();
         invalidateScene();
     });
+    connect(&m_controls, &TopologyControls::menuRequested, &m_input, &TopologyInputHandler::openItemMenu);
     connect(&m_input, &TopologyInputHandler::changed, this, &TopologyCanvas::invalidateScene);
     connect(&state, &ViewState::replayAdvanced, this, &TopologyCanvas::invalidateScene);
     connect(&state, &ViewState::messageFilterChanged, this, &TopologyCanvas::invalidateScene);
@@ -92,7 +95,7 @@ void TopologyCanvas::addViewActions() {
     };
     add(tr("Zoom &in"), {Qt::Key_Plus, Qt::Key_Equal}, [this] { zoomBy(1, rect().center()); });
     add(tr("Zoom &out"), {Qt::Key_Minus}, [this] { zoomBy(-1, rect().center()); });
-    add(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({fitScale(), {}}); });
+    add(tr("Fit to &window"), {Qt::Key_0}, [this] { resetZoom(); });
     m_viewActions << new QAction(this);
     m_viewActions.last()->setSeparator(true);
     add(tr("Copy as &text"), {u"Ctrl+Shift+C"_s}, [this] {
@@ -143,7 +146,7 @@ void TopologyCanvas::setOverlayRect(const QRectF& box) {
 }
 
 bool TopologyCanvas::overlapsText(const QRectF& box) const {
-    return overlapsAny(camera().toScene(box), m_cache.occupiedAreas()) ||
+    return overlapsAny(box, m_controls.boxes()) || overlapsAny(camera().toScene(box), m_cache.occupiedAreas()) ||
            overlapsAnyNode(m_layout, camera().toScene(box));
 }
 
@@ -180,7 +183,8 @@ void TopologyCanvas::invalidateScene() {
 void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
     const SceneInteractionState focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(),
-                                      m_input.hoveredItem(), m_pausedByUser && m_index.isLive()};
+                                      m_input.hoveredItem(), m_pausedByUser && m_index.isLive(),
+                                      m_input.crossedLinks()};
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
     if (nodeLayout().isCompact && m_requests)
         makeCompact(m_scene, clientsAt(m_index.shownState(), *m_requests), m_state.selectedClient());
@@ -213,6 +217,8 @@ void TopologyCanvas::placeMessages() {
     const auto motion = m_reducedMotion ? Static : m_paused || !m_index.isLive() ? Paused : Moving;
     std::vector<QRectF> occupied = m_cache.occupiedAreas();
     if (!m_overlayRect.isEmpty()) occupied.push_back(camera().toScene(m_overlayRect));
+    for (const QRectF& button : m_controls.boxes())
+        occupied.push_back(camera().toScene(button));
     m_flights.placeMessageCards(m_scene, m_layout, m_time, motion, marked, occupied);
 }
 
@@ -222,6 +228,7 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     QPainter p(this);
     m_cache.paint(p, m_scene, m_cards, m_layout, camera(), colors, *this);
     m_cards.setPaintedCards(m_scene.cards);
+    if (needsControls()) m_controlsTimer.startIfIdle(0);
     if (nodeLayout().isCompact) return;  // There is no space for timers and messages.
     p.save();
     p.setTransform(camera().transform(), true);
@@ -233,6 +240,7 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     p.restore();
     m_paintedTime = m_time;
     m_paintedTraffic = m_traffic;
+    if (!m_input.cuttingStroke().isNull()) paintCuttingStroke(p, m_input.cuttingStroke(), colors);
     if (m_spotlight) paintSpotlight(p, rect(), spot(), colors);
 }
 
@@ -245,6 +253,36 @@ SpotlightCircle TopologyCanvas::spot() const {
         if (card.sentSeq == m_state.selectedRecord())
             return {camera().toView(card.box.center()), std::max(node / 2, card.box.width() * 0.6 * camera().scale)};
     return {focusedItem().second ? pointOnLink(focusedItem(), 0.5) : nodePosition(focusedItem().first), node};
+}
+
+// --- Buttons -------------------------------------------------------------------------------------------------------
+
+/// Returns true if a button is visible or may have to appear.
+bool TopologyCanvas::needsControls() const {
+    const auto hasButton = [](const LinkItem& link) { return link.hasHalo || link.isCut(); };
+    return !m_controls.boxes().empty() || m_state.selectedNode() || isZoomed() ||
+           std::ranges::any_of(m_scene.links, hasButton);
+}
+
+void TopologyCanvas::updateControls() {
+    // Exports and thumbnails are drawn by canvases that are not on the screen.
+    if (!isVisible() || window()->testAttribute(Qt::WA_DontShowOnScreen)) return;
+    refreshScene();
+
+    std::vector<QRectF> obstacles = m_cache.occupiedAreas();
+    for (const NodeItem& node : m_scene.nodes)
+        obstacles.push_back(nodeRect(m_layout, node.id));
+    for (const auto& [node, card] : m_cards.positions())
+        obstacles.push_back(card);
+    for (const MessageCardLayer::PlacedCard& message : m_flights.cards())
+        obstacles.push_back(message.box);
+    for (QRectF& box : obstacles)
+        box = camera().transform().mapRect(box);
+
+    const std::vector<QRectF> before = m_controls.boxes();
+    const DirectedLink link = m_input.hoveredItem().second ? m_input.hoveredItem() : focusedItem();
+    m_controls.showFor(m_state.selectedNode(), link, std::move(obstacles));
+    if (m_controls.boxes() != before) update();  // Message labels avoid the buttons.
 }
 
 // --- Items at a point ----------------------------------------------------------------------------------------------
@@ -263,6 +301,24 @@ TopologyCanvas::HitTestResult TopologyCanvas::hitTest(QPointF point) const {
     hit.link = linkAt(m_layout, scene);
     if (hit.link && !canCommunicate(hit.link->first, hit.link->second, m_index.settings().paxosRules)) hit.link.reset();
     return hit;
+}
+
+DirectedLink TopologyCanvas::hoverTargetAt(QPointF point) const {
+    const HitTestResult hit = hitTest(point);
+    if (hit.node) return {*hit.node, {}};
+
+    // On its way to the buttons of a link, the pointer may cross other links.
+    const QPointF scene = camera().toScene(point);
+    if (const DirectedLink current = m_input.hoveredItem(); current.second) {
+        const QLineF line = lineBetweenNodes(m_layout, current.first, current.second);
+        const QRectF buttons = m_controls.linkButtonsBox() + (QMarginsF() + LinkHoverReach);
+        if (distanceToSegment(scene, line) < LinkHoverReach || buttons.contains(point)) return current;
+    }
+
+    // A passing message does not hide its link.
+    const std::optional<DirectedLink> link = linkAt(m_layout, scene);
+    const bool exists = link && canCommunicate(link->first, link->second, m_index.settings().paxosRules);
+    return exists ? *link : DirectedLink{};
 }
 
 std::optional<SelectedClient> TopologyCanvas::clientOf(const HitTestResult& hit) const {

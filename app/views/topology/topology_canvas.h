@@ -1,6 +1,6 @@
 // The topology view of a run. It shows nodes, links and every message in flight, as the trace records them, and
 // composes each frame from SceneCache, ClientCardLayer, TimerLayer and MessageCardLayer. TopologyInputHandler handles
-// the mouse and the keyboard.
+// the mouse and the keyboard, and TopologyControls adds the buttons.
 #pragma once
 
 #include <functional>
@@ -8,9 +8,11 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
+#include "app/ui/widgets/single_shot_timer.h"
 #include "app/views/topology/message_card_layer.h"
 #include "app/views/topology/spotlight.h"
 #include "app/views/topology/timer_layer.h"
+#include "app/views/topology/topology_controls.h"
 #include "app/views/topology/topology_input_handler.h"
 #include "app/views/topology/topology_view.h"
 
@@ -46,6 +48,8 @@ public:
     void setClientMenuCallback(std::function<void(QMenu&, const SelectedClient&)> fill) {
         m_commands.clientMenuCallback = std::move(fill);
     }
+    /// Sets the function that the Watch button of the selected node calls.
+    void setWatchCallback(std::function<void(NodeId)> watch) { m_controls.watchCallback = std::move(watch); }
     /// Darkens everything except the selected message or the focused node or link.
     void setSpotlightEnabled(bool on);
     bool isSpotlightEnabled() const { return m_spotlight; }
@@ -57,13 +61,18 @@ public:
 
     /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
-    /// Returns true if a node, a client card, a quorum tally or a label overlaps `box`, which is in widget coordinates.
+    /// Returns true if a node, a client card, a tally, a button or a label overlaps `box`, which is in widget
+    /// coordinates.
     bool overlapsText(const QRectF& box) const;
     /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
     /// the area.
     void setOverlayRect(const QRectF& box);
     /// Shows the label of a message that is drawn as a dot at `point`, which is in widget coordinates.
     void hoverAt(QPointF point);
+    /// Returns the node or link that a pointer at `point` hovers over. Both ends are null if there is none.
+    DirectedLink hoverTargetAt(QPointF point) const;
+    /// Moves the buttons to the selected node and to the hovered or focused link.
+    void updateControls();
     /// Returns the tooltip for a point in widget coordinates, or an empty string if there is none.
     QString toolTipFor(QPointF point) const;
     /// Returns the tooltip for a link. If the second node ID is null, returns the tooltip for the first node.
@@ -97,6 +106,7 @@ private:
     void refreshScene(bool animate = false);
     void repaintChanges(bool animate);
     void placeMessages();
+    bool needsControls() const;
     SpotlightCircle spot() const;
     QString backgroundToolTip(QPointF scene) const;
 
@@ -125,6 +135,9 @@ private:
     MessageCardLayer m_flights;
     TopologyCommands m_commands;
     TopologyInputHandler m_input;
+    TopologyControls m_controls;
+    /// Updates the buttons after a frame, because child widgets must not change during a paint event.
+    SingleShotTimer m_controlsTimer{this, &TopologyCanvas::updateControls};
     QList<QAction*> m_viewActions;
 };
 

@@ -17,11 +17,19 @@ using command::NodeSelector;
 
 namespace {
 
-command::SetFault cutOf(DirectedLink link, bool bothWays) {
-    return command::inject(FaultKind::Cut, command::selectNode(link.first), command::selectNode(link.second), bothWays);
+command::NodeSelection peersOf(DirectedLink item) {
+    return item.second ? command::selectNode(item.second) : command::NodeSelection{NodeSelector::all()};
 }
 
 }  // namespace
+
+command::Command cutCommand(DirectedLink item) {
+    return command::inject(FaultKind::Cut, command::selectNode(item.first), peersOf(item), true);
+}
+
+command::Command healCommand(DirectedLink item) {
+    return command::clear(FaultKind::Cut, command::selectNode(item.first), peersOf(item), true);
+}
 
 void TopologyCommands::addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const {
     const auto add = [&](const QString& text, const QKeySequence& keys, const char* syntax, auto commandFor) {
@@ -30,20 +38,18 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
         action->setShortcutContext(Qt::WidgetShortcut);
         action->setToolTip(QString::fromLatin1(syntax));
     };
-    // For a link, cut or heal only its own direction. For a node, cut or heal all of its links in both directions.
-    const auto peers = [](DirectedLink item) {
-        return item.second ? command::selectNode(item.second) : command::NodeSelection{NodeSelector::all()};
-    };
     add(tr("Crash"), Qt::CTRL | Qt::Key_K, "kill N",
         [](DirectedLink item) { return command::Kill{command::selectNode(item.first)}; });
     add(tr("Restart"), Qt::CTRL | Qt::SHIFT | Qt::Key_K, "restart N",
         [](DirectedLink item) { return command::Restart{command::selectNode(item.first)}; });
-    add(tr("Cut"), Qt::CTRL | Qt::Key_X, "cut A->B", [peers](DirectedLink item) {
-        return command::inject(FaultKind::Cut, command::selectNode(item.first), peers(item), !item.second);
-    });
-    add(tr("Heal"), Qt::CTRL | Qt::Key_H, "heal A->B", [peers](DirectedLink item) {
-        return command::clear(FaultKind::Cut, command::selectNode(item.first), peers(item), !item.second);
-    });
+    add(tr("Cut"), Qt::CTRL | Qt::Key_X, "cut A<->B", cutCommand);
+    add(tr("Heal"), Qt::CTRL | Qt::Key_H, "heal A<->B", healCommand);
+}
+
+void TopologyCommands::cutLinks(const std::vector<DirectedLink>& links) const {
+    std::vector<command::Command> cuts;
+    std::ranges::transform(links, std::back_inserter(cuts), cutCommand);
+    if (!cuts.empty()) m_sink.submitAll(cuts);
 }
 
 void TopologyCommands::deliverMessage(const InFlightMessage& message) const {
@@ -145,8 +151,40 @@ void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const 
     const auto& cuts = m_index.cutLinks();
     const bool cut = std::any_of(cuts.begin(), cuts.end(),
                                  [&](const auto& link) { return link.first == node.id || link.second == node.id; });
-    addCommand(menu, tr("Heal this node's links"), command::clear(FaultKind::Cut, it, {NodeSelector::all()}, true),
-               cut);
+    addCommand(menu, tr("Heal this node's links"), healCommand({node.id, {}}), cut);
+}
+
+void TopologyCommands::addCutsAndDelays(QMenu& menu, DirectedLink link) const {
+    const DirectedLink directions[] = {link, {link.second, link.first}};
+    const auto add = [&](const QString& text, DirectedLink ends, const command::Command& command) {
+        addCommand(
+            menu,
+            text.arg(nodeDisplayName(ends.first, m_index.tables()), nodeDisplayName(ends.second, m_index.tables())),
+            command, true);
+    };
+    const auto isCut = [this](DirectedLink each) { return m_index.isLinkCut(each.first, each.second); };
+
+    if (std::ranges::all_of(directions, isCut)) {
+        add(tr("Heal %1 ↔ %2"), link, healCommand(link));
+    } else {
+        add(tr("Cut %1 ↔ %2"), link, cutCommand(link));
+    }
+    for (const DirectedLink& each : directions) {
+        const command::NodeSelection sender = command::selectNode(each.first);
+        if (isCut(each)) {
+            add(tr("Heal %1 → %2"), each, command::clear(FaultKind::Cut, sender, peersOf(each), false));
+        } else {
+            add(tr("Cut %1 → %2"), each, command::inject(FaultKind::Cut, sender, peersOf(each), false));
+        }
+    }
+
+    menu.addSeparator();
+    for (const DirectedLink& each : directions) {
+        const bool isDelayed = m_index.shownState().faults().has(FaultKind::Delay, each.first, each.second);
+        const VirtualTime delay = VirtualTime::ofMs(isDelayed ? 0 : 200);
+        add(isDelayed ? tr("Remove delay of %1 → %2") : tr("Delay %1 → %2 by 200 ms"), each,
+            command::inject(FaultKind::Delay, command::selectNode(each.first), peersOf(each)).withAmount(delay.us));
+    }
 }
 
 void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
@@ -154,15 +192,7 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     const NodeId b = link.second;
     const QString from = nodeDisplayName(a, m_index.tables());
     const QString to = nodeDisplayName(b, m_index.tables());
-    const bool forward = m_index.isLinkCut(a, b);
-    const bool back = m_index.isLinkCut(b, a);
-    addCommand(menu, tr("Cut %1 → %2").arg(from, to), cutOf(link, false), !forward);
-    addCommand(menu, tr("Cut %1 ↔ %2").arg(from, to), cutOf(link, true), !forward || !back);
-    menu.addSeparator();
-    addCommand(menu, tr("Heal %1 → %2").arg(from, to),
-               command::clear(FaultKind::Cut, command::selectNode(a), command::selectNode(b), false), forward);
-    addCommand(menu, tr("Heal %1 ↔ %2").arg(from, to),
-               command::clear(FaultKind::Cut, command::selectNode(a), command::selectNode(b), true), forward || back);
+    addCutsAndDelays(menu, link);
     menu.addSeparator();
     command::MessageSelector messages;
     messages.from = command::selectNode(a);
@@ -181,13 +211,9 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     addCommand(menu, tr("Release messages"), command::release(messages), held);
     addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
-    const auto timingFault = [&](FaultKind kind, int ms) {
-        return command::inject(kind, messages.from, messages.to).withAmount(VirtualTime::ofMs(ms).us);
-    };
-    const bool delayed = faults.has(FaultKind::Delay, a, b);
-    addCommand(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
-               timingFault(FaultKind::Delay, delayed ? 0 : 200), true);
-    addCommand(menu, tr("Stall for 2 s"), timingFault(FaultKind::Clog, 2000), true);
+    addCommand(menu, tr("Stall for 2 s"),
+               command::inject(FaultKind::Clog, messages.from, messages.to).withAmount(VirtualTime::ofMs(2000).us),
+               true);
     addCommand(menu, tr("Break connection"), command::Reset{command::selectNode(a), command::selectNode(b), true},
                true);
 }

@@ -16,6 +16,11 @@ class QWidget;
 
 namespace qs::app {
 
+/// Return the command that cuts or heals a link in both directions. If the second node ID is null, the command applies
+/// to all links of the first node.
+command::Command cutCommand(DirectedLink item);
+command::Command healCommand(DirectedLink item);
+
 /// Builds the context menus and shortcuts for canvas items. An item is passed as a DirectedLink. If the second node ID
 /// is null, the item is the first node.
 class TopologyCommands {
@@ -32,6 +37,8 @@ public:
     void fillMessageMenu(QMenu& menu, const InFlightMessage& message) const;
     /// Fills a client's context menu. `clientMenuCallback` must be set.
     void fillClientMenu(QMenu& menu, const SelectedClient& client) const;
+    /// Cuts the links in both directions, as one action.
+    void cutLinks(const std::vector<DirectedLink>& links) const;
     /// Delivers the message now, if the backend allows that.
     void deliverMessage(const InFlightMessage& message) const;
 
@@ -41,6 +48,7 @@ public:
 private:
     void fillMoreFaults(QMenu& menu, const NodeState& node) const;
     void fillLinkMenu(QMenu& menu, DirectedLink link) const;
+    void addCutsAndDelays(QMenu& menu, DirectedLink link) const;
     void fillDiskMenu(QMenu& menu, const NodeState& node) const;
     QAction* addCommand(QMenu& menu, const QString& text, const command::Command& command, bool enabled) const;
 

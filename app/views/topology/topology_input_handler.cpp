@@ -54,7 +54,8 @@ bool TopologyInputHandler::eventFilter(QObject*, QEvent* event) {
             mouseMove(static_cast<QMouseEvent*>(event)->position());
             return true;
         case QEvent::MouseButtonRelease:
-            m_drag.reset();
+            m_commands.cutLinks(crossedLinks());
+            endDrag();
             return true;
         case QEvent::Leave:
             setHovered({});
@@ -94,15 +95,21 @@ void TopologyInputHandler::setFocused(DirectedLink item) {
     m_state.selectNode(item.second ? NodeId{} : item.first);
     m_canvas.setAccessibleDescription(m_canvas.toolTipFor(item));
     emit changed();
+    m_canvas.updateControls();
 }
 
 void TopologyInputHandler::setHovered(DirectedLink item) {
-    if (std::exchange(m_hovered, item) != item) emit changed();
+    if (std::exchange(m_hovered, item) == item) return;
+
+    emit changed();
+    m_canvas.updateControls();
 }
 
 void TopologyInputHandler::clearSelection() {
+    m_focused.second = {};
     m_state.selectNode({});
     m_state.selectRecord(0);
+    emit changed();
 }
 
 /// Handles a click. Clicking a message or proposal selects its trace record, and clicking a client selects its node.
@@ -110,9 +117,10 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
     m_canvas.setFocus(Qt::MouseFocusReason);
     m_isFocusVisible = false;
     emit changed();
+    endDrag();
     const Drag drag{event.position(), m_canvas.camera().offset};
     if (event.button() == Qt::MiddleButton) {
-        m_drag = drag;
+        if (m_canvas.isZoomed()) m_drag = drag;
         return;
     }
     const bool isLeft = event.button() == Qt::LeftButton;
@@ -128,7 +136,6 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
     } else if (const auto item = hit.nodeOrLink()) {
         setFocused(*item);
     } else {
-        m_focused.second = {};  // Clear the link focus, or the link would stay highlighted.
         clearSelection();
         if (isLeft) m_drag = drag;
     }
@@ -136,10 +143,36 @@ void TopologyInputHandler::mousePress(const QMouseEvent& event) {
 
 void TopologyInputHandler::mouseMove(QPointF position) {
     m_canvas.hoverAt(position);
-    if (!m_drag) return setHovered(m_canvas.hitTest(position).nodeOrLink().value_or(DirectedLink{}));
+    if (!m_drag) return setHovered(m_canvas.hoverTargetAt(position));
+
     const QPointF offset = position - m_drag->origin;
     m_drag->moved = m_drag->moved || offset.manhattanLength() >= QApplication::startDragDistance();
-    if (m_drag->moved) m_canvas.setCamera({m_canvas.camera().scale, m_drag->shift + offset});
+    if (!m_drag->moved) return;
+
+    if (m_canvas.isZoomed()) {
+        m_canvas.setCamera({m_canvas.camera().scale, m_drag->shift + offset});
+    } else if (!m_canvas.nodeLayout().isCompact) {
+        m_stroke = {m_drag->origin, position};
+        emit changed();
+    }
+}
+
+void TopologyInputHandler::endDrag() {
+    m_drag.reset();
+    if (!std::exchange(m_stroke, {}).isNull()) emit changed();
+}
+
+std::vector<DirectedLink> TopologyInputHandler::crossedLinks() const {
+    if (m_stroke.isNull()) return {};
+
+    const QLineF stroke = m_canvas.camera().transform().inverted().map(m_stroke);
+    std::vector<DirectedLink> links = linksCrossedBy(m_canvas.nodeLayout(), stroke);
+    std::erase_if(links, [this](DirectedLink link) {
+        const auto [a, b] = link;
+        const bool isAlreadyCut = m_index.isLinkCut(a, b) && m_index.isLinkCut(b, a);
+        return isAlreadyCut || !canCommunicate(a, b, m_index.settings().paxosRules);
+    });
+    return links;
 }
 
 bool TopologyInputHandler::keyPress(const QKeyEvent& event) {
@@ -153,12 +186,15 @@ bool TopologyInputHandler::keyPress(const QKeyEvent& event) {
     if (key == Qt::Key_Return || key == Qt::Key_Enter) {
         openTip();
     } else if (key == Qt::Key_Escape) {
+        endDrag();
         clearSelection();
     } else if (direction.isNull()) {
         return false;
     } else if (event.modifiers().testFlag(Qt::ShiftModifier)) {
-        m_canvas.setCamera({m_canvas.camera().scale, m_canvas.camera().offset - direction * PanStep});
+        if (m_canvas.isZoomed())
+            m_canvas.setCamera({m_canvas.camera().scale, m_canvas.camera().offset - direction * PanStep});
     } else {
+        m_hovered = {};  // The buttons follow the keyboard until the pointer moves again.
         moveFocus(direction);
     }
     return true;
@@ -168,7 +204,9 @@ void TopologyInputHandler::moveFocus(QPoint direction) {
     std::vector<NodeId> stops = m_index.membership().allMembers().nodes();
     const bool isVertical = direction.y() != 0;
     if (isVertical) {  // Up and Down cycle through the node itself and then each of its links.
-        std::erase(stops, m_focused.first);
+        std::erase_if(stops, [this](NodeId peer) {
+            return peer == m_focused.first || !canCommunicate(m_focused.first, peer, m_index.settings().paxosRules);
+        });
         stops.insert(stops.begin(), NodeId{});
     }
     const auto current = std::ranges::find(stops, isVertical ? m_focused.second : m_focused.first) - stops.begin();
@@ -194,23 +232,34 @@ void TopologyInputHandler::refreshTip() {
     QToolTip::showText(m_canvas.mapToGlobal(m_tip.position), m_tip.text, &m_canvas, {}, remainingMs);
 }
 
+void TopologyInputHandler::openItemMenu(DirectedLink item, QPoint globalPosition) {
+    setFocused(item);
+
+    auto* menu = new QMenu(&m_canvas);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    m_commands.fillItemMenu(*menu, item);
+    menu->popup(globalPosition);
+}
+
 void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
-    const bool byKey = event.reason() == QContextMenuEvent::Keyboard;
-    const auto hit = byKey ? TopologyCanvas::HitTestResult{} : m_canvas.hitTest(event.pos());
+    if (event.reason() == QContextMenuEvent::Keyboard)
+        return openItemMenu(m_focused, m_canvas.mapToGlobal(m_canvas.nodePosition(m_focused.first).toPoint()));
+
+    const TopologyCanvas::HitTestResult hit = m_canvas.hitTest(event.pos());
     auto* menu = new QMenu(&m_canvas);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (const auto client = m_commands.clientMenuCallback ? m_canvas.clientOf(hit) : std::nullopt) {
         m_commands.fillClientMenu(*menu, *client);
     } else if (hit.message && trace::isLossy(hit.message->message.channel)) {
         m_commands.fillMessageMenu(*menu, *hit.message);
-    } else if (const auto item = hit.nodeOrLink(); item || byKey) {
-        if (item) setFocused(*item);
+    } else if (const auto item = hit.nodeOrLink()) {
+        setFocused(*item);
         m_commands.fillItemMenu(*menu, m_focused);
     } else {
         m_commands.fillBackgroundMenu(*menu);
         menu->addActions(m_canvas.viewActions());
     }
-    menu->popup(byKey ? m_canvas.mapToGlobal(m_canvas.nodePosition(m_focused.first).toPoint()) : event.globalPos());
+    menu->popup(event.globalPos());
 }
 
 }  // namespace qs::app

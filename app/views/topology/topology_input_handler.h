@@ -1,5 +1,5 @@
 // The input controller of the topology canvas. It turns mouse and keyboard events into selection, focus, camera
-// movements, tooltips and context menus.
+// movements, cuts, tooltips and context menus.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -31,9 +31,15 @@ public:
     bool isFocusVisible() const { return m_isFocusVisible; }
     /// Returns the item under the mouse. Both ends are null if there is none.
     DirectedLink hoveredItem() const { return m_hovered; }
+    /// Returns the line that the user is dragging across links, in widget coordinates, or a null line.
+    QLineF cuttingStroke() const { return m_stroke; }
+    /// Returns the links that are cut if the drag ends now.
+    std::vector<DirectedLink> crossedLinks() const;
+    /// Focuses the item and opens its menu.
+    void openItemMenu(DirectedLink item, QPoint globalPosition);
 
 signals:
-    /// Emitted when the focus, the hovered item or the selection changes.
+    /// Emitted when the focus, the hovered item, the cutting stroke or the selection changes.
     void changed();
 
 protected:
@@ -54,6 +60,7 @@ private:
 
     void mousePress(const QMouseEvent& event);
     void mouseMove(QPointF position);
+    void endDrag();
     /// Returns whether the key was handled.
     bool keyPress(const QKeyEvent& event);
     void openMenu(const QContextMenuEvent& event);
@@ -73,6 +80,7 @@ private:
     DirectedLink m_hovered;
     bool m_isFocusVisible = false;
     std::optional<Drag> m_drag;
+    QLineF m_stroke;
     KeyboardTip m_tip;
     QTimer m_tipTimer;  ///< Runs while the tooltip opened with the Enter key is visible.
 };

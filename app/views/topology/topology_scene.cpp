@@ -12,6 +12,9 @@ namespace qs::app {
 
 namespace {
 
+/// With more nodes, the idle links would form a mesh that hides the active ones.
+constexpr std::size_t MaxNodesWithIdleLinks = 5;
+
 NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
     NodeItem item;
     item.id = n.id;
@@ -136,13 +139,21 @@ DirectedLink selectedItem(const SceneInteractionState& focus, const ViewState& s
                                                              : DirectedLink{state.selectedNode(), {}};
 }
 
-/// Adds the links to draw: those with messages or faults, and those of the selected or hovered item.
+bool hasHalo(NodeId a, NodeId b, const SceneInteractionState& focus) {
+    const auto isThisLink = [a, b](DirectedLink item) { return item.second && touches(item, a, b); };
+    return isThisLink(focus.hoveredItem) || isThisLink(focus.focusedItem) ||
+           std::ranges::any_of(focus.crossedLinks, isThisLink);
+}
+
+/// Adds the links to draw. A large ensemble shows only those with messages or faults, and those of the selected or
+/// hovered item.
 void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus) {
     std::array<NodeSet, NodeId::MaxTraceableId + 1> busy;  // for each node, the nodes that exchange messages with it
     for (const auto& [sent, flight] : index.inFlightMessages()) {
         if (!s.visibleLinks.isMessageVisible(flight, state)) continue;
         busy[std::min(flight.from, flight.message.to).value].insert(std::max(flight.from, flight.message.to));
     }
+    const bool showsIdleLinks = index.nodes().size() <= MaxNodesWithIdleLinks;
     const bool isUnpartitioned = s.sides.empty();
     const DirectedLink item = selectedItem(focus, state);
     for (const auto& [a, one] : index.nodes()) {
@@ -162,7 +173,9 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
                     fault.text.clear();
             link.isActive = !link.isCut() && (exchangeMessages(one, other) || busy[a.value].contains(b));
             link.isFaded = !isRequested && one.role == trace::Role::Looking && other.role == trace::Role::Looking;
-            if (link.isActive || !link.faults.empty() || isRequested || link.isCut()) s.links.push_back(link);
+            link.hasHalo = hasHalo(a, b, focus);
+            const bool isIdle = !link.isActive && link.faults.empty() && !link.isCut();
+            if (!isIdle || showsIdleLinks || isRequested || link.hasHalo) s.links.push_back(link);
         }
     }
 }
@@ -188,7 +201,6 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     if (traitsOf(index.settings().protocol).hasRoles) s.paxos = buildPaxosScene(index);
     s.visibleLinks = MessageVisibilityFilter(index, !s.sides.empty());
     if (focus.isKeyboardFocus && !focus.focusedItem.second) s.focusedNode = focus.focusedItem.first;
-    if (focus.focusedItem.second) s.focusedLink = focus.focusedItem;
     const NodeSet voting = electorate(sides, index);
     for (const auto& [id, node] : index.nodes()) {
         s.nodes.push_back(nodeItem(node, index));

@@ -53,13 +53,13 @@ struct LinkFault {
 struct LinkItem {
     NodeId from;
     NodeId to;
-    /// True if the link carries messages or normally would. An inactive link is drawn only if it is faulty, selected or
-    /// hovered.
+    /// True if the link carries messages or normally would. An inactive link is drawn faintly.
     bool isActive = false;
     bool isCutForward = false;  ///< Cut in the direction `from` to `to`.
     bool isCutBackward = false;
     std::vector<LinkFault> faults;
     bool isFaded = false;  ///< The link belongs to the mesh of an election.
+    bool hasHalo = false;  ///< The link is hovered or focused, or a drag is about to cut it.
     bool isCut() const { return isCutForward || isCutBackward; }
     /// Returns true if the link has a fault other than a cut.
     bool hasNonCutFault() const {
@@ -91,7 +91,6 @@ struct TopologyScene {
     std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
     MessageVisibilityFilter visibleLinks;
     NodeId focusedNode;  ///< The node that has keyboard focus, or a null ID if no focus ring is shown.
-    std::optional<DirectedLink> focusedLink;  ///< The link focused by keyboard or mouse. Unset if a node has focus.
     bool operator==(const TopologyScene&) const = default;
 };
 
@@ -107,6 +106,7 @@ struct SceneInteractionState {
     bool isKeyboardFocus = false;
     DirectedLink hoveredItem;  ///< The link or node under the mouse. Both ends are null if there is none.
     bool isPaused = false;     ///< Whether virtual time is paused.
+    std::vector<DirectedLink> crossedLinks = {};  ///< The links that the current drag would cut, lower node ID first.
 };
 /// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
 TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,

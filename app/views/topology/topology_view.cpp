@@ -61,6 +61,10 @@ void TopologyView::setCamera(const Camera& camera) {
     repaintAll();
 }
 
+bool TopologyView::isZoomed() const {
+    return !qFuzzyCompare(m_camera.scale, m_fitScale) || m_camera.offset.manhattanLength() >= 1;
+}
+
 void TopologyView::setEnlarged(bool on) {
     if (std::exchange(m_isEnlarged, on) != on) relayout();
 }

@@ -29,6 +29,9 @@ public:
 
     const Camera& camera() const { return m_camera; }
     void setCamera(const Camera& camera);
+    /// Returns true if the camera differs from the one that fits the scene to the widget.
+    bool isZoomed() const;
+    void resetZoom() { setCamera({m_fitScale, {}}); }
     /// Returns the center of the node in widget coordinates.
     QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
     /// Returns the card of the node, or the bounding square of its circle, in widget coordinates.
@@ -53,7 +56,6 @@ protected:
     /// Leaves space beside the cards for NodeItem::processText from now on.
     void reserveProcessLabels();
     QSizeF sceneSize() const { return QSizeF(contentsRect().size()) / m_fitScale; }
-    qreal fitScale() const { return m_fitScale; }
     Theme theme() const { return m_theme ? *m_theme : themeOf(palette()); }
 
     TopologyScene m_scene;

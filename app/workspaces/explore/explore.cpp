@@ -39,6 +39,8 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
         out.createView = [context, fillMenu, &writer] {
             auto* view = new ExploreView(context);
             view->topology().setNodeMenuCallback(fillMenu);
+            if (!context.run.index.liveState().isLeaderless())
+                view->topology().setWatchCallback([&writer](NodeId node) { writer.watchAtNode(node); });
             view->topology().setClientMenuCallback(
                 [&writer](QMenu& menu, const SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;

@@ -22,14 +22,19 @@ constexpr int HintHeight = 30;
 constexpr int LabelGap = 8;  ///< Space between the highlight ring and the hint label.
 constexpr int HintPadding = 14;
 
+/// Returns the text of the selected node's button that issues the command, or an empty string if there is none.
+QString nodeButtonFor(const command::Command& command) {
+    if (std::holds_alternative<command::Kill>(command)) return TopologyControls::tr("Crash");
+    if (std::holds_alternative<command::Restart>(command)) return TopologyControls::tr("Restart");
+    if (command::injects(command, FaultKind::Cut)) return TopologyControls::tr("Isolate");
+    if (command::clears(command, FaultKind::Cut)) return TopologyControls::tr("Reconnect");
+    return {};
+}
+
 /// Returns the text of the node's context menu item that issues the command, or an empty string if there is none.
 QString menuItemFor(const command::Command& command, const trace::Tables& tables) {
-    if (std::holds_alternative<command::Kill>(command)) return TopologyCanvas::tr("Crash");
-    if (std::holds_alternative<command::Restart>(command)) return TopologyCanvas::tr("Restart");
     if (command::injects(command, FaultKind::Frozen)) return TopologyCanvas::tr("Freeze");
     if (command::clears(command, FaultKind::Frozen)) return TopologyCanvas::tr("Thaw");
-    if (command::injects(command, FaultKind::Cut)) return TopologyCanvas::tr("Isolate");
-    if (command::clears(command, FaultKind::Cut)) return TopologyCanvas::tr("Reconnect");
     if (std::holds_alternative<command::RemoveServer>(command)) return TopologyCanvas::tr("Remove from ensemble");
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
         return request->verb == command::ClientVerb::Get ? QuickWriteController::tr("Read here")
@@ -66,6 +71,9 @@ TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::T
         if (const auto* deliver = std::get_if<command::Deliver>(&*command);
             deliver && deliver->messages.kind && hint.text.isEmpty())
             hint.text = TaskHintOverlay::tr("Double-click its %1").arg(messageName(*deliver->messages.kind));
+        const QString button = nodeButtonFor(*command);
+        if (hint.text.isEmpty() && !button.isEmpty())
+            hint.text = TaskHintOverlay::tr("Click the node, then %1").arg(button);
         const QString entry = menuItemFor(*command, tables);
         if (hint.text.isEmpty() && !entry.isEmpty()) hint.text = TaskHintOverlay::tr("Right-click, then %1").arg(entry);
     }

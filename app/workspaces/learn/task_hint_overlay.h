@@ -16,7 +16,7 @@ class TopologyCanvas;
 /// The node and context menu item that complete a task.
 struct TaskHintContent {
     NodeId node;   ///< Null if the task cannot be done from a single node's menu.
-    QString text;  ///< For example, "Right-click, then Crash".
+    QString text;  ///< For example, "Click the node, then Crash".
 };
 /// Returns the hint for a lesson task. `task` lists the commands that complete the task, with nodes identified by
 /// number.

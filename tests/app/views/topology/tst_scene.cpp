@@ -24,7 +24,6 @@ private slots:
         QTest::addColumn<int>("hovered");
         QTest::addColumn<QString>("links");
         QTest::newRow("leader to followers") << u""_s << 0 << u"1-5 2-5 3-5 4-5"_s;
-        QTest::newRow("plus links of the hovered node") << u""_s << 1 << u"1-2 1-3 1-4 1-5 2-5 3-5 4-5"_s;
         QTest::newRow("all to all in an election") << u"kill 5"_s << 0 << u"1-2 1-3 1-4 2-3 2-4 3-4"_s;
         QTest::newRow("none between two sides") << u"cut 1,2,3<->4,5"_s << 4 << u"1-3 2-3 4-5"_s;
         QTest::newRow("each cut of a bridge once") << u"cut 1,2<->4,5"_s << 0 << u"1-2 1x4 1x5 2x4 2x5 3-5 4-5"_s;
@@ -42,11 +41,23 @@ private slots:
         focus.hoveredItem = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
         QStringList links;
         for (const LinkItem& link : buildScene(bench.index, bench.view, focus).links) {
+            if (!link.isActive && !link.isCut() && link.faults.empty()) continue;
             const QString sign = link.isCutForward && link.isCutBackward ? u"x"_s : link.isCutForward ? u">"_s : u"<"_s;
             links << u"%1%2%3"_s.arg(link.from.value).arg(link.isCut() ? sign : u"-"_s).arg(link.to.value);
         }
         links.sort();
         QTEST(links.join(u' '), "links");
+    }
+
+    void showsIdleLinksOfUpToFiveNodes() {
+        SimulatorFixture five(5);
+        QCOMPARE(buildScene(five.index, five.view, {}).links.size(), std::size_t{10});
+
+        SimulatorFixture seven(7);
+        SceneInteractionState focus;
+        QCOMPARE(buildScene(seven.index, seven.view, focus).links.size(), std::size_t{6});
+        focus.hoveredItem = {NodeId{1}, {}};
+        QCOMPARE(buildScene(seven.index, seven.view, focus).links.size(), std::size_t{11});
     }
 
     /// A new leader is shown as LEADING only once it is serving, which matches the time band.
@@ -134,8 +145,9 @@ private slots:
         for (const char* commandText : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
             bench.executeAsScenario(commandText);
         const auto links = [&bench] { return buildScene(bench.index, bench.view, {}).links; };
-        QCOMPARE(links().size(), std::size_t{2});
+        QCOMPARE(std::ranges::count(links(), true, &LinkItem::isActive), 2);
         for (const LinkItem& link : links()) {
+            if (!link.isActive) continue;
             QVERIFY(!link.hasNonCutFault());
             QCOMPARE(link.faults.size(), std::size_t{1});  // one subtle marker without a label
             QVERIFY(link.faults.front().text.isEmpty());

@@ -2,6 +2,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QMenu>
+#include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolTip>
@@ -27,7 +28,9 @@ namespace {
 class Recorder : public CommandSink {
 public:
     void submit(const command::Command& c) override { texts << QString::fromStdString(command::format(c)); }
+    QString disabledReason(const command::Command&) const override { return reason; }
     QStringList texts;
+    QString reason;
 };
 
 /// Returns true if two images are equal except for rounding. In a clipped region, Qt rounds the coverage of edge pixels
@@ -88,6 +91,25 @@ struct Fixture {
         QCoreApplication::sendEvent(&canvas, &move);
         QTest::mouseRelease(&canvas, Qt::LeftButton, {}, to);
     }
+    void hover(QPointF at) {
+        QMouseEvent move(QEvent::MouseMove, at, canvas.mapToGlobal(at), Qt::NoButton, Qt::NoButton, {});
+        QCoreApplication::sendEvent(&canvas, &move);
+    }
+    void cut(NodeId from, NodeId to) {
+        batches.add(VirtualTime::ofMs(5), 0, trace::FaultChanged{FaultKind::Cut, true, from, to});
+        flush();
+    }
+    QStringList visibleButtons() const {
+        QStringList names;
+        for (const QPushButton* each : canvas.findChildren<QPushButton*>())
+            if (each->isVisible()) names << each->objectName();
+        return names;
+    }
+    QPushButton* button(const QString& name) const { return canvas.findChild<QPushButton*>(name); }
+    void click(const QString& name) const {
+        QTRY_VERIFY2(button(name)->isVisible(), qPrintable(name));
+        QTest::mouseClick(button(name), Qt::LeftButton);
+    }
     void flush() { index.append(batches.take()); }
     QPoint center(int n) const { return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(n)}).toPoint(); }
 };
@@ -133,7 +155,7 @@ private slots:
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, on);
         QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
         QTest::keyClick(&f.canvas, Qt::Key_H, Qt::ControlModifier);
-        QCOMPARE(f.sink.texts, QStringList({QStringLiteral("cut 1->3"), QStringLiteral("heal 1->3")}));
+        QCOMPARE(f.sink.texts, QStringList({QStringLiteral("cut 1<->3"), QStringLiteral("heal 1<->3")}));
     }
 
     void clickOnBackgroundDeselectsLink() {
@@ -153,7 +175,7 @@ private slots:
         QTest::keyClick(&f.canvas, Qt::Key_Down);
         QCOMPARE(f.canvas.focusedItem().second.value, 1);
         QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
-        QCOMPARE(f.sink.texts, QStringList{QStringLiteral("cut 2->1")});
+        QCOMPARE(f.sink.texts, QStringList{QStringLiteral("cut 2<->1")});
         QTest::keyClick(&f.canvas, Qt::Key_Up);
         QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
         QCOMPARE(f.sink.texts.last(), QStringLiteral("cut 2<->all"));
@@ -508,12 +530,123 @@ private slots:
         QVERIFY(f.canvas.camera().scale < 1);
     }
 
-    void backgroundPansByMouseAndKey() {
+    void pansOnlyWhileZoomed() {
         Fixture f;
-        f.drag({20, 20}, {80, 50});
-        QCOMPARE(f.canvas.camera().offset, QPointF(60, 30));
+        f.drag({20, 60}, {80, 90});
         QTest::keyClick(&f.canvas, Qt::Key_Right, Qt::ShiftModifier);
-        QVERIFY(f.canvas.camera().offset.x() < 60);
+        QCOMPARE(f.canvas.camera(), Camera{});
+
+        f.canvas.zoomBy(1, {});
+        f.drag({20, 60}, {520, 360});
+        QCOMPARE(f.canvas.camera().offset, QPointF(500, 300));
+        QTest::keyClick(&f.canvas, Qt::Key_Right, Qt::ShiftModifier);
+        QVERIFY(f.canvas.camera().offset.x() < 500);
+        QCOMPARE(f.sink.texts, QStringList());
+
+        f.click(u"resetZoom"_s);
+        QCOMPARE(f.canvas.camera(), Camera{});
+        QTRY_COMPARE(f.visibleButtons(), QStringList());
+    }
+
+    void dragCutsCrossedLinksUnlessCanceled() {
+        Fixture f;
+        QTest::mousePress(&f.canvas, Qt::LeftButton, {}, {20, 300});
+        f.hover({880, 300});
+        QTRY_COMPARE(std::ranges::count(f.canvas.scene().links, true, &LinkItem::hasHalo), 2);
+        QTest::keyClick(&f.canvas, Qt::Key_Escape);
+        QTest::mouseRelease(&f.canvas, Qt::LeftButton, {}, {880, 300});
+        QCOMPARE(f.sink.texts, QStringList());
+
+        f.drag({20, 300}, {880, 300});
+        QCOMPARE(f.sink.texts, (QStringList{u"cut 1<->2"_s, u"cut 2<->3"_s}));
+    }
+
+    void hoveredLinkOffersCutAndCutLinksOfferHeal() {
+        Fixture f;
+        f.hover(f.canvas.pointOnLink({NodeId{3}, NodeId{1}}, 0.2));
+        f.click(u"cutLink"_s);
+
+        f.cut(NodeId{1}, NodeId{3});
+        f.cut(NodeId{2}, NodeId{3});
+        f.hover({5, 5});
+        QCOMPARE(f.visibleButtons(), QStringList(2, u"healLink"_s));
+        f.click(u"healLink"_s);
+        QCOMPARE(f.sink.texts, (QStringList{u"cut 1<->3"_s, u"heal 1<->3"_s}));
+    }
+
+    void linkMenuOffersEachDirection() {
+        Fixture f;
+        f.cut(NodeId{3}, NodeId{1});
+        f.hover(f.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.2));
+        f.click(u"linkMenu"_s);
+
+        auto* menu = f.canvas.findChild<QMenu*>();
+        for (QAction* action : menu->actions())
+            action->trigger();
+        menu->close();
+        QCOMPARE(f.sink.texts.mid(0, 5).join(u';'),
+                 u"cut 1<->3;cut 1->3;heal 3->1;delay 1->3 200ms;delay 3->1 200ms"_s);
+    }
+
+    void linkButtonsDoNotCoverMessage() {
+        Fixture f;
+        f.send(1, 3, trace::MessageKind::Proposal, 10, 20);
+        f.canvas.setTime(VirtualTime::ofMs(15));
+        f.canvas.grab();
+        const QPointF middle = f.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.5);
+        f.hover(middle);
+        f.canvas.grab();
+        QVERIFY(f.button(u"cutLink"_s)->isVisible());
+        QVERIFY(f.canvas.hitTest(middle).message && !f.canvas.childAt(middle.toPoint()));
+    }
+
+    void selectedNodeOffersItsFaults() {
+        Fixture f;
+        NodeId watched;
+        f.canvas.setWatchCallback([&watched](NodeId node) { watched = node; });
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
+        for (const QString& name : {u"watchNode"_s, u"isolateNode"_s, u"crashNode"_s})
+            f.click(name);
+        QCOMPARE(watched.value, 2);
+
+        f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeKilled{});
+        f.flush();
+        f.click(u"restartNode"_s);
+        QCOMPARE(f.sink.texts, (QStringList{u"cut 2<->all"_s, u"kill 2"_s, u"restart 2"_s}));
+
+        QTest::keyClick(&f.canvas, Qt::Key_Escape);
+        QTRY_COMPARE(f.visibleButtons(), QStringList());
+    }
+
+    void tabReachesButtonsOfFocusedItem() {
+        Fixture f;
+        QTest::keyClick(&f.canvas, Qt::Key_Down);
+        QTest::keyClick(&f.canvas, Qt::Key_Tab);
+        QVERIFY(f.button(u"cutLink"_s)->hasFocus());
+
+        f.cut(NodeId{1}, NodeId{2});
+        QTRY_VERIFY(f.canvas.hasFocus());
+        QTest::keyClick(&f.canvas, Qt::Key_Right);
+        QTest::keyClick(&f.canvas, Qt::Key_Tab);
+        QVERIFY(f.button(u"crashNode"_s)->hasFocus());
+    }
+
+    void unavailableButtonStatesReason() {
+        Fixture f;
+        f.sink.reason = u"This is a recording."_s;
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
+        QVERIFY(!f.button(u"crashNode"_s)->isEnabled());
+        QCOMPARE(f.button(u"crashNode"_s)->toolTip(), f.sink.reason);
+    }
+
+    void exportedCanvasHasNoButtons() {
+        Fixture f;
+        f.canvas.hide();
+        f.canvas.setAttribute(Qt::WA_DontShowOnScreen);
+        f.canvas.show();
+        f.cut(NodeId{1}, NodeId{2});
+        f.canvas.updateControls();
+        QCOMPARE(f.visibleButtons(), QStringList());
     }
 
     /// The notes next to nodes describe their processes. They appear only in the live view and only for running nodes.

@@ -198,7 +198,7 @@ private slots:
         const auto hintText = [](const std::vector<std::string>& task) {
             return hintForTask(task, trace::Tables()).text;
         };
-        QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Right-click, then Isolate"_s);
+        QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Click the node, then Isolate"_s);
         QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
         QVERIFY(hintForTask({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
         QVERIFY(hintForTask({"kill 2"}, {}).node == NodeId{2});

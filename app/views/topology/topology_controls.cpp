@@ -1,0 +1,231 @@
+#include "app/views/topology/topology_controls.h"
+
+#include <QPushButton>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
+#include "app/views/topology/fault_actions.h"
+#include "app/views/topology/scene_painter.h"
+#include "app/views/topology/topology_commands.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// The following lengths are in pixels at a font scale of 1.
+constexpr int CanvasButtonHeight = 26;
+constexpr int CanvasButtonGap = 4;
+constexpr int NodeButtonsDistance = 10;  ///< Leaves space for the node's halo.
+
+/// The buttons are smaller than the style's, so that they fit on a short link.
+QSizeF canvasButtonSize(const QPushButton* button) {
+    const int iconWidth = button->icon().isNull() ? 0 : button->iconSize().width() + 6;
+    const int width = button->fontMetrics().horizontalAdvance(button->text()) + iconWidth + scaled(18);
+    const int height = scaled(CanvasButtonHeight);
+    return QSize(button->text().isEmpty() ? height : width, height);
+}
+
+QRectF boxCenteredAt(QPointF center, QSizeF size) {
+    return {center - QPointF(size.width(), size.height()) / 2, size};
+}
+
+}  // namespace
+
+TopologyControls::TopologyControls(TopologyView& view, const TraceIndex& index, CommandSink& sink)
+    : m_view(view),
+      m_index(index),
+      m_sink(sink),
+      m_crash(addButton(u"crashNode"_s, lineIcon(Icon::Fault), tr("Crash"))),
+      m_restart(addButton(u"restartNode"_s, lineIcon(Icon::Resume), tr("Restart"))),
+      m_isolate(addButton(u"isolateNode"_s, lineIcon(Icon::Partition), tr("Isolate"))),
+      m_reconnect(addButton(u"reconnectNode"_s, lineIcon(Icon::Heal), tr("Reconnect"))),
+      m_watch(addButton(u"watchNode"_s, lineIcon(Icon::Watch), tr("Watch"))),
+      m_nodeMenu(addMenuButton(u"nodeMenu"_s, {}, tr("More actions for this node"), m_nodeRow)),
+      m_cut(addButton(u"cutLink"_s, lineIcon(Icon::Partition), tr("Cut link"))),
+      m_heals{addButton(u"healLink"_s, lineIcon(Icon::Heal), tr("Heal link"))},
+      m_linkMenu(addMenuButton(u"linkMenu"_s, lineIcon(Icon::DropDown), tr("Cut one direction, or delay messages"),
+                               m_linkRow)),
+      m_resetZoom(addButton(u"resetZoom"_s, lineIcon(Icon::Search), tr("Reset zoom"))) {
+    m_nodeMenu->setText(u"···"_s);
+    m_linkMenu->setProperty(JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::LeftEdge)));
+    connect(m_watch, &QPushButton::clicked, this, [this] { watchCallback(m_nodeRow.item.first); });
+    connect(m_resetZoom, &QPushButton::clicked, &view, &TopologyView::resetZoom);
+}
+
+QPushButton* TopologyControls::addButton(const QString& name, const QIcon& icon, const QString& text) {
+    auto* button = named(new QPushButton(icon, text, &m_view), name);
+    button->setFocusPolicy(Qt::TabFocus);  // After a click, the arrow keys still belong to the view.
+    button->hide();
+    connect(button, &QPushButton::clicked, this, [this, button] {
+        if (m_commands.contains(button)) m_sink.submit(command::Command(m_commands.at(button)));
+    });
+    m_buttons << button;
+    return button;
+}
+
+QPushButton* TopologyControls::addMenuButton(const QString& name, const QIcon& icon, const QString& description,
+                                             const Row& row) {
+    QPushButton* button = addButton(name, icon, {});
+    button->setToolTip(description);
+    button->setAccessibleName(description);
+    connect(button, &QPushButton::clicked, this,
+            [this, button, &row] { emit menuRequested(row.item, button->mapToGlobal(button->rect().bottomLeft())); });
+    return button;
+}
+
+QPushButton* TopologyControls::unusedHealButton() {
+    for (QPushButton* button : std::as_const(m_heals))
+        if (!m_placed.contains(button)) return button;
+
+    const QPushButton* first = m_heals.first();
+    m_heals << addButton(first->objectName(), first->icon(), first->text());
+    QWidget::setTabOrder(m_linkMenu, m_heals.last());
+    return m_heals.last();
+}
+
+void TopologyControls::setCommand(QPushButton* button, const command::Command& command) {
+    const QString reason = m_sink.disabledReason(command);
+    button->setEnabled(reason.isEmpty());
+    button->setToolTip(reason);
+    m_commands.insert_or_assign(button, command);
+}
+
+void TopologyControls::showFor(NodeId node, DirectedLink link, std::vector<QRectF> obstacles) {
+    m_placed.clear();
+    m_boxes.clear();
+
+    if (m_view.isZoomed()) place(m_resetZoom, {QPointF(2, 2) * scaled(CanvasButtonGap), canvasButtonSize(m_resetZoom)});
+    if (!m_view.nodeLayout().isCompact) {
+        placeNodeButtons(node, obstacles);
+        obstacles.insert(obstacles.end(), m_boxes.begin(), m_boxes.end());
+        placeLinkButtons(link, obstacles);
+        placeOtherHealButtons();
+    }
+
+    hideUnplacedButtons();
+}
+
+void TopologyControls::place(QPushButton* button, const QRectF& box) {
+    button->setGeometry({box.topLeft().toPoint(), box.size().toSize()});
+    button->show();
+    m_placed << button;
+    m_boxes.push_back(box);
+}
+
+void TopologyControls::hideUnplacedButtons() {
+    for (QPushButton* button : std::as_const(m_buttons)) {
+        if (m_placed.contains(button)) continue;
+
+        if (button->hasFocus()) m_view.setFocus();
+        button->hide();
+    }
+}
+
+void TopologyControls::placeNodeButtons(NodeId node, const std::vector<QRectF>& obstacles) {
+    if (!m_index.nodes().contains(node) || !m_view.nodeBounds(node).intersects(m_view.rect())) {
+        m_nodeRow = {};
+        return;
+    }
+
+    const DirectedLink item{node, {}};
+    setCommand(m_crash, command::Kill{command::selectNode(node)});
+    setCommand(m_restart, command::Restart{command::selectNode(node)});
+    setCommand(m_isolate, cutCommand(item));
+    setCommand(m_reconnect, healCommand(item));
+    const QString reason = m_sink.disabledReason(command::ClientRequest{});
+    m_watch->setEnabled(reason.isEmpty());
+    m_watch->setToolTip(reason.isEmpty() ? tr("Set a watch through a client of this node") : reason);
+
+    const bool isAlive = m_index.node(node).isAlive;
+    QList<QPushButton*> buttons{isAlive ? m_crash : m_restart};
+    if (m_index.nodes().size() > 1) buttons << (isIsolated(node, m_index.shownState()) ? m_reconnect : m_isolate);
+    if (watchCallback && isAlive) buttons << m_watch;
+    buttons << m_nodeMenu;
+
+    const int gap = scaled(CanvasButtonGap);
+    QSizeF size(-gap, scaled(CanvasButtonHeight));
+    for (const QPushButton* button : buttons)
+        size.rwidth() += canvasButtonSize(button).width() + gap;
+
+    const QRectF anchor = m_view.nodeBounds(node);
+    if (m_nodeRow.item != item || m_nodeRow.anchor != anchor || m_nodeRow.box.width() < size.width()) {
+        // Leave the middle of each link to that link's buttons.
+        std::vector<QRectF> avoided = obstacles;
+        for (const LinkItem& link : m_view.scene().links)
+            avoided.push_back(boxOnCutMark({link.from, link.to}));
+        const std::vector<QRectF> candidates = boxesAround(anchor, size, NodeButtonsDistance * m_view.camera().scale);
+        m_nodeRow = {item, anchor, leastCoveringBox(candidates, m_view.rect(), avoided)};
+    }
+
+    QPointF corner = m_nodeRow.box.topLeft();
+    for (QPushButton* button : buttons) {
+        place(button, {corner, canvasButtonSize(button)});
+        corner.rx() += button->width() + gap;
+    }
+}
+
+/// Returns the usual box of a link's Cut link or Heal link button. `link` must have its lower node ID first.
+QRectF TopologyControls::boxOnCutMark(DirectedLink link) const {
+    const QPointF mark = cutMarkPosition(m_view.scene(), m_view.nodeLayout(), link);
+    return boxCenteredAt(m_view.camera().toView(mark),
+                         canvasButtonSize(m_cut).expandedTo(canvasButtonSize(m_heals.first())));
+}
+
+void TopologyControls::placeLinkButtons(DirectedLink link, const std::vector<QRectF>& obstacles) {
+    const DirectedLink ends = std::minmax(link.first, link.second);
+    const std::vector<LinkItem>& links = m_view.scene().links;
+    const auto drawn = std::ranges::find(links, ends, [](const LinkItem& each) {
+        return DirectedLink{each.from, each.to};
+    });
+    if (drawn == links.end()) {
+        m_linkRow = {};
+        return;
+    }
+
+    const QRectF anchor = boxOnCutMark(ends);
+    const qreal menuWidth = canvasButtonSize(m_linkMenu).width();
+    if (m_linkRow.item != ends || m_linkRow.anchor != anchor) {
+        const QRectF usual = anchor.adjusted(0, 0, menuWidth, 0);
+        const QPointF span = m_view.pointOnLink(ends, 1) - m_view.pointOnLink(ends, 0);
+        std::vector<QRectF> candidates;
+        for (const qreal down : {0, -1, 1})
+            for (const qreal along : {0.0, -0.1, 0.1, -0.2, 0.2, -0.3, 0.3})
+                candidates.push_back(usual.translated(span * along + QPointF(0, down * usual.height())));
+
+        // Heal link is already visible, and must not move away from the approaching pointer.
+        if (drawn->isCut()) candidates = {usual};
+        m_linkRow = {ends, anchor, leastCoveringBox(candidates, m_view.rect(), obstacles)};
+    }
+
+    QPushButton* button = drawn->isCut() ? unusedHealButton() : m_cut;
+    setCommand(button, drawn->isCut() ? healCommand(ends) : cutCommand(ends));
+    button->setProperty(JoinedEdgesProperty, QVariant::fromValue(Qt::Edges(Qt::RightEdge)));
+    place(button, m_linkRow.box.adjusted(0, 0, -menuWidth, 0));
+    place(m_linkMenu, m_linkRow.box.adjusted(anchor.width(), 0, 0, 0));
+}
+
+/// A cut link without space for its button keeps its scissors, and gets the button when it is hovered.
+void TopologyControls::placeOtherHealButtons() {
+    for (const LinkItem& link : m_view.scene().links) {
+        const DirectedLink ends{link.from, link.to};
+        if (!link.isCut() || ends == m_linkRow.item) continue;
+        if (!m_sink.disabledReason(healCommand(ends)).isEmpty()) continue;
+
+        const QRectF box = boxOnCutMark(ends);
+        const bool isCovering =
+            overlapsAny(box, m_boxes) || overlapsAnyNode(m_view.nodeLayout(), m_view.camera().toScene(box));
+        if (isCovering || !QRectF(m_view.rect()).contains(box)) continue;
+
+        QPushButton* button = unusedHealButton();
+        setCommand(button, healCommand(ends));
+        button->setProperty(JoinedEdgesProperty, {});
+        place(button, box);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_topology_controls.cpp"

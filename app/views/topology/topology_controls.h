@@ -1,0 +1,79 @@
+// The buttons on the topology canvas: the faults of the selected node, Cut link and Heal link, and Reset zoom.
+#pragma once
+
+#include <QObject>
+#include <functional>
+
+#include "app/model/store/command_sink.h"
+#include "app/ui/style/icons.h"
+#include "app/views/topology/topology_view.h"
+
+class QPushButton;
+
+namespace qs::app {
+
+/// All coordinates are widget coordinates of the view.
+class TopologyControls : public QObject {
+    Q_OBJECT
+public:
+    /// Creates the buttons as hidden children of `view`.
+    TopologyControls(TopologyView& view, const TraceIndex& index, CommandSink& sink);
+
+    /// Shows the buttons of `node`, of `link` and of the cut links, and hides all others. `node` and `link` may be
+    /// null. Buttons avoid `obstacles` when they appear, and then stay in place until their node or link moves.
+    void showFor(NodeId node, DirectedLink link, std::vector<QRectF> obstacles);
+    /// Returns the boxes of the visible buttons.
+    const std::vector<QRectF>& boxes() const { return m_boxes; }
+    /// Returns the box of the buttons of the link that was passed to showFor(), or a null box.
+    QRectF linkButtonsBox() const { return m_linkRow.box; }
+
+    std::function<void(NodeId)> watchCallback;  ///< Sets a watch at a node. If it is unset, there is no Watch button.
+
+signals:
+    /// `item` is a link, or a node if its second node ID is null.
+    void menuRequested(qs::app::DirectedLink item, QPoint globalPosition);
+
+private:
+    /// The place of the buttons of a node or link.
+    struct Row {
+        DirectedLink item;
+        QRectF anchor;  ///< Where the item was when `box` was chosen.
+        QRectF box;
+    };
+
+    QPushButton* addButton(const QString& name, const QIcon& icon, const QString& text);
+    QPushButton* addMenuButton(const QString& name, const QIcon& icon, const QString& description, const Row& row);
+    QPushButton* unusedHealButton();
+    /// Makes the button submit `command`, or disables it with the reason.
+    void setCommand(QPushButton* button, const command::Command& command);
+    void place(QPushButton* button, const QRectF& box);
+    void placeNodeButtons(NodeId node, const std::vector<QRectF>& obstacles);
+    void placeLinkButtons(DirectedLink link, const std::vector<QRectF>& obstacles);
+    void placeOtherHealButtons();
+    QRectF boxOnCutMark(DirectedLink link) const;
+    void hideUnplacedButtons();
+
+    TopologyView& m_view;
+    const TraceIndex& m_index;
+    CommandSink& m_sink;
+    Row m_nodeRow;
+    Row m_linkRow;
+    QList<QPushButton*> m_buttons;
+    QList<QPushButton*> m_placed;  ///< The buttons that the last call of showFor() has shown.
+    std::vector<QRectF> m_boxes;
+    std::map<const QPushButton*, command::Command> m_commands;
+
+    // In tab order.
+    QPushButton* m_crash;
+    QPushButton* m_restart;
+    QPushButton* m_isolate;
+    QPushButton* m_reconnect;
+    QPushButton* m_watch;
+    QPushButton* m_nodeMenu;
+    QPushButton* m_cut;
+    QList<QPushButton*> m_heals;  ///< Grows with the number of cut links.
+    QPushButton* m_linkMenu;
+    QPushButton* m_resetZoom;
+};
+
+}  // namespace qs::app
