@@ -17,7 +17,6 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/disconnect_children.h"
 #include "app/views/common/fault_icon.h"
-#include "app/views/faults/network_shapes.h"
 #include "engine/base/result.h"
 
 namespace qs::app {
@@ -62,11 +61,10 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
     m_apply->setFocusPolicy(Qt::TabFocus);
     makeForm();
     m_form->setVerticalSpacing(8);
-    vbox(this, NoMargins, {makeTools(), m_form, m_preview, m_apply, makeShapeButtons()})->setSpacing(8);
+    vbox(this, NoMargins, {makeTools(), m_form, m_preview, m_apply})->setSpacing(8);
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
     connect(&m_view, &ViewState::selectionChanged, this, &FaultPalette::syncSelection);
     selectTool(FaultCategory::Cut);
-    refreshShapes();
 }
 
 FaultPalette::~FaultPalette() {
@@ -292,32 +290,6 @@ void FaultPalette::apply() {
     if (parsed && m_sink.disabledReason(*parsed).isEmpty()) m_sink.submit(*parsed);
 }
 
-// --- Shapes --------------------------------------------------------------------------------------------------------
-
-QGridLayout* FaultPalette::makeShapeButtons() {
-    auto* grid = new QGridLayout;
-    grid->setSpacing(8);
-    for (const NetworkShape shape : NetworkShapes) {
-        auto* button = makeToolButton(u"networkShape"_s, networkShapeText(shape).name, {}, this);
-        button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        button->setAccessibleDescription(networkShapeText(shape).description);
-        // The first two partition shapes have long names, so their buttons fill one row. The remaining three buttons
-        // share the next row.
-        const int position = static_cast<int>(m_shapes.size());
-        if (position < 2) {
-            grid->addWidget(button, 0, 3 * position, 1, 3);
-        } else {
-            grid->addWidget(button, 1, 2 * (position - 2), 1, 2);
-        }
-        m_shapes.append(button);
-        connect(button, &QToolButton::clicked, this, [this, shape] {
-            const NetworkShapePlan plan = planNetworkShape(shape, m_index, m_sink);
-            if (!plan.commands.empty()) m_sink.submitAll(plan.commands);
-        });
-    }
-    return grid;
-}
-
 /// While the sink accepts commands at all, it rejects only those that the backend never supports.
 void FaultPalette::removeUnsupportedChoices() {
     if (!m_sink.disabledReason(command::HealAll{}).isEmpty() || std::exchange(m_hasCheckedSupport, true)) return;
@@ -337,20 +309,7 @@ void FaultPalette::removeUnsupportedChoices() {
 
 void FaultPalette::refreshNow() {
     removeUnsupportedChoices();
-    refreshShapes();
     refresh();
-}
-
-void FaultPalette::refreshShapes() {
-    for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
-        const NetworkShapePlan plan = planNetworkShape(NetworkShapes[i], m_index, m_sink);
-        QStringList lines{networkShapeText(NetworkShapes[i]).description};
-        lines << toStringList(plan.commands, commandText);
-        QToolButton* button = m_shapes[static_cast<qsizetype>(i)];
-        if (!plan.disabledReason.isEmpty()) lines.append(plan.disabledReason);
-        button->setEnabled(plan.disabledReason.isEmpty());
-        button->setToolTip(lines.join(u'\n'));
-    }
 }
 
 }  // namespace qs::app

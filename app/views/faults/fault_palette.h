@@ -1,5 +1,5 @@
 // Tools that inject link, process, disk and clock faults. Each tool builds one command from its arguments and previews
-// the command before submitting it. Buttons for preset partition shapes appear below the tools.
+// the command before submitting it.
 #pragma once
 
 #include <QWidget>
@@ -12,7 +12,6 @@ class QButtonGroup;
 class QCheckBox;
 class QComboBox;
 class QFormLayout;
-class QGridLayout;
 class QLabel;
 class QPushButton;
 class QToolButton;
@@ -26,7 +25,7 @@ public:
     ~FaultPalette() override;
 
     void selectTool(FaultCategory tool);
-    /// Enables or disables the selected tool and the shape buttons, based on the state at the displayed time.
+    /// Enables or disables the selected tool, based on the state at the displayed time.
     void refreshNow();
 
 private:
@@ -50,10 +49,8 @@ private:
     void addRow(const QString& label, QWidget* field);
     const Choice& currentChoice() const;
     void makeForm();
-    QGridLayout* makeShapeButtons();
     void updateVisibleRows();
     void refresh();
-    void refreshShapes();
     void syncSelection();
     void apply();
     void removeUnsupportedChoices();
@@ -77,7 +74,6 @@ private:
     std::map<std::string_view, QWidget*> m_editors;
     QLabel* m_preview;
     QPushButton* m_apply;
-    QList<QToolButton*> m_shapes;
 };
 
 }  // namespace qs::app

@@ -1,5 +1,6 @@
 #include "app/workspaces/explore/ensemble_button_row.h"
 
+#include <QMenu>
 #include <utility>
 
 #include "app/model/store/text.h"
@@ -24,6 +25,34 @@ EnsembleButtonRow::EnsembleButtonRow(const ViewContext& context, QWidget* parent
     : ButtonRow(parent),
       m_context(context),
       m_manualDeliveryText(tr("Manual delivery: messages wait until you deliver them")) {}
+
+QMenu& EnsembleButtonRow::addPartitionButton() {
+    auto* menu = new QMenu(this);
+    menu->setToolTipsVisible(true);
+    for (const NetworkShape shape : NetworkShapes)
+        m_shapes[shape] = menu->addAction(networkShapeText(shape).name, this, [this, shape] { partition(shape); });
+
+    m_partition = addLargeButton(Icon::Partition, u"largeSplit"_s, tr("Partition"));
+    m_partition->setMenu(menu);
+    connect(m_partition, &LargeButton::clicked, this, [this] { partition(NetworkShape::Partition); });
+    return *menu;
+}
+
+void EnsembleButtonRow::partition(NetworkShape shape) {
+    const NetworkShapePlan plan = planNetworkShape(shape, m_context.run.index, m_context.sink);
+    if (plan.commands.empty()) return emit m_context.live.noticePosted(plan.disabledReason);
+    m_context.sink.submitAll(plan.commands);
+}
+
+void EnsembleButtonRow::refreshPartitionButton() {
+    for (const auto& [shape, action] : m_shapes) {
+        const NetworkShapePlan plan = planNetworkShape(shape, m_context.run.index, m_context.sink);
+        const QString details = plan.commands.empty() ? plan.disabledReason : formatCommands(plan.commands);
+        action->setEnabled(!plan.commands.empty());
+        action->setToolTip(networkShapeText(shape).description + u'\n' + details);
+        if (shape == NetworkShape::Partition) setButtonState(*m_partition, plan.disabledReason, details);
+    }
+}
 
 void EnsembleButtonRow::finishSetup() {
     m_heal = addLargeButton(Icon::Heal, u"largeHeal"_s, tr("Heal"));
@@ -56,6 +85,7 @@ void EnsembleButtonRow::refresh() {
         index.isLive() && !m_context.live.capabilities().isReadOnly && !m_context.live.hasClusterStopped();
     const QString historyReason = canAct ? QString() : m_context.sink.disabledReason(command::HealAll{});
     refreshButtons(historyReason);
+    refreshPartitionButton();
     const QList<ActiveFault> faults = activeFaults(index);
     const bool any = !faults.isEmpty() || !m_context.live.armedTriggerText().isEmpty();
     const QString why = !historyReason.isEmpty() ? historyReason : any ? QString() : tr("There are no active faults.");

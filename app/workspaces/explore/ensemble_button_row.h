@@ -5,6 +5,9 @@
 #include "app/model/run/view_context.h"
 #include "app/ui/frame/button_row.h"
 #include "app/ui/widgets/single_shot_timer.h"
+#include "app/views/faults/network_shapes.h"
+
+class QMenu;
 
 namespace qs::app {
 
@@ -16,6 +19,8 @@ class EnsembleButtonRow : public ButtonRow {
 protected:
     EnsembleButtonRow(const ViewContext& context, QWidget* parent);
 
+    /// Adds the Partition button, and returns its menu of presets.
+    QMenu& addPartitionButton();
     /// Adds the Heal button and starts automatic updates. Call this at the end of the subclass constructor.
     void finishSetup();
     void refresh();
@@ -29,7 +34,11 @@ protected:
 private:
     /// Returns the status text shown while viewing history. The text states whether the live run is paused.
     QString historyStatusText() const;
+    void partition(NetworkShape shape);
+    void refreshPartitionButton();
 
+    LargeButton* m_partition = nullptr;  ///< Null if the row has no such button.
+    std::map<NetworkShape, QAction*> m_shapes;
     LargeButton* m_heal = nullptr;
     SingleShotTimer m_refreshTimer{this, &EnsembleButtonRow::refresh};
 };

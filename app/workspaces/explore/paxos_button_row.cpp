@@ -44,6 +44,7 @@ PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposalController& p
             if (const auto next = nextStep()) m_context.sink.submit(*next);
         });
     }
+    if (challenge.kind == Challenge::Kind::None) addPartitionButton();
     LargeButton* challenges = addLargeButton(Icon::Simulator, u"largeChallenge"_s, tr("Challenge"));
     challenges->setToolTip(tr("Play the role of the network and deliver each message yourself"));
     challenges->setMenu(makeChallengeMenu());

@@ -22,14 +22,12 @@ ZabButtonRow::ZabButtonRow(const ViewContext& context, QuickWriteController& wri
       m_writer(writer),
       m_write(addLargeButton(Icon::Write, u"largeWrite"_s, tr("Write"))),
       m_crash(addLargeButton(Icon::Fault, u"largeCrash"_s,
-                             context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))),
-      m_partition(addLargeButton(Icon::Partition, u"largeSplit"_s, tr("Partition"))) {
+                             context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
-    m_partition->setMenu(makePartitionMenu());
+    addDivergingWriteTo(addPartitionButton());
     connect(m_write, &LargeButton::clicked, &m_writer, &QuickWriteController::writeNextValue);
     connect(m_crash, &LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
-    connect(m_partition, &LargeButton::clicked, this, [this] { partition(NetworkShape::Partition); });
     finishSetup();
 }
 
@@ -43,26 +41,14 @@ QMenu* ZabButtonRow::makeWriteMenu() {
     return menu;
 }
 
-QMenu* ZabButtonRow::makePartitionMenu() {
-    auto* menu = new QMenu(this);
-    menu->setToolTipsVisible(true);
-    for (const NetworkShape shape : NetworkShapes)
-        m_shapes.append(menu->addAction(networkShapeText(shape).name, this, [this, shape] { partition(shape); }));
-    if (m_context.live.capabilities().hasTimeControl && !m_context.run.index.liveState().isLeaderless()) {
-        menu->addSeparator();
-        QAction* action = menu->addAction(tr("Isolate the leader during a &write"), &m_context.live,
-                                          &LiveStatus::divergingWriteRequested);
-        action->setObjectName(u"divergingWrite"_s);
-        action->setToolTip(
-            leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
-    }
-    return menu;
-}
+void ZabButtonRow::addDivergingWriteTo(QMenu& menu) {
+    if (!m_context.live.capabilities().hasTimeControl || m_context.run.index.liveState().isLeaderless()) return;
 
-void ZabButtonRow::partition(NetworkShape shape) {
-    const NetworkShapePlan plan = planNetworkShape(shape, m_context.run.index, m_context.sink);
-    if (plan.commands.empty()) return emit m_context.live.noticePosted(plan.disabledReason);
-    m_context.sink.submitAll(plan.commands);
+    menu.addSeparator();
+    QAction* action =
+        menu.addAction(tr("Isolate the leader during a &write"), &m_context.live, &LiveStatus::divergingWriteRequested);
+    action->setObjectName(u"divergingWrite"_s);
+    action->setToolTip(leaderPresenterOf(m_context.run.index.settings().protocol).vocabulary().divergingWriteToolTip);
 }
 
 QString ZabButtonRow::writeTip() const {
@@ -80,14 +66,6 @@ void ZabButtonRow::refreshButtons(const QString& historyReason) {
     const QString noLeaderReason = index.leader() || isLeaderless ? QString() : tr("There is no leader.");
     setButtonState(*m_write, m_writer.disabledReason(), writeTip());
     setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, commandText(CrashLeader));
-    const NetworkShapePlan plan = planNetworkShape(NetworkShape::Partition, index, m_context.sink);
-    setButtonState(*m_partition, plan.disabledReason, formatCommands(plan.commands));
-    for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
-        const NetworkShapePlan each = planNetworkShape(NetworkShapes[i], index, m_context.sink);
-        QAction* action = m_shapes.at(static_cast<qsizetype>(i));
-        action->setEnabled(!each.commands.empty());
-        action->setToolTip(each.commands.empty() ? each.disabledReason : formatCommands(each.commands));
-    }
 }
 
 }  // namespace qs::app

@@ -1,7 +1,6 @@
 // The main buttons of the Explore tab for ZAB: Write, Crash leader, Partition and Heal.
 #pragma once
 
-#include "app/views/faults/network_shapes.h"
 #include "app/views/playback/quick_write_controller.h"
 #include "app/workspaces/explore/ensemble_button_row.h"
 
@@ -17,15 +16,12 @@ public:
 private:
     void refreshButtons(const QString& historyReason) override;
     QMenu* makeWriteMenu();
-    QMenu* makePartitionMenu();
-    void partition(NetworkShape shape);
+    void addDivergingWriteTo(QMenu& menu);
     QString writeTip() const;
 
     QuickWriteController& m_writer;
     LargeButton* m_write;
     LargeButton* m_crash;
-    LargeButton* m_partition;
-    QList<QAction*> m_shapes;
 };
 
 }  // namespace qs::app

@@ -214,12 +214,10 @@ private slots:
         QVERIFY(!m_window->findChild<LargeButton*>(u"largeHeal"_s)->isEnabled());  // no active faults
     }
 
-    /// The main Partition button and the one in the Faults panel are always enabled together.
-    void partitionButtonsShareEnabledState() {
-        openPanel(u"faults"_s);
+    void partitionButtonAndItsPresetShareEnabledState() {
         const auto same = [this] {
             emit m_live->refreshRequested();
-            const auto shapes = m_window->findChildren<QToolButton*>(u"networkShape"_s);
+            const auto shapes = m_window->findChild<LargeButton*>(u"largeSplit"_s)->menu()->actions();
             const auto* small = shapes.at(static_cast<int>(NetworkShape::Partition));
             return std::pair(small->isEnabled(), m_window->findChild<LargeButton*>(u"largeSplit"_s)->isEnabled());
         };

@@ -57,10 +57,7 @@ struct Fixture : SimulatorFixture {
         if (line != text->text()) return u"shown: "_s + text->text() + u", submitted: "_s + line;
         return line;
     }
-    QToolButton* shape(NetworkShape shape) {
-        palette.refreshNow();
-        return palette.findChildren<QToolButton*>(u"networkShape"_s).at(static_cast<int>(shape));
-    }
+    NetworkShapePlan shape(NetworkShape which) { return planNetworkShape(which, run.index, *this); }
     bool linked(int a, int b) const {
         const NodeId x{static_cast<std::uint8_t>(a)};
         const NodeId y{static_cast<std::uint8_t>(b)};
@@ -183,11 +180,11 @@ private slots:
     void isolatesLeaderAndPartitions() {
         Fixture b(5);
         const int leader = b.simulator.leader().value;
-        QTest::mouseClick(b.shape(NetworkShape::IsolatedLeader), Qt::LeftButton);
+        b.submitAll(b.shape(NetworkShape::IsolatedLeader).commands);
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
                 QCOMPARE(b.linked(i, j), i != leader && j != leader);
-        QTest::mouseClick(b.shape(NetworkShape::Partition), Qt::LeftButton);
+        b.submitAll(b.shape(NetworkShape::Partition).commands);
         int cut = 0;
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
@@ -198,15 +195,15 @@ private slots:
 
     void bridgeRingAndChainReplaceEachOther() {
         Fixture b(5);
-        QTest::mouseClick(b.shape(NetworkShape::Bridge), Qt::LeftButton);
+        b.submitAll(b.shape(NetworkShape::Bridge).commands);
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
                 QCOMPARE(b.linked(i, j), !(i < 3 && j > 3));
-        QTest::mouseClick(b.shape(NetworkShape::Ring), Qt::LeftButton);
+        b.submitAll(b.shape(NetworkShape::Ring).commands);
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
                 QCOMPARE(b.linked(i, j), j == i + 1 || (i == 1 && j == 5));
-        QTest::mouseClick(b.shape(NetworkShape::Chain), Qt::LeftButton);
+        b.submitAll(b.shape(NetworkShape::Chain).commands);
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
                 QCOMPARE(b.linked(i, j), j == i + 1);
@@ -215,12 +212,12 @@ private slots:
 
     void disablesImpossibleShapeWithReason() {
         Fixture b(3);
-        QVERIFY(!b.shape(NetworkShape::Ring)->isEnabled());
-        QVERIFY(b.shape(NetworkShape::Ring)->toolTip().contains(u"Requires at least"_s));
-        QVERIFY(b.shape(NetworkShape::Partition)->toolTip().contains(u"cut minority<->majority"_s));
+        QVERIFY(b.shape(NetworkShape::Ring).commands.empty());
+        QVERIFY(b.shape(NetworkShape::Ring).disabledReason.contains(u"Requires at least"_s));
+        QVERIFY(commandText(b.shape(NetworkShape::Partition).commands.at(0)).contains(u"cut minority<->majority"_s));
         b.executeCommand("kill leader");
-        QVERIFY(!b.shape(NetworkShape::IsolatedLeader)->isEnabled());
-        QVERIFY(b.shape(NetworkShape::IsolatedLeader)->toolTip().contains(u"There is no leader"_s));
+        QVERIFY(b.shape(NetworkShape::IsolatedLeader).commands.empty());
+        QVERIFY(b.shape(NetworkShape::IsolatedLeader).disabledReason.contains(u"There is no leader"_s));
     }
 
     void everyInputHasAccessibleName() {
