@@ -14,8 +14,6 @@ struct Capabilities {
     bool tracesAllReads = false;
     /// The nodes and their data exist only in memory, so a crash or a write needs no confirmation.
     bool isInMemory = false;
-    /// Each node writes a log file.
-    bool hasServerLogs = false;
     /// A daemon runs the servers, so they keep running when the backend stops.
     bool runsInBackground = false;
     /// The trace comes from a file, so there is no ensemble that could execute a command.

@@ -1,7 +1,6 @@
 #include "app/shell/snapshot_window.h"
 
 #include <QApplication>
-#include <QFileInfo>
 
 #include "app/ui/frame/window_frame.h"
 #include "engine/base/phrases.h"
@@ -19,9 +18,8 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
 SnapshotWindow::SnapshotWindow(const ScenarioPlaybackResult& played, const Settings& settings)
     : m_language(settings.language), m_run(played.settings) {
     m_theme.setTheme(settings.theme);
-    const QString& folder = settings.clusterDirectory;
-    const Capabilities capabilities = folder.isEmpty() ? SimulatorCapabilities : Capabilities{.hasServerLogs = true};
-    WindowInfo info{played.name, played.seed, QFileInfo(folder).fileName(), folder, capabilities, played.question};
+    const Capabilities capabilities = settings.clusterName.isEmpty() ? SimulatorCapabilities : Capabilities();
+    WindowInfo info{played.name, played.seed, settings.clusterName, capabilities, played.question};
     if (!played.pages.empty())
         info.lesson =
             std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages, played.recap});

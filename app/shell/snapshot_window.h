@@ -21,8 +21,8 @@ public:
         QString theme;     ///< A theme name, or empty for the system theme.
         QString language;  ///< A language name, or empty for the system language.
         QSize size = {};   ///< The window size in pixels, or invalid for the default size.
-        /// If this is not empty, the window presents the nodes as a local cluster with the logs in this directory.
-        QString clusterDirectory = {};
+        /// If this is not empty, the window presents the nodes as a local cluster with this name.
+        QString clusterName = {};
         /// The lesson page and stage to show. It takes precedence over `time` unless the page is 0.
         LessonPosition lessonPosition = {};
         int studentAnswer = 0;  ///< The answer that the student selected on the displayed lesson page.

@@ -36,7 +36,6 @@ WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     out.exposureWarning = exposureWarning(address);
     if (const auto* local = std::get_if<DaemonBackendOptions>(&backendOptions)) {
         out.clusterName = local->cluster.name();
-        out.clusterDirectory = local->cluster.directory();
         return out;
     }
 #endif

@@ -13,10 +13,9 @@
 namespace qs::app {
 
 struct WindowInfo {
-    BilingualText title;       ///< The scenario name, or empty if no scenario is playing.
-    quint64 seed = 0;          ///< The simulation seed, or 0 for a local cluster.
-    QString clusterName;       ///< The name of the local cluster, or empty for other backends.
-    QString clusterDirectory;  ///< The directory of the local cluster, or empty.
+    BilingualText title;  ///< The scenario name, or empty if no scenario is playing.
+    quint64 seed = 0;     ///< The simulation seed, or 0 for a local cluster.
+    QString clusterName;  ///< The name of the local cluster, or empty for other backends.
     Capabilities capabilities = SimulatorCapabilities;
     BilingualText question = {};                       ///< The question that the scenario answers. May be empty.
     Challenge challenge = {};                          ///< The challenge being played, if any.

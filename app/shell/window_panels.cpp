@@ -17,31 +17,9 @@
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/explore/challenge_panel.h"
 
-#if QS_LOCAL_CLUSTERS
-#include "app/workspaces/clusters/cluster_log_view.h"
-#endif
-
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-
-#if QS_LOCAL_CLUSTERS
-namespace {
-
-QWidget* makeServerLogPanel(const WindowInfo& info, Run& run) {
-    auto* panel = new ClusterLogView;
-    panel->layout()->setContentsMargins(16, 0, 16, 16);
-    panel->follow(info.clusterDirectory);
-    QObject::connect(&run.viewState, &ViewState::selectionChanged, panel, [panel, &run, last = NodeId()]() mutable {
-        const NodeId selected = run.viewState.selectedNode();
-        if (std::exchange(last, selected) != selected) panel->selectServer(selected);
-    });
-    return panel;
-}
-
-}  // namespace
-
-#endif
 
 WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame)
     : QObject(&frame),
@@ -187,13 +165,6 @@ QList<Panel> WindowPanels::describePanels() {
     if (m_index.liveState().isLeaderless()) {
         findPanel(u"znodes"_s)->isAvailable = false;
     }
-#if QS_LOCAL_CLUSTERS
-    if (m_info.capabilities.hasServerLogs) {
-        panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
-                       tr("The log output of each server process"),
-                       [this] { return makeServerLogPanel(m_info, m_context.run); }});
-    }
-#endif
     return panels;
 }
 

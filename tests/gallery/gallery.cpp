@@ -204,8 +204,6 @@ std::function<void(SnapshotWindow&)> details(const QString& path, int tab) {
     };
 }
 
-const QString ServerLogs = u"serverLogs"_s;  ///< this panel exists only for a local cluster
-
 /// The point in a scenario at which a panel has the most to show.
 struct PanelShot {
     QString panel;  ///< empty if no panel is open
@@ -226,8 +224,7 @@ QList<PanelShot> panelShots() {
             {u"inbox"_s, partition, 2600},
             {u"events"_s, overview, 6000, selectLast},
             {u"charts"_s, overview, 9000},
-            {u"promises"_s, u"wiped_disk_loses_a_write"_s, 4000},
-            {ServerLogs, overview, 6000}};
+            {u"promises"_s, u"wiped_disk_loses_a_write"_s, 4000}};
 }
 
 /// Returns a variant of `shot` for every screen size, theme and language. Each variant's name gets a matching suffix.
@@ -261,9 +258,11 @@ QList<Shot> shotsOfPanels() {
         const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;
         Shot shot{u"explore-"_s + (each.name.isEmpty() ? panelName : each.name), each.scenario, each.millis,
                   each.panel.isEmpty() ? wholeWindow : panel(each.panel, each.before)};
-        shot.servers = each.panel == ServerLogs;
         out += allVariants(shot);
     }
+    Shot processes{u"explore-processes"_s, u"zab_overview"_s, 6000, wholeWindow};
+    processes.servers = true;
+    out += allVariants(processes);
     return out;
 }
 
@@ -495,13 +494,6 @@ QList<Shot> shots() {
            };
 }
 
-constexpr auto ServerLog =
-    "2026-12-23 20:00:00,012 INFO  node 1 is LOOKING\n"
-    "2026-12-23 20:00:00,219 INFO  node 1 is following node 3 in epoch 1\n"
-    "2026-12-23 20:00:01,530 INFO  connection to node 3 closed: connection reset by peer\n"
-    "2026-12-23 20:00:01,744 INFO  node 1 is following node 2 in epoch 2\n"
-    "2026-12-23 20:00:04,049 INFO  node 1 is following node 3 in epoch 3\n";
-
 bool draw(const Shot& each, const QDir& folder) {
     const QTemporaryDir scratch;
     QString file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(each.scenario);
@@ -510,14 +502,9 @@ bool draw(const Shot& each, const QDir& folder) {
         QFile out(file);
         if (!out.open(QIODevice::WriteOnly) || out.write(each.scenario.toUtf8()) < 0) return false;
     }
-    const QString logs = each.servers ? scratch.filePath(u"demo"_s) : QString();
-    if (each.servers) {
-        QDir().mkpath(logs + u"/1"_s);
-        QFile log(logs + u"/1/log"_s);
-        if (!log.open(QIODevice::WriteOnly) || log.write(ServerLog) < 0) return false;
-    }
+    const QString cluster = each.servers ? u"demo"_s : QString();
     auto scene = SnapshotWindow::open(
-        {file, VirtualTime::ofMs(each.millis), each.theme, each.language, each.size, logs, each.lesson});
+        {file, VirtualTime::ofMs(each.millis), each.theme, each.language, each.size, cluster, each.lesson});
     if (!scene) {
         QTextStream(stderr) << QString::fromStdString(scene.error().message()) << '\n';
         return false;

@@ -30,7 +30,7 @@ struct DaemonBackendOptions {
 
 trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options);
 inline Capabilities capabilitiesOf(const DaemonBackendOptions&) {
-    return {.hasServerLogs = true, .runsInBackground = true};
+    return {.runsInBackground = true};
 }
 
 class DaemonBackend : public Backend, public ReadTracingControl, public RunControl, public TriggerControl {

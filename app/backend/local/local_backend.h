@@ -23,7 +23,7 @@ struct LocalBackendOptions {
 /// one tick longer than configured.
 trace::EnsembleSettings settingsOf(const LocalBackendOptions& options);
 inline Capabilities capabilitiesOf(const LocalBackendOptions&) {
-    return {.hasServerLogs = true};
+    return {};
 }
 
 class LocalBackend : public Backend,

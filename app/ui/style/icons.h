@@ -17,7 +17,6 @@ enum class Icon {
     Charts,
     Invariants,
     Lock,
-    ServerLogs,
     Write,
     Partition,
     Heal,

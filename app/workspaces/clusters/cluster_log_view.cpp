@@ -6,11 +6,9 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
-#include <QTimer>
 #include <QUrl>
 
 #include "app/ui/style/event_watcher.h"
-#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 
@@ -45,13 +43,7 @@ ClusterLogView::ClusterLogView(QWidget* parent)
     auto* folder = new QPushButton(tr("Open folder"));
     connect(folder, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_directory)); });
-    QBoxLayout* filters = hbox({hbox({m_source, m_level}), hbox({m_search, folder})});
-    filters->setDirection(QBoxLayout::TopToBottom);
-    vbox(this, {0, 8, 0, 0}, {filters, {m_text, 1}});
-    onEvent(this, QEvent::Resize, [this, filters] {
-        constexpr int MinWidthForOneRow = 600;
-        filters->setDirection(width() < scaled(MinWidthForOneRow) ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    });
+    vbox(this, {0, 8, 0, 0}, {hbox({m_source, m_level, m_search, folder}), {m_text, 1}});
     onEvent(this, QEvent::PaletteChange, [this] { refilter(); });
     for (QComboBox* box : {m_source, m_level})
         connect(box, &QComboBox::currentIndexChanged, this, &ClusterLogView::refilter);
@@ -67,35 +59,17 @@ void ClusterLogView::reset(const QString& directory) {
     refilter();
 }
 
-void ClusterLogView::follow(const QString& directory) {
-    constexpr int IntervalMs = 500;
-    constexpr qint64 MaxBytes = 128 << 10;
-    reset(directory);
-    const auto read = [this, reader = std::make_shared<ClusterLogReader>(Cluster(directory))] {
-        if (isVisible()) append(reader->read(MaxBytes));
-    };
-    onEvent(this, QEvent::Show, read);
-    auto* timer = new QTimer(this);
-    connect(timer, &QTimer::timeout, this, read);
-    timer->start(IntervalMs);
-}
-
-void ClusterLogView::selectServer(NodeId server) {
-    m_source->setCurrentIndex(listServer(server));
-}
-
 void ClusterLogView::focusSearchField() {
     m_search->setFocus(Qt::ShortcutFocusReason);
     m_search->selectAll();
 }
 
-int ClusterLogView::listServer(NodeId server) {
+void ClusterLogView::listServer(NodeId server) {
     const int id = server ? server.value : 0;
     int at = 0;
     while (at < m_source->count() && m_source->itemData(at).toInt() < id)
         ++at;
     if (m_source->itemData(at) != id) m_source->insertItem(at, tr("Server %1").arg(id), id);
-    return at;
 }
 
 void ClusterLogView::append(const QList<LogEntry>& entries) {

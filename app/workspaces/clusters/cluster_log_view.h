@@ -22,15 +22,11 @@ public:
     /// Empties the view for the cluster in `directory`. The caller supplies the entries with append().
     void reset(const QString& directory);
     void append(const QList<LogEntry>& entries);
-    /// Shows the cluster in `directory`, and reads its logs while the view is visible. Call this at most once.
-    void follow(const QString& directory);
-    /// Shows only the entries of `server`, or all entries if it is null.
-    void selectServer(NodeId server);
     void focusSearchField() override;
 
 private:
-    /// Returns the server's index in the list of sources, and adds the server if necessary.
-    int listServer(NodeId server);
+    /// Adds the server to the list of sources if it is missing.
+    void listServer(NodeId server);
     void showMatching(const QList<LogEntry>& entries);
     void refilter();
 

@@ -19,8 +19,6 @@
 #include "app/workspaces/clusters/cluster_log_view.h"
 #include "app/workspaces/clusters/cluster_process.h"
 #include "app/workspaces/clusters/cluster_server_table.h"
-#include "app/workspaces/remote/server_charts.h"
-#include "app/workspaces/remote/server_table.h"
 
 namespace qs::app {
 
@@ -43,7 +41,6 @@ ClusterPage::ClusterPage(QWidget* parent)
       m_servers(new ClusterServerTable),
       m_logs(new ClusterLogView),
       m_config(new ClusterConfigView),
-      m_metrics(new QWidget),
       m_prometheus(muted(named(new ElidedLabel, u"clusterPrometheus"_s))),
       m_recordings(named(new QListWidget, u"clusterRecordings"_s)),
       m_record(named(new PageButton(tr("Save recording")), u"recordCluster"_s)) {
@@ -110,11 +107,10 @@ QTabWidget* ClusterPage::createTabs() {
     tabs->setDocumentMode(true);
     tabs->setCornerWidget(m_background);
     tabs->addTab(m_logs, tr("Logs"));
-    tabs->addTab(m_config, tr("Configuration"));
-    tabs->addTab(m_metrics, tr("Metrics"));
+    auto* configuration = new QWidget;
+    vbox(configuration, NoMargins, {{m_config, 1}, m_prometheus});
+    tabs->addTab(configuration, tr("Configuration"));
     tabs->addTab(createRecordings(), tr("Recordings"));
-    vbox(m_metrics, {0, 8, 0, 0}, {m_prometheus});
-    connect(tabs, &QTabWidget::currentChanged, this, &ClusterPage::updateMetrics);
     connect(m_config, &ClusterConfigView::changeRequested, this,
             [this](const QStringList& arguments) { request(u"config"_s, arguments); });
     return tabs;
@@ -217,7 +213,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     m_logs->append(details.newLogEntries);
     m_config->setSettings(details.settings);
     updateBanner();
-    updateMetrics();
+    updatePrometheusHint();
 }
 
 void ClusterPage::updateBanner() {
@@ -251,29 +247,11 @@ void ClusterPage::updateBanner() {
     m_banner->setVisible(!text.isEmpty());
 }
 
-/// Polls the servers from the time the Metrics tab is first opened, because each poll is a connection in the trace.
-void ClusterPage::updateMetrics() {
+void ClusterPage::updatePrometheusHint() {
     const QStringList urls = m_details.servers.urls(&ServerEntry::metricsUrl);
     m_prometheus->setVisible(!m_details.status.isApache || !urls.isEmpty());
-    m_prometheus->setText(
-        urls.isEmpty() ? tr("To enable Prometheus metrics, set metricsProvider.httpPort=7000 under Configuration.")
-                       : tr("Prometheus: %1").arg(urls.join(u"  ")));
-    const ServersReport& report = m_details.status.report;
-    const QString address =
-        m_metrics->isVisible() || report.address() == m_metricsAddress ? report.address() : QString();
-    if (std::exchange(m_metricsAddress, address) == address) return;
-    delete m_metrics->findChild<ServerCharts*>();
-    if (address.isEmpty()) return;
-    std::vector<client::ServerAddress> servers;
-    QStringList names;
-    for (const ServerStatus& server : report.servers) {
-        servers.push_back({report.host.toStdString(), server.clientPort});
-        names << tr("Server %1").arg(server.id.value) + u':';
-    }
-    auto* charts = new ServerCharts(names);
-    m_metrics->layout()->addWidget(charts);
-    connect(new ServerTableModel(servers, std::nullopt, charts), &ServerTableModel::reportReceived, charts,
-            [charts](int server, const std::optional<ServerReport>& sample) { charts->addSample(server, sample); });
+    m_prometheus->setText(urls.isEmpty() ? tr("To enable Prometheus metrics, set metricsProvider.httpPort=7000.")
+                                         : tr("Prometheus: %1").arg(urls.join(u"  ")));
 }
 
 }  // namespace qs::app

@@ -1,5 +1,4 @@
-// The right side of the Clusters tab for one local cluster: its actions, servers, logs, configuration, metrics and
-// recordings.
+// The right side of the Clusters tab for one local cluster: its actions, servers, logs, configuration and recordings.
 #pragma once
 
 #include <QWidget>
@@ -49,7 +48,7 @@ private:
     /// Requests the command after the user has confirmed `text`.
     void confirm(const QString& title, const QString& text, const QStringList& command);
     void updateBanner();
-    void updateMetrics();
+    void updatePrometheusHint();
 
     ClusterDetails m_details;
     Label* m_title;
@@ -69,9 +68,7 @@ private:
     ClusterServerTable* m_servers;
     ClusterLogView* m_logs;
     ClusterConfigView* m_config;
-    QWidget* m_metrics;
     ElidedLabel* m_prometheus;
-    QString m_metricsAddress;  ///< The servers that the charts poll, or empty if there are no charts.
     QListWidget* m_recordings;
     PageButton* m_record;
 };

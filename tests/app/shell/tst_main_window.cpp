@@ -799,9 +799,8 @@ private slots:
     void localClusterDisablesVirtualTimeActions() {
         m_window.reset();
         m_live = std::make_unique<LiveStatus>();
-        m_window = std::make_unique<MainWindow>(
-            WindowInfo{{}, 0, u"one"_s, u"/ensembles/one"_s, capabilitiesOf(LocalBackendOptions{})},
-            ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
+        m_window = std::make_unique<MainWindow>(WindowInfo{{}, 0, u"one"_s, capabilitiesOf(LocalBackendOptions{})},
+                                                ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
         for (const QString& keys : {u"Space"_s, u"F10"_s, u"F9"_s, u"F7"_s, u"Ctrl+Up"_s})
@@ -809,12 +808,10 @@ private slots:
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());
-        QVERIFY(m_window->frame().panelColumn().isAvailable(u"serverLogs"_s));
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Local cluster: one"_s);
         m_live = std::make_unique<LiveStatus>();
         build();
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Simulator: ZAB, 3 nodes"_s);
-        QVERIFY(!m_window->frame().panelColumn().isAvailable(u"serverLogs"_s));
         QVERIFY(entryOf(u"Space"_s)->isEnabled() && entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
     }
 
