@@ -85,7 +85,7 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
         start();
     openWindow();
     m_window->restoreLayout();
-    if (m_challenge) m_window->frame().panelColumn().setOpenPanels({u"inbox"_s});
+    if (m_challenge) m_window->frame().panelColumn().setOpenPanels({u"events"_s});
     if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
     if (m_info.lesson) m_window->frame().open(u"learn"_s);
     // The Recipes and Debug tabs stay open when a new ensemble with a leader replaces the run.

@@ -139,10 +139,8 @@ void WindowMenus::addViewMenu() {
     connect(sequence, &QAction::triggered, this, updateCheck);
     connect(m_targets.frame.findChild<TimeBand*>(), &TimeBand::diagramRequested, this,
             &WindowMenus::toggleSequenceDiagram);
-    QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this, [this] {
-        m_targets.frame.panelColumn().open(u"events"_s);
-        m_targets.panels.eventsPanel().console().focusInput();
-    });
+    QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this,
+                                   [this] { m_targets.panels.openEventLog().console().focusInput(); });
     menu.addSeparator();
     const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
                                      m_targets.narrator.goToCauseAction(), m_targets.narrator.goToLiveAction()};
@@ -221,8 +219,7 @@ void WindowMenus::find() {
         if (auto* here = dynamic_cast<Searchable*>(at)) return here->focusSearchField();
     if (auto* here = dynamic_cast<Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
     if (!m_panelActions.isEnabled()) return;
-    m_targets.frame.panelColumn().open(u"events"_s);
-    m_targets.panels.eventsPanel().list().focusSearchField();
+    m_targets.panels.openEventLog().list().focusSearchField();
 }
 
 /// Zooms the focused text editor, or otherwise the topology view. Does nothing while a line edit has focus.

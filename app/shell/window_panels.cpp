@@ -47,6 +47,12 @@ EventsPanel& WindowPanels::eventsPanel() {
     return *static_cast<EventsPanel*>(m_column.panel(u"events"_s));
 }
 
+EventsPanel& WindowPanels::openEventLog() {
+    m_column.open(u"events"_s);
+    eventsPanel().showLog();
+    return eventsPanel();
+}
+
 void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {
     znodePanel().takeUnsavedEditsFrom(previous.znodePanel());
     if (previous.m_column.isCreated(u"events"_s))
@@ -118,7 +124,7 @@ QWidget* WindowPanels::makeInvariants() {
     auto* panel = new InvariantsPanel;
     panel->setTraceIndex(m_index);
     connect(panel, &InvariantsPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
-        m_column.open(u"events"_s);
+        openEventLog();
         const TraceIndex& index = m_context.run.index;
         if (record < index.records().firstSeq() || record > index.records().lastSeq()) {
             m_context.run.viewState.selectRecord(record);
@@ -145,10 +151,8 @@ QList<Panel> WindowPanels::describePanels() {
                          tr("Connected clients, and how to connect your own"), [this] { return makeClients(); }},
                         {u"faults"_s, tr("Faults"), Icon::Fault, tr("Inject faults and see which are active"),
                          [this] { return new FaultsPanel(m_context); }, faults},
-                        {u"inbox"_s, tr("Messages"), Icon::Messages, tr("Pending messages and timers"),
-                         [this] { return makeMessages(); }},
-                        {u"events"_s, tr("Events"), Icon::Events, tr("The event log and the console"),
-                         [this] { return new EventsPanel(m_context); }},
+                        {u"events"_s, tr("Events"), Icon::Events, tr("The event log, the console and pending messages"),
+                         [this] { return new EventsPanel(m_context, makeMessages()); }},
                         {u"charts"_s, tr("Charts"), Icon::Charts, tr("Throughput, latency and other metrics"),
                          [this] { return makeCharts(); }},
                         {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),

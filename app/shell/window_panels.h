@@ -21,6 +21,8 @@ public:
     // znodePanel() and eventsPanel() create their panel on first use.
     ZnodePanel& znodePanel();
     EventsPanel& eventsPanel();
+    /// Opens the Events panel at its log, and returns the panel.
+    EventsPanel& openEventLog();
     /// Copies the user's unsaved text input from the panels in `previous`, which are about to be deleted.
     void takeUnsavedTextFrom(WindowPanels& previous);
 

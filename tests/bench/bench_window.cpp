@@ -274,7 +274,7 @@ private slots:
         QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
 
-    void savingLargeValue_data() { addLayoutRows({"clients", "faults", "inbox", "events", "charts", "promises"}); }
+    void savingLargeValue_data() { addLayoutRows({"clients", "faults", "events", "charts", "promises"}); }
     /// A written value appears in many views besides the editor. None of them may process the whole value on every
     /// frame.
     void savingLargeValue() {

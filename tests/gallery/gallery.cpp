@@ -23,6 +23,7 @@
 #include "app/shell/settings_dialog.h"
 #include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/views/history/events/events_panel.h"
 #include "app/views/playback/run_until_dialog.h"
 #include "app/workspaces/clusters/new_cluster_dialog.h"
 #include "app/workspaces/compare/compare_page.h"
@@ -125,9 +126,15 @@ Arrange recipe(const QString& name) {
     };
 }
 
+QWidget* pendingMessages(SnapshotWindow& scene) {
+    scene.window().frame().panelColumn().open(u"events"_s);
+    scene.window().findChild<EventsPanel*>()->showMessages();
+    return &scene.window();
+}
+
 /// Shows two stacked panels.
 QWidget* twoPanels(SnapshotWindow& scene) {
-    scene.window().frame().panelColumn().setOpenPanels({u"inbox"_s, u"faults"_s});
+    scene.window().frame().panelColumn().setOpenPanels({u"events"_s, u"faults"_s});
     return &scene.window();
 }
 
@@ -221,7 +228,6 @@ QList<PanelShot> panelShots() {
             {u"clients"_s, u"sessions_and_ephemerals"_s, 900, showSessions},
             {u"clients"_s, u"sessions_and_ephemerals"_s, 900, connectClient, u"connect"_s},
             {u"faults"_s, partition, 3000},
-            {u"inbox"_s, partition, 2600},
             {u"events"_s, overview, 6000, selectLast},
             {u"charts"_s, overview, 9000},
             {u"promises"_s, u"wiped_disk_loses_a_write"_s, 4000}};
@@ -352,10 +358,10 @@ QList<Shot> shotsOfPaxos() {
             u"ensemble paxos acceptors=%1\nhold ACCEPT all->all\npropose P1 tea\nat 50ms hold all->all\n"
             "propose P2 coffee\nat 100ms kill A2\nwait 1s\n"_s.arg(acceptors);
         const QString name = u"paxos-%1"_s.arg(acceptors);
-        out.append({name, scenario, 150, panel(u"inbox"_s)});
+        out.append({name, scenario, 150, pendingMessages});
         out.append({name + u"-dark"_s, scenario, 150, wholeWindow, u"dark"_s});
-        out.append({name + u"-low"_s, scenario, 150, panel(u"inbox"_s), u"light"_s, u"en"_s, {1280, 720}});
-        out.append({name + u"-chinese"_s, scenario, 150, panel(u"inbox"_s), u"dark"_s, u"zh_CN"_s, {1280, 720}});
+        out.append({name + u"-low"_s, scenario, 150, pendingMessages, u"light"_s, u"en"_s, {1280, 720}});
+        out.append({name + u"-chinese"_s, scenario, 150, pendingMessages, u"dark"_s, u"zh_CN"_s, {1280, 720}});
     }
     return out;
 }

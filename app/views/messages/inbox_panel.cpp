@@ -13,7 +13,7 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
       m_model(index, view, grouping),
       m_manualDelivery(
           named(new QCheckBox(tr("&Manual delivery: hold every message"), this), QStringLiteral("inboxByHand"))),
-      m_column(vbox(this, {16, 0, 16, 16}, {m_manualDelivery})) {
+      m_column(vbox(this, {16, 8, 16, 8}, {m_manualDelivery})) {
     constexpr int RefreshIntervalMs = 100;
     connect(&index, &TraceIndex::updated, this, [this] {
         if (isVisible()) m_refreshTimer.startIfIdle(RefreshIntervalMs);

@@ -1,6 +1,6 @@
-// The Messages panel lists pending messages and timers, and lets the user schedule them manually. This class keeps the
-// model up to date and owns the manual delivery switch. NodeInboxPanel and PaxosInboxPanel add the protocol-specific
-// view.
+// A page of the Events panel that lists pending messages and timers, and lets the user schedule them manually. This
+// class keeps the model up to date and owns the manual delivery switch. NodeInboxPanel and PaxosInboxPanel add the
+// protocol-specific view.
 #pragma once
 
 #include <QWidget>

@@ -1,4 +1,4 @@
-// The Messages panel for a Paxos ensemble. All messages in flight share one list, because any of them may arrive next.
+// The pending messages of a Paxos ensemble. All messages in flight share one list, because any of them may arrive next.
 // A footer widget, such as a challenge's controls, can be added below the list. A short panel with a footer uses
 // compact rows.
 #pragma once

@@ -384,7 +384,7 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
 void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
     if (m_omittedMessageCount > 0) {
         PaxosValueLabel line(theme);
-        line.add(tr("%n more in the Messages panel", nullptr, m_omittedMessageCount), uiFont(FontSize::Small),
+        line.add(tr("%n more in the Events panel", nullptr, m_omittedMessageCount), uiFont(FontSize::Small),
                  theme.mutedText);
         line.paint(p, m_corner - QPointF(line.width(), 0));
     }

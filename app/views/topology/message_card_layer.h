@@ -54,7 +54,7 @@ public:
     /// Paints the placed cards, in scene coordinates.
     void paint(QPainter& p, const Theme& theme) const;
     const std::vector<PlacedCard>& cards() const { return m_cards; }
-    /// Returns the number of messages whose cards did not fit. The Messages panel still lists them.
+    /// Returns the number of messages whose cards did not fit. The Events panel still lists them.
     int omittedMessageCount() const { return m_omittedMessageCount; }
     /// Returns true if the card belongs to the highlighted message. When the user is viewing history, the messages that
     /// the caption describes are also highlighted.

@@ -1,4 +1,4 @@
-// The section of the Messages panel that guides the user through a challenge. It shows the goal, the status of the
+// The section of the Events panel that guides the user through a challenge. It shows the goal, the status of the
 // attempt, the reason for a failure, and hints. Its buttons undo a move or start over.
 #pragma once
 

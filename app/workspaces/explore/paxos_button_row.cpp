@@ -75,9 +75,9 @@ std::optional<command::Command> PaxosButtonRow::nextStep() const {
 }
 
 /// Describes the message that the Deliver button delivers next. While a hint is shown, returns text that refers to the
-/// Messages panel instead.
+/// Events panel instead.
 QString PaxosButtonRow::nextStepText() const {
-    if (!m_context.live.hintedCommand().isEmpty()) return tr("Perform the step suggested in the Messages panel");
+    if (!m_context.live.hintedCommand().isEmpty()) return tr("Perform the step suggested in the Events panel");
     const ClusterState& cluster = m_context.run.index.shownState();
     const InFlightMessage* next = nextToDeliver(cluster, m_context.run.viewState.selectedRecord());
     if (!next) return {};

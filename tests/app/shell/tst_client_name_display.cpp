@@ -92,7 +92,7 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
         out[u"bars"_s] << bar.label;
     window.frame().open(u"explore"_s);
     PanelColumn& panels = window.frame().panelColumn();
-    for (const QString& name : {u"clients"_s, u"faults"_s, u"inbox"_s, u"events"_s}) {
+    for (const QString& name : {u"clients"_s, u"faults"_s, u"events"_s}) {
         panels.open(name);
         settle();
         out[name] = textsIn(*panels.panel(name));
@@ -108,8 +108,7 @@ void checkNames(const TextsByLocation& locations, const QString& name, const QSt
     const QRegularExpression quoted(u"(data \"|= )worker-.*|command.*: .*"_s);
     for (const auto& [location, texts] : locations) {
         const QString all = texts.join(u'\n').remove(quoted);
-        const bool mayOmitName = location == u"inbox"_s;  // this panel lists messages between nodes
-        QVERIFY2(mayOmitName || all.contains(name), qPrintable(location + u" lacks the name: "_s + all));
+        QVERIFY2(all.contains(name), qPrintable(location + u" lacks the name: "_s + all));
         const QStringList problems = all.split(u'\n').filter(QRegularExpression(others));
         QVERIFY2(problems.isEmpty(), qPrintable(location + u": "_s + problems.join(u'\n')));
     }

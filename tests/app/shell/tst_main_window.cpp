@@ -507,18 +507,32 @@ private slots:
         click(u"faults"_s);
         QCOMPARE(panels.openPanels(), QStringList{u"faults"_s});
         QVERIFY(m_window->findChild<QWidget*>(u"picture"_s)->width() < topologyWidth);
-        click(u"inbox"_s);
-        QCOMPARE(panels.openPanels(), QStringList{u"inbox"_s});
+        click(u"events"_s);
+        QCOMPARE(panels.openPanels(), QStringList{u"events"_s});
         click(u"faults"_s, Qt::ShiftModifier);
-        QCOMPARE(panels.openPanels(), (QStringList{u"inbox"_s, u"faults"_s}));
-        click(u"inbox"_s);
-        QCOMPARE(panels.openPanels(), QStringList{u"inbox"_s});
-        panels.panel(u"inbox"_s)->findChild<QWidget*>(u"inbox"_s)->setFocus();
+        QCOMPARE(panels.openPanels(), (QStringList{u"events"_s, u"faults"_s}));
+        click(u"events"_s);
+        QCOMPARE(panels.openPanels(), QStringList{u"events"_s});
+        panels.panel(u"events"_s)->findChild<QWidget*>(u"eventShowAll"_s)->setFocus();
         QTest::keyClick(m_window->focusWidget(), Qt::Key_Escape);
         QCOMPARE(m_window->focusWidget()->objectName(), u"picture"_s);
-        click(u"inbox"_s);
+        click(u"events"_s);
         QVERIFY(panels.openPanels().isEmpty());
         QCOMPARE(m_window->findChild<QWidget*>(u"picture"_s)->width(), topologyWidth);
+    }
+
+    void manualDeliveryShowsPendingMessagesInEventsPanel() {
+        openPanel(u"events"_s);
+        const auto* messages = m_window->findChild<QWidget*>(u"inbox"_s);
+        QVERIFY(!messages->isVisible());
+
+        SpeedSettings manual;
+        manual.manualDelivery = true;
+        m_live->setSpeedSetting(manual);
+        QVERIFY(messages->isVisible());
+
+        entryOf(u"F6"_s)->trigger();  // The console is on the other page.
+        QVERIFY(!messages->isVisible());
     }
 
     void startOpensFaultTest() {
@@ -548,9 +562,9 @@ private slots:
             QTest::mouseClick(m_window->findChild<QAbstractButton*>(u"rail_"_s + name), Qt::LeftButton);
         };
         for (const Panel& panel : panels.panels()) {
-            click(u"inbox"_s);
-            m_window->findChild<QWidget*>(u"inbox"_s)->setFocus();
-            if (panel.name == u"inbox") continue;
+            click(u"events"_s);
+            m_window->findChild<QWidget*>(u"eventShowAll"_s)->setFocus();
+            if (panel.name == u"events") continue;
             click(panel.name);
             const auto* frame = m_window->findChild<QWidget*>(u"panel_"_s + panel.name);
             QVERIFY2(frame == m_window->focusWidget() || frame->isAncestorOf(m_window->focusWidget()),
@@ -558,9 +572,9 @@ private slots:
             QTest::keyClick(m_window->focusWidget(), Qt::Key_Escape);
             QCOMPARE(m_window->focusWidget()->objectName(), u"picture"_s);
         }
-        click(u"inbox"_s);
-        m_window->findChild<QWidget*>(u"inbox"_s)->setFocus();
-        click(u"inbox"_s);
+        click(u"events"_s);
+        m_window->findChild<QWidget*>(u"eventShowAll"_s)->setFocus();
+        click(u"events"_s);
         QCOMPARE(m_window->focusWidget()->objectName(), u"picture"_s);
     }
 
@@ -588,7 +602,7 @@ private slots:
     void twoPanelsShareTheHeightByNeed() {
         PanelColumn& panels = m_window->frame().panelColumn();
         m_window->resize(1280, 900);
-        panels.setOpenPanels({u"inbox"_s, u"faults"_s});
+        panels.setOpenPanels({u"events"_s, u"faults"_s});
         QApplication::processEvents();
         const QWidget* faults = panels.panel(u"faults"_s);
         QVERIFY(faults->parentWidget()->height() >= faults->minimumSizeHint().height());

@@ -6,12 +6,24 @@
 
 namespace qs::app {
 
-EventsPanel::EventsPanel(const ViewContext& context, QWidget* parent)
-    : QWidget(parent),
-      m_list(new EventList(context.run.index.records(), context.run.eventLog, context.run.viewState, this)),
+EventsPanel::EventsPanel(const ViewContext& context, QWidget* messages)
+    : m_list(new EventList(context.run.index.records(), context.run.eventLog, context.run.viewState, this)),
       m_console(new CommandConsole(context.run.index, context.sink, context.live, this)) {
     m_console->setRequestTracker(context.run.clients.requests);
-    vbox(this, NoMargins, {{m_list, 1}, m_console})->setSpacing(0);
+
+    auto* log = new QWidget;
+    vbox(log, {0, 8, 0, 0}, {{m_list, 1}, m_console})->setSpacing(0);
+    setDocumentMode(true);
+    addTab(log, tr("Log"));
+    addTab(messages, tr("Pending messages"));
+
+    auto followDelivery = [this, &live = context.live, wasManual = false]() mutable {
+        const bool isManual = live.speedSetting().manualDelivery;
+        if (isManual && !wasManual) showMessages();
+        wasManual = isManual;
+    };
+    followDelivery();
+    connect(&context.live, &LiveStatus::playbackChanged, this, followDelivery);
 }
 
 }  // namespace qs::app

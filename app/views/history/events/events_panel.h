@@ -1,7 +1,7 @@
-// The Events panel: the event list above the console.
+// The Events panel: one page has the event list above the console, and the other has the pending messages.
 #pragma once
 
-#include <QWidget>
+#include <QTabWidget>
 
 #include "app/model/run/view_context.h"
 
@@ -10,10 +10,14 @@ namespace qs::app {
 class CommandConsole;
 class EventList;
 
-class EventsPanel : public QWidget {
+class EventsPanel : public QTabWidget {
     Q_OBJECT
 public:
-    explicit EventsPanel(const ViewContext& context, QWidget* parent = nullptr);
+    /// Takes ownership of `messages`, the second page.
+    EventsPanel(const ViewContext& context, QWidget* messages);
+
+    void showLog() { setCurrentIndex(0); }
+    void showMessages() { setCurrentIndex(1); }
 
     EventList& list() { return *m_list; }
     CommandConsole& console() { return *m_console; }

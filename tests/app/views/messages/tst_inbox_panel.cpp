@@ -1,4 +1,4 @@
-// Tests the Messages panel on a real simulator with real clicks and keys. Unavailable actions are disabled with a
+// Tests the Events panel on a real simulator with real clicks and keys. Unavailable actions are disabled with a
 // reason, and a delivered message arrives immediately.
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
