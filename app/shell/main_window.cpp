@@ -108,7 +108,6 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
     connect(&m_live, &LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live, &LiveStatus::armedTriggerChanged, m_frame, &WindowFrame::revealBars);
     connect(&m_live, &LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);

@@ -65,7 +65,7 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     // The window system also reports a move when the window under the pointer changes.
     if (event->type() == QEvent::MouseMove && watched->isWindowType()) {
         const QPoint position = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
-        if (std::exchange(m_pointer, position) != position) m_frame.revealBars();
+        if (std::exchange(m_pointer, position) != position) m_frame.trackPointer(m_frame.mapFromGlobal(position));
     }
     const bool press = event->type() == QEvent::KeyPress;
     if (!press && event->type() != QEvent::ShortcutOverride) return QObject::eventFilter(watched, event);

@@ -165,6 +165,18 @@ void WindowFrame::revealBars() {
     if (m_tabs->isHidden()) updateBarVisibility();
 }
 
+void WindowFrame::trackPointer(QPoint position) {
+    constexpr int EdgeHeight = 8;
+    int top = scaled(EdgeHeight);
+    int bottom = height() - scaled(EdgeHeight);
+    if (m_revealTimer.isActive()) {
+        top = m_tabs->height();
+        if (m_lowerBars->isVisible()) bottom = m_lowerBars->y();
+    }
+
+    if (position.y() < top || position.y() >= bottom) revealBars();
+}
+
 void WindowFrame::setPresenterMode(bool on) {
     if (on == m_presenterMode) return;
     m_presenterMode = on;

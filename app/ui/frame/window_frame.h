@@ -48,6 +48,8 @@ public:
     void setPresenterMode(bool on);
     /// In presenter mode, shows the tabs, the controls and the time bar for a few seconds.
     void revealBars();
+    /// Reveals the bars if the pointer is at the top or bottom edge, and keeps them visible while it moves over them.
+    void trackPointer(QPoint position);
     /// Shows a notice that is unrelated to the events of the run. An empty string clears it.
     void setNotice(const QString& message);
 

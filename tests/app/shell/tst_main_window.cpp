@@ -786,6 +786,18 @@ private slots:
         QVERIFY2(changed.isEmpty(), qPrintable(changed.join(u'\n')));
     }
 
+    void presenterBarsAppearOnlyAtAnEdge() {
+        m_window->presenterMode().setPresenting(true);
+        test::finishLayout();
+        const auto* tabs = m_window->findChild<QWidget*>(u"workspaces"_s);
+
+        QTest::mouseMove(m_window->windowHandle(), m_window->rect().center());
+        QVERIFY(!tabs->isVisible());
+
+        QTest::mouseMove(m_window->windowHandle(), QPoint(100, m_window->height() - 1));
+        QVERIFY(tabs->isVisible());
+    }
+
     /// saveLayout() leaves presenter mode first, so it saves the normal layout.
     void savedLayoutIgnoresPresenterMode() {
         const test::TemporarySettings settings;
