@@ -93,7 +93,7 @@ qs_module(fault_test USES engine/base engine/base/io engine/zookeeper/tree engin
           engine/invariants engine/simulation/scenario common)
 
 set(precompiled qt_widgets)
-qs_module(views/common USES engine/base engine/trace/* ui/style model/*)
+qs_module(views/common USES engine/base engine/trace/* ui/style ui/widgets model/*)
 qs_module(views/topology USES engine/base engine/trace/command ui/* model/* views/common)
 qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/style ui/widgets model/*
           LINKS PkgConfig::libdeflate)

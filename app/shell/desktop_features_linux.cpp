@@ -64,7 +64,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
     addDebugTab(window, panels);
 
-    constexpr int ClustersTabNumber = 7;
+    constexpr int ClustersTabNumber = 6;
     const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
     window.frame().addWorkspace(
         {u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});

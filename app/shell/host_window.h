@@ -27,9 +27,9 @@ public:
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
     bool restoresPresenterMode() const { return m_wasPresenting; }
     void setRestoresPresenterMode(bool restores) { m_wasPresenting = restores; }
-    /// Returns the name of the workspace that was open in the previous main window, or an empty string.
-    const QString& previousWorkspace() const { return m_previousWorkspace; }
-    void setPreviousWorkspace(const QString& name) { m_previousWorkspace = name; }
+    /// Returns the name of the page that was open in the previous main window, or an empty string.
+    const QString& previousPage() const { return m_previousPage; }
+    void setPreviousPage(const QString& name) { m_previousPage = name; }
     /// Launches another instance of the application next to this window.
     void openNewWindow() const;
 
@@ -40,7 +40,7 @@ private:
     QVBoxLayout* m_column;
     QPointer<QWidget> m_content;
     bool m_wasPresenting = false;
-    QString m_previousWorkspace;
+    QString m_previousPage;
     const std::shared_ptr<SharedComparison> m_comparison = std::make_shared<SharedComparison>();
     const std::shared_ptr<DesktopState> m_desktop = std::make_shared<DesktopState>();
 };

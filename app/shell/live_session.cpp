@@ -88,11 +88,11 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
     if (m_challenge) m_window->frame().panelColumn().setOpenPanels({u"events"_s});
     if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
     if (m_info.lesson) m_window->frame().open(u"learn"_s);
-    // The Recipes and Debug tabs stay open when a new ensemble with a leader replaces the run.
-    const QString& previous = hostWindow.previousWorkspace();
-    const bool keepsWorkspace =
+    // The Recipes view and the Debug tab stay open when a new ensemble with a leader replaces the run.
+    const QString& previous = hostWindow.previousPage();
+    const bool keepsPage =
         traitsOf(m_run.index.settings().protocol).hasLeader && m_info.title.text.empty() && !m_info.lesson;
-    if (keepsWorkspace && (previous == u"recipes" || previous == u"debug")) m_window->frame().open(previous);
+    if (keepsPage && (previous == u"recipes" || previous == u"debug")) m_window->openPage(previous);
     restorePresenterMode();
     // Queued, because rebuild() deletes the old window, including the menu or dialog in which the user selected the
     // language.
@@ -123,7 +123,7 @@ void LiveSession::start() {
 
 void LiveSession::saveLayout() {
     m_hostWindow.setRestoresPresenterMode(m_window->presenterMode().isPresenting());
-    m_hostWindow.setPreviousWorkspace(m_window->frame().currentWorkspace().name);
+    m_hostWindow.setPreviousPage(m_window->currentPage());
     m_window->saveLayout();
     m_hostWindow.saveGeometryToSettings();
 }

@@ -21,6 +21,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/enter_key_filter.h"
 #include "app/ui/widgets/window_placement.h"
+#include "app/views/common/connect_string_field.h"
 #include "app/views/history/timeline/history_bar.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/playback/caption_controller.h"
@@ -126,8 +127,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
                                        *m_branchActions, *m_files,     *m_narrator,
                                        m_run.viewState,  *m_presenter, m_live};
-    const bool hasZnodes = traitsOf(m_run.index.settings().protocol).hasZnodes;
-    const auto* menus = new WindowMenus(*this, targets, m_info, hasZnodes);
+    const auto* menus = new WindowMenus(*this, targets, m_info, traitsOf(m_run.index.settings().protocol));
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
     m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
@@ -173,12 +173,6 @@ WindowFrame* MainWindow::makeFrame() {
     connect(m_narrator, &CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
     connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &CaptionController::dismissNotice);
-    const auto countDiagrams = [this, frame] {
-        frame->body().setDiagramCount(
-            m_live.branches().comparison() && frame->currentView()->findChild<BranchPanes*>() ? 2 : 1);
-    };
-    connect(&m_live.branches(), &BranchState::comparisonChanged, frame, countDiagrams);
-    connect(frame, &WindowFrame::workspaceOpened, frame, countDiagrams);
     return frame;
 }
 
@@ -186,39 +180,60 @@ WindowFrame* MainWindow::makeFrame() {
 void MainWindow::addWorkspaces() {
     m_frame->setCornerWidget(new BackendButton(m_info, m_run, *m_files));
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
-    Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge);
-    explore.allowsOverlays = true;
-    const Workspace recipes = recipesWorkspace(
-        m_context,
-        {[this](const command::RunRecipe& recipe) { startRecipe(recipe); }, [this] { m_playback->setPaused(false); },
-         [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); },
-         !m_info.title.text.empty()});
-    m_frame->addWorkspace(
-        learnWorkspace(m_context, m_info.lesson.get(), makeLearnHooks(*m_files, explore.createView, recipes)));
-    m_frame->addWorkspace(explore);
+
+    const RecipeHooks recipeHooks{
+        .resume = [this] { m_playback->setPaused(false); },
+        .fastForward = [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }};
+    const auto createLessonView = exploreWorkspace(m_context, *m_writer, *m_proposing).createView;
+    const LearnHooks learnHooks = makeLearnHooks(*m_files, createLessonView, recipesView(m_context, recipeHooks));
+    m_frame->addWorkspace(learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
+
+    ExploreExtras extras{.recipes = recipesView(m_context, recipeHooks)};
+    if (m_info.capabilities.canSaveRuns)
+        extras.createSideBySideControl = [this] { return m_branchActions->createSideBySideControl(); };
+    if (!m_info.clusterName.isEmpty())
+        extras.createConnectString = [this] {
+            return new ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
+        };
+    m_frame->addWorkspace(exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge, extras));
+
     m_frame->addWorkspace(compareWorkspace(m_live, m_info.comparison,
                                            [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
-    constexpr int DefaultVoters = 3;
-    const bool hasLeader = traitsOf(m_run.index.settings().protocol).hasLeader;
-    const auto startZab = [this] { m_files->startSimulator(DefaultVoters); };
-    // A lesson owns its run, so recipes need another one.
-    const bool canRunRecipes = hasLeader && !m_info.lesson;
-    m_frame->addWorkspace(canRunRecipes ? recipes : recipesPlaceholderWorkspace(startZab));
-    connect(&m_run.viewState, &ViewState::recipeRequested, this,
-            [this, canRunRecipes](command::Recipe recipe, const std::string& path) {
-                if (!canRunRecipes) return emit m_live.noticePosted(tr("The Recipes tab cannot show this run."));
-                m_frame->open(u"recipes"_s);
-                qobject_cast<RecipePage*>(m_frame->currentView())->showPath(recipe, path);
-            });
     addDesktopFeatures(*this, *m_panels);
-    connect(m_frame, &WindowFrame::workspaceOpened, this, [this, canRunRecipes, startZab](const Workspace& workspace) {
-        if (workspace.name == u"recipes"_s && !canRunRecipes) startZab();
-        const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
-        findChild<TimeBand*>()->setShowLockHolders(hasLocks);
-        m_narrator->dismissStaleNotice();
-        m_playback->setAnimationVisible(workspace.name == u"explore"_s);
-    });
+
+    connect(&m_run.viewState, &ViewState::recipeRequested, this, &MainWindow::showAsRecipe);
+    connect(&m_run.viewState, &ViewState::mainViewChanged, this, &MainWindow::followPage);
+    connect(&m_live.branches(), &BranchState::comparisonChanged, this, &MainWindow::followPage);
+    connect(m_frame, &WindowFrame::workspaceOpened, this, &MainWindow::followPage);
+    connect(m_frame, &WindowFrame::workspaceOpened, m_narrator, &CaptionController::dismissStaleNotice);
     m_frame->open(u"explore"_s);
+}
+
+void MainWindow::openPage(const QString& name) {
+    if (name != u"explore" && name != u"recipes") return m_frame->open(name);
+
+    m_run.viewState.setRecipesShown(name == u"recipes" && traitsOf(m_run.index.settings().protocol).hasLeader);
+    m_frame->open(u"explore"_s);
+}
+
+QString MainWindow::currentPage() const {
+    const QString tab = m_frame->currentWorkspace().name;
+    return tab == u"explore" && m_run.viewState.areRecipesShown() ? u"recipes"_s : tab;
+}
+
+void MainWindow::followPage() {
+    const QString page = currentPage();
+    findChild<TimeBand*>()->setShowLockHolders(page == u"recipes" || page == u"debug");
+    m_playback->setAnimationVisible(page == u"explore");
+    m_frame->setOverlaysAllowed(u"explore"_s, !m_run.viewState.areRecipesShown());
+
+    const bool showsDiagram = page != u"recipes" && m_frame->currentView()->findChild<BranchPanes*>();
+    m_frame->body().setDiagramCount(showsDiagram && m_live.branches().comparison() ? 2 : 1);
+}
+
+void MainWindow::showAsRecipe(command::Recipe recipe, const std::string& path) {
+    openPage(u"recipes"_s);
+    if (auto* page = m_frame->currentView()->findChild<RecipePage*>()) page->showPath(recipe, path);
 }
 
 QWidget* MainWindow::makeStartTab() {
@@ -237,15 +252,6 @@ void MainWindow::exploreCluster(const QString& name) {
     if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
         return emit m_files->clusterRequested(name, u"explore"_s);
     m_frame->open(u"explore"_s);
-}
-
-/// Starts the recipe's clients and fast-forwards to their first result.
-void MainWindow::startRecipe(const command::RunRecipe& recipe) {
-    m_sink.whenLive([this, recipe] {
-        m_run.markCommandAsAutomatic(recipe);
-        m_sink.submit(recipe);
-        m_playback->fastForwardTo(firstResultOf(recipe.recipe));
-    });
 }
 
 void MainWindow::showExportDialog() {

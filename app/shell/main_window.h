@@ -42,6 +42,10 @@ public:
     void appendBatch(const trace::Batch& batch);
     void applyUpdate(const HistoryUpdate& update);
 
+    /// Opens a page, which is a tab or the "recipes" view of the Explore tab. Without a leader, that view is
+    /// unavailable.
+    void openPage(const QString& name);
+    QString currentPage() const;
     void exploreCluster(const QString& name);
     void showSettings();
     bool isSettingsDialogOpen() const { return !m_settings.isNull(); }
@@ -73,7 +77,9 @@ private:
     WindowFrame* makeFrame();
     void addWorkspaces();
     QWidget* makeStartTab();
-    void startRecipe(const command::RunRecipe& recipe);
+    void showAsRecipe(command::Recipe recipe, const std::string& path);
+    /// Adapts the frame and the timeline to the current page.
+    void followPage();
     void showExportDialog();
     void updateAppearance();
     void refreshBadges();

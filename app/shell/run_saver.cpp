@@ -106,7 +106,7 @@ scenario::SavedView RunSaver::currentView() const {
         out.recordSeq = cursor->recordSeq;
     }
     const Workspace& workspace = m_window->frame().currentWorkspace();
-    if (workspace.showsEnsemble && workspace.name != u"learn") out.tab = workspace.name.toStdString();
+    if (workspace.showsEnsemble && workspace.name != u"learn") out.tab = m_window->currentPage().toStdString();
     out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
     out.znode = m_run.viewState.displayedZnode().toStdString();
     return out;
@@ -118,6 +118,7 @@ void RunSaver::restoreView(const scenario::SavedView& view) {
     m_run.viewState.displayZnode(toQString(view.znode));
     emit m_live.branches().comparisonRequested(view.besideBranch);
     if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
+    if (view.tab == "recipes") return m_window->openPage(toQString(view.tab));
     for (const Workspace& workspace : m_window->frame().workspaces())
         if (workspace.showsEnsemble && workspace.name == toQString(view.tab))
             return m_window->frame().open(workspace.name);

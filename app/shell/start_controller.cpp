@@ -93,7 +93,7 @@ private:
 
 }  // namespace
 
-LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lockWorkspace) {
+LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const ViewFactory& lockView) {
     const auto list = [] {
         QList<LessonEntry> out;
         const QHash<QString, QString> keywords = searchKeywords();
@@ -116,7 +116,7 @@ LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& make
         guide->show();
         guide->showSection(link, search);
     };
-    return {list, open, makeView, lockWorkspace, openGuide};
+    return {list, open, makeView, lockView, openGuide};
 }
 
 StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {

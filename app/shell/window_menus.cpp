@@ -36,7 +36,8 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, bool hasZnodes)
+WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info,
+                         const ProtocolTraits& traits)
     : QObject(&window), m_window(window), m_targets(targets) {
     m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
@@ -52,8 +53,8 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
         targets.branchActions.addTo(*ensemble);
     }
     // This shortcut also works while the Znodes panel is closed.
-    if (hasZnodes) m_createZnode = targets.panels.znodePanel().createAction();
-    addViewMenu();
+    if (traits.hasZnodes) m_createZnode = targets.panels.znodePanel().createAction();
+    addViewMenu(traits.hasLeader);
     addHelpMenu();
     connect(&targets.frame, &WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
     updateFor(targets.frame.currentWorkspace());
@@ -121,7 +122,7 @@ void WindowMenus::addEditMenu(const Challenge& challenge) {
     settings->setMenuRole(QAction::PreferencesRole);
 }
 
-void WindowMenus::addViewMenu() {
+void WindowMenus::addViewMenu(bool hasRecipes) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
     for (int i = 0; i < m_targets.frame.workspaces().size(); ++i) {
         const Workspace& workspace = m_targets.frame.workspaces().at(i);
@@ -139,6 +140,7 @@ void WindowMenus::addViewMenu() {
     connect(sequence, &QAction::triggered, this, updateCheck);
     connect(m_targets.frame.findChild<TimeBand*>(), &TimeBand::diagramRequested, this,
             &WindowMenus::toggleSequenceDiagram);
+    if (hasRecipes) addRecipesTo(menu);
     QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this,
                                    [this] { m_targets.panels.openEventLog().console().focusInput(); });
     menu.addSeparator();
@@ -155,6 +157,15 @@ void WindowMenus::addViewMenu() {
     menu.addAction(tr("&Zoom in"), this, [this] { zoom(1); })
         ->setShortcuts({QKeySequence(u"Ctrl++"_s), QKeySequence(u"Ctrl+="_s)});
     menu.addAction(tr("Zoom o&ut"), QKeySequence(u"Ctrl+-"_s), this, [this] { zoom(-1); });
+}
+
+void WindowMenus::addRecipesTo(QMenu& menu) {
+    m_runActions.addAction(menu.addAction(tr("&Recipes"), QKeySequence(u"Ctrl+Shift+D"_s), this, [this] {
+        const bool isOpen =
+            m_targets.viewState.areRecipesShown() && m_targets.frame.currentWorkspace().name == u"explore";
+        m_targets.viewState.setRecipesShown(!isOpen);
+        m_targets.frame.open(u"explore"_s);
+    }));
 }
 
 void WindowMenus::addPanelsTo(QMenu& menu) {
@@ -262,6 +273,7 @@ void WindowMenus::toggleSequenceDiagram() {
     const auto* diagram = m_targets.frame.currentView()->findChild<SequenceDiagram*>();
     const bool isAvailable = diagram && diagram->parentWidget()->isVisibleTo(&m_window);
     m_targets.viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
+    m_targets.viewState.setRecipesShown(false);
     if (!isAvailable) m_targets.frame.open(u"explore"_s);
 }
 

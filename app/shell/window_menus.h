@@ -38,7 +38,7 @@ public:
     };
 
     /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a workspace is open.
-    WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, bool hasZnodes);
+    WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, const ProtocolTraits& traits);
 
 signals:
     void settingsRequested();
@@ -47,7 +47,8 @@ signals:
 private:
     void addFileMenu(const LessonState* lesson);
     void addEditMenu(const Challenge& challenge);
-    void addViewMenu();
+    void addViewMenu(bool hasRecipes);
+    void addRecipesTo(QMenu& menu);
     void addPanelsTo(QMenu& menu);
     void addHelpMenu();
     void addPresenterKeys();

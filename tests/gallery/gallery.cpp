@@ -116,10 +116,10 @@ QWidget* startPage(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// Shows the Recipes tab with the recipe `name`.
+/// Shows the Recipes view with the recipe `name`.
 Arrange recipe(const QString& name) {
     return [name](SnapshotWindow& scene) -> QWidget* {
-        scene.window().frame().open(u"recipes"_s);
+        scene.window().openPage(u"recipes"_s);
         scene.waitForStableLayout();
         scene.window().findChild<QAbstractButton*>(u"recipe-"_s + name)->click();
         return &scene.window();
@@ -412,7 +412,7 @@ QList<Shot> shotsOfLessonPages() {
     return out;
 }
 
-/// The Recipes tab: each recipe in the middle of its scenario.
+/// The Recipes view: each recipe in the middle of its scenario.
 QList<Shot> shotsOfRecipes() {
     QList<Shot> out;
     for (const auto& [name, scenario, millis] : {std::tuple(u"lock"_s, u"lock_held_twice"_s, 7500),

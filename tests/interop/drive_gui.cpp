@@ -1,8 +1,8 @@
 // Runs the quorumscope GUI with the given arguments, and executes one command per line of standard input:
-//   @tab NAME            opens a tab
+//   @tab NAME            opens a tab, or the Recipes view
 //   @click OBJECT        clicks the button with this object name, as soon as it is visible and enabled
 //   @type OBJECT TEXT    replaces the text of a field
-//   @path PATH           enters a path on the Recipes tab
+//   @path PATH           enters a path on the Recipes view
 //   @close               closes the window, as the user would
 //   @show                prints the visible text as one line of JSON, keyed by object name
 // Any other line is the label of a button on the Debug tab, which is clicked. The program exits at the end of the
@@ -109,7 +109,7 @@ void show() {
 
 void execute(const QString& line) {
     const QString argument = line.section(u' ', 1, 1);
-    if (line.startsWith(u"@tab")) return mainWindow().frame().open(argument);
+    if (line.startsWith(u"@tab")) return mainWindow().openPage(argument);
     if (line.startsWith(u"@click")) return click(argument);
     if (line.startsWith(u"@type")) return mainWindow().findChild<QLineEdit*>(argument)->setText(line.section(u' ', 2));
     if (line.startsWith(u"@path")) return enterPath(argument);

@@ -1,4 +1,4 @@
-"""Runs the kazoo, Curator and C example programs from the Recipes tab against a local cluster, and checks that a
+"""Runs the kazoo, Curator and C example programs from the Recipes view against a local cluster, and checks that a
 Curator lock is recognized as a lock. Also tests how each program handles session expiry."""
 
 import contextlib

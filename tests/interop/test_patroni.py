@@ -1,4 +1,4 @@
-"""Tests that the Recipes tab shows the election of Patroni, and why it failed over. The members run Patroni's own
+"""Tests that the Recipes view shows the election of Patroni, and why it failed over. The members run Patroni's own
 ZooKeeper code, but no PostgreSQL."""
 import signal
 import subprocess

@@ -47,6 +47,10 @@ void ViewState::setSequenceDiagramShown(bool shown) {
     if (std::exchange(m_isSequenceDiagramShown, shown) != shown) emit mainViewChanged();
 }
 
+void ViewState::setRecipesShown(bool shown) {
+    if (std::exchange(m_areRecipesShown, shown) != shown) emit mainViewChanged();
+}
+
 void ViewState::setLogCollapsed(bool collapsed) {
     if (std::exchange(m_isLogCollapsed, collapsed) != collapsed) emit mainViewChanged();
 }

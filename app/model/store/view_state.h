@@ -49,6 +49,8 @@ public:
     bool isMessageKindShown(MessageKind kind) const;
     /// Returns true if the main view shows the sequence diagram instead of the topology.
     bool isSequenceDiagramShown() const { return m_isSequenceDiagramShown; }
+    /// Returns true if the Explore tab shows the recipes instead of either diagram.
+    bool areRecipesShown() const { return m_areRecipesShown; }
     bool isLogCollapsed() const { return m_isLogCollapsed; }
     bool isPresenting() const { return m_isPresenting; }
 
@@ -68,6 +70,7 @@ public:
     void showReplay(std::shared_ptr<const Replay> replay, VirtualTime position);
     void setPingsShown(bool shown);
     void setSequenceDiagramShown(bool shown);
+    void setRecipesShown(bool shown);
     void setLogCollapsed(bool collapsed);
     void setPresenting(bool on);
 
@@ -79,9 +82,9 @@ signals:
     /// A view emits this to have the Explore tab replay the request whose ClientCall record is `callSeq`.
     void replayRequested(quint64 callSeq);
     void messageFilterChanged();
-    /// Emitted when isSequenceDiagramShown(), isLogCollapsed() or isPresenting() changes.
+    /// Emitted when isSequenceDiagramShown(), areRecipesShown(), isLogCollapsed() or isPresenting() changes.
     void mainViewChanged();
-    /// A view emits this to have the Recipes tab show `path` as that recipe.
+    /// A view emits this to have the Recipes view show `path` as that recipe.
     void recipeRequested(qs::command::Recipe recipe, const std::string& path);
 
 private:
@@ -105,6 +108,7 @@ private:
     bool m_isAwaitingPrediction = false;
     bool m_arePingsShown = false;
     bool m_isSequenceDiagramShown = false;
+    bool m_areRecipesShown = false;
     bool m_isLogCollapsed = false;
     bool m_isPresenting = false;
 };

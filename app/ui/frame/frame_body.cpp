@@ -1,6 +1,7 @@
 #include "app/ui/frame/frame_body.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
@@ -49,6 +50,7 @@ void FrameBody::setMainView(QWidget* view) {
 
 QStringList FrameBody::saveOpenPanels() {
     if (!m_rail->isHidden()) m_savedPanels = m_column->openPanels();
+    if (m_savedPanels.isEmpty()) m_savedPanels = m_displacedPanels;
     return m_savedPanels;
 }
 
@@ -57,6 +59,7 @@ void FrameBody::setRailVisible(bool shown) {
     m_rail->setVisible(shown);
     if (!shown) m_column->closeAll();
     updateLayout();
+    displaceCoveringPanels();
 }
 
 void FrameBody::setPanelWidth(int width) {
@@ -67,6 +70,18 @@ void FrameBody::setPanelWidth(int width) {
 void FrameBody::setDiagramCount(int count) {
     m_diagramCount = count;
     updateLayout();
+    if (count > 1) return displaceCoveringPanels();
+
+    const QStringList displaced = std::exchange(m_displacedPanels, {});
+    const bool isColumnFree = !m_rail->isHidden() && m_column->openPanels().isEmpty();
+    if (isColumnFree && !displaced.isEmpty()) m_column->setOpenPanels(displaced);
+}
+
+void FrameBody::displaceCoveringPanels() {
+    if (m_diagramCount == 1 || !m_view->geometry().intersects(m_column->geometry())) return;
+
+    m_displacedPanels = m_column->openPanels();
+    m_column->closeAll();
 }
 
 QSize FrameBody::minimumSizeHint() const {

@@ -33,7 +33,7 @@ public:
     void setRailVisible(bool shown);
     /// Sets the unscaled width of the panel column, clamped to its limits.
     void setPanelWidth(int width);
-    /// Sets how many diagrams the main view shows side by side.
+    /// Sets how many diagrams the main view shows side by side. Panels that would cover one close until it is gone.
     void setDiagramCount(int count);
     int panelWidth() const { return m_panelWidth; }
 
@@ -41,12 +41,14 @@ public:
 
 private:
     void updateLayout();
+    void displaceCoveringPanels();
 
     QWidget* m_view = nullptr;
     NavigationRail* m_rail;
     PanelColumn* m_column;
     ResizeGrip* m_grip;
-    QStringList m_savedPanels;  ///< The names of the panels to reopen when the sidebar is shown again.
+    QStringList m_savedPanels;      ///< The names of the panels to reopen when the sidebar is shown again.
+    QStringList m_displacedPanels;  ///< The panels that were closed for a second diagram.
     int m_diagramCount = 1;
     int m_panelWidth = DefaultPanelWidth;
 };

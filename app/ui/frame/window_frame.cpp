@@ -85,6 +85,10 @@ void WindowFrame::setEnsembleShown(bool shown) {
     emit workspaceOpened(current);
 }
 
+void WindowFrame::setOverlaysAllowed(const QString& name, bool allowed) {
+    if (std::exchange(m_workspaces[indexOf(name)].allowsOverlays, allowed) != allowed) updateBarVisibility();
+}
+
 /// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
 bool WindowFrame::focusNextPrevChild(bool next) {
     QList<QWidget*> stops;

@@ -34,6 +34,8 @@ public:
     void open(const QString& name) { open(indexOf(name)); }
     /// Reports whether the current workspace now shows the ensemble, and so needs the caption and the time bar.
     void setEnsembleShown(bool shown);
+    /// Changes Workspace::allowsOverlays of the named workspace.
+    void setOverlaysAllowed(const QString& name, bool allowed);
     int currentIndex() const { return m_current; }
     const Workspace& currentWorkspace() const { return m_workspaces.at(m_current); }
     /// Returns the main view of the current workspace.

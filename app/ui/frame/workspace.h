@@ -8,6 +8,12 @@ class QWidget;
 
 namespace qs::app {
 
+/// Creates a view and its row of large buttons for a workspace that embeds them.
+struct ViewFactory {
+    std::function<QWidget*()> createView;
+    std::function<QWidget*()> createButtonRow;
+};
+
 struct Workspace {
     QString name;  ///< Identifier used in settings and in code, such as "explore".
     QString title;
@@ -16,7 +22,7 @@ struct Workspace {
     std::function<QWidget*()> createButtonRow;  ///< Creates the row of large buttons on first use. Optional.
     bool hasRail = true;                        ///< Whether the sidebar and the panels are shown next to the view.
     bool hasTimeBar = true;                     ///< Whether the caption and the time bar are shown below the view.
-    /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's name, and menu
+    /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's controls, and menu
     /// commands apply to the ensemble.
     bool showsEnsemble = hasRail;
     /// Whether the bars may cover the edges of the view in presenter mode, because it has no controls there. Otherwise,

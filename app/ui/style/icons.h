@@ -49,7 +49,6 @@ enum class Icon {
     Warning,
     Key,
     Topology,
-    SequenceDiagram,
     Add,
     Branch,
 };

@@ -75,6 +75,14 @@ void openMenuOnPress(QToolButton& button) {
     });
 }
 
+QAction* addCheckableAction(QMenu& menu, const QString& text, bool isChecked,
+                            const std::function<void()>& onTriggered) {
+    QAction* action = menu.addAction(text, &menu, onTriggered);
+    action->setCheckable(true);
+    action->setChecked(isChecked);
+    return action;
+}
+
 void showActionsInContextMenu(QAbstractScrollArea& view) {
     view.setContextMenuPolicy(Qt::CustomContextMenu);
     QObject::connect(&view, &QWidget::customContextMenuRequested, &view, [&view](QPoint position) {

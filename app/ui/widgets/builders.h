@@ -12,6 +12,7 @@
 class QDialog;
 class QDialogButtonBox;
 class QLineEdit;
+class QMenu;
 class QMessageBox;
 class QSplitter;
 class QTableView;
@@ -39,6 +40,7 @@ Label* wrappingLabel(QWidget* parent);
 QToolButton* makeToolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
 /// Makes the button open its menu when it is pressed, without the nested event loop that QToolButton would run.
 void openMenuOnPress(QToolButton& button);
+QAction* addCheckableAction(QMenu& menu, const QString& text, bool isChecked, const std::function<void()>& onTriggered);
 /// Shows the widget's actions as its context menu, without the nested event loop of Qt::ActionsContextMenu.
 void showActionsInContextMenu(QAbstractScrollArea& view);
 

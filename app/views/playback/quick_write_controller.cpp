@@ -208,7 +208,8 @@ QString QuickWriteController::requestDisabledReason(const std::string& client) c
     if (known == clients.end()) return {};
     if (known->second.session)
         return tr(
-            "This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.");
+            "This client is running a recipe and does not accept requests. Use the Recipes view to control the "
+            "client.");
     return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
 }
 

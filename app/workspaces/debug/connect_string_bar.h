@@ -9,8 +9,6 @@ class QLabel;
 
 namespace qs::app {
 
-class CodeSnippetBox;
-
 class ConnectStringBar : public QWidget {
     Q_OBJECT
 public:
@@ -23,9 +21,6 @@ public:
 
 private:
     const ViewContext m_context;
-    const QString m_host;
-    QList<ReplicaEndpoint> m_endpoints;  ///< An endpoint's port is 0 if its node has never opened a client port.
-    CodeSnippetBox* m_address;
     QLabel* m_count;
 };
 

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int DebugTabNumber = 6;
+constexpr int DebugTabNumber = 5;
 
 struct Debug {
     Q_DECLARE_TR_FUNCTIONS(Debug)

@@ -2,8 +2,8 @@
 
 #include <QCoreApplication>
 
+#include "app/ui/widgets/builders.h"
 #include "app/views/topology/topology_canvas.h"
-#include "app/workspaces/explore/explore_view.h"
 #include "app/workspaces/explore/paxos_button_row.h"
 #include "app/workspaces/explore/zab_button_row.h"
 
@@ -17,17 +17,42 @@ struct Explore {
     Q_DECLARE_TR_FUNCTIONS(Explore)
 };
 
+/// Creates a row that shows the buttons of either the ensemble or the recipes, to match the main view.
+QWidget* createSwitchingRow(const ViewState* state, const std::function<QWidget*()>& createEnsembleRow,
+                            const ViewFactory& recipes) {
+    auto* both = new QWidget;
+    QWidget* ensembleRow = createEnsembleRow();
+    QLayout* rows = hbox(both, NoMargins, {ensembleRow});
+
+    QWidget* recipeRow = nullptr;  // Created when it is first shown.
+    auto followView = [=]() mutable {
+        const bool showsRecipes = state->areRecipesShown();
+        if (showsRecipes && !recipeRow) {
+            recipeRow = recipes.createButtonRow();
+            rows->addWidget(recipeRow);
+        }
+
+        // Hide first, so that the window never has to fit both rows.
+        if (showsRecipes) ensembleRow->hide();
+        if (recipeRow) recipeRow->setVisible(showsRecipes);
+        if (!showsRecipes) ensembleRow->show();
+    };
+    followView();
+    QObject::connect(state, &ViewState::mainViewChanged, both, followView);
+    return both;
+}
+
 }  // namespace
 
 Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& writer, ProposalController& proposing,
-                           const Challenge& challenge) {
+                           const Challenge& challenge, const ExploreExtras& extras) {
     Workspace out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
     if (traitsOf(context.run.index.settings().protocol).hasRoles) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
         };
-        out.createView = [context, fillMenu] {
-            auto* view = new ExploreView(context);
+        out.createView = [context, extras, fillMenu] {
+            auto* view = new ExploreView(context, extras);
             view->topology().setNodeMenuCallback(fillMenu);
             return view;
         };
@@ -36,8 +61,8 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
         };
     } else {
         const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillNodeMenu(menu, node); };
-        out.createView = [context, fillMenu, &writer] {
-            auto* view = new ExploreView(context);
+        out.createView = [context, extras, fillMenu, &writer] {
+            auto* view = new ExploreView(context, extras);
             view->topology().setNodeMenuCallback(fillMenu);
             if (!context.run.index.liveState().isLeaderless())
                 view->topology().setWatchCallback([&writer](NodeId node) { writer.watchAtNode(node); });
@@ -47,6 +72,9 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
         };
         out.createButtonRow = [context, &writer] { return new ZabButtonRow(context, writer); };
     }
+    if (extras.recipes.createButtonRow)
+        out.createButtonRow =
+            std::bind_front(createSwitchingRow, &context.run.viewState, out.createButtonRow, extras.recipes);
     return out;
 }
 

@@ -6,11 +6,12 @@
 #include "app/ui/frame/workspace.h"
 #include "app/views/playback/proposal_controller.h"
 #include "app/views/playback/quick_write_controller.h"
+#include "app/workspaces/explore/explore_view.h"
 
 namespace qs::app {
 
 /// `challenge` is the active challenge, if any. `writer` and `proposing` must outlive the workspace.
 Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& writer, ProposalController& proposing,
-                           const Challenge& challenge = {});
+                           const Challenge& challenge = {}, const ExploreExtras& extras = {});
 
 }  // namespace qs::app

@@ -1,15 +1,11 @@
 #include "app/workspaces/explore/explore_view.h"
 
-#include <QCheckBox>
 #include <QMenu>
 #include <QToolButton>
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
-#include "app/model/text/protocol_presenter.h"
-#include "app/ui/style/fonts.h"
-#include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/run/pane/branch_panes.h"
 
@@ -20,90 +16,97 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ToolBarMargin = 4;
-constexpr int ToolBarHeight = 26;
-constexpr int ZnodeButtonWidth = 160;
 constexpr std::size_t MaxZnodeMenuEntries = 12;
+
+enum ViewSegment { TopologySegment, SequenceSegment, RecipesSegment };
 
 }  // namespace
 
-ExploreView::ExploreView(const ViewContext& context, QWidget* parent)
-    : QWidget(parent), m_index(context.run.index), m_state(context.run.viewState), m_panes(new BranchPanes(context)) {
+ExploreView::ExploreView(const ViewContext& context, ExploreExtras extras)
+    : m_index(context.run.index),
+      m_state(context.run.viewState),
+      m_extras(std::move(extras)),
+      m_panes(new BranchPanes(context)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     vbox(this, NoMargins, {createToolBar(), {m_panes, 1}})->setSpacing(0);
-    setFocusProxy(m_panes);
     connect(&m_state, &ViewState::mainViewChanged, this, &ExploreView::showMode);
-    connect(&m_state, &ViewState::selectionChanged, this, &ExploreView::showZnode);
     showMode();
-    showZnode();
 }
 
 TopologyCanvas& ExploreView::topology() const {
     return m_panes->currentPane().topology();
 }
 
-QWidget* ExploreView::createToolBar() {
+void ExploreView::createViewSwitch() {
     m_modes = new SegmentedControl;
-    m_modes->addSegment(u"showTopology"_s, tr("Topology"), tr("Show the nodes and the messages in flight (Ctrl+D)"))
-        ->setIcon(lineIcon(Icon::Topology));
-    m_modes->addSegment(u"showSequence"_s, tr("Sequence diagram"), tr("Show all messages in order (Ctrl+D)"))
-        ->setIcon(lineIcon(Icon::SequenceDiagram));
-    for (QWidget* segment : m_modes->findChildren<QPushButton*>())
-        segment->setFixedHeight(scaled(ToolBarHeight));
-    connect(m_modes, &SegmentedControl::activated, this,
-            [this](int mode) { m_state.setSequenceDiagramShown(mode == 1); });
+    m_modes->addSegment(u"showTopology"_s, tr("Topology"), tr("Show the nodes and the messages in flight (Ctrl+D)"));
+    m_modes->addSegment(u"showSequence"_s, tr("Sequence diagram"), tr("Show all messages in order (Ctrl+D)"));
+    connect(m_modes, &SegmentedControl::activated, this, [this](int segment) {
+        m_state.setSequenceDiagramShown(segment == SequenceSegment);
+        m_state.setRecipesShown(segment == RecipesSegment);
+    });
+    if (!m_extras.recipes.createView) return;
 
-    auto* pings = named(new QCheckBox(tr("Show heartbeats"), this), u"showPings"_s);
-    pings->setFocusPolicy(Qt::TabFocus);
-    pings->setChecked(m_state.arePingsShown());
-    m_pings = pings;
-    connect(pings, &QCheckBox::toggled, &m_state, &ViewState::setPingsShown);
-    connect(&m_state, &ViewState::messageFilterChanged, pings,
-            [this, pings] { pings->setChecked(m_state.arePingsShown()); });
+    const bool hasLeader = traitsOf(m_index.settings().protocol).hasLeader;
+    const QString tip = hasLeader ? tr("Show locks, service discovery and other uses of ZooKeeper (Ctrl+Shift+D)")
+                                  : tr("Recipes need sessions and ordered writes. Select a protocol with a leader.");
+    m_modes->addSegment(u"showRecipes"_s, tr("Recipes"), tip)->setEnabled(hasLeader);
+}
 
-    m_znodeButton = makeToolButton(u"displayedZnode"_s, {}, tr("Select the znode whose value each node shows"), this);
-    m_znodeButton->setAutoRaise(true);
-    openMenuOnPress(*m_znodeButton);
-    m_znodeButton->setMenu(new QMenu(m_znodeButton));
-    connect(m_znodeButton->menu(), &QMenu::aboutToShow, this, &ExploreView::fillZnodeMenu);
+QWidget* ExploreView::createToolBar() {
+    createViewSwitch();
 
-    keepSpaceWhenHidden(*m_znodeButton);
+    m_diagramControls = new QWidget;
+    QHBoxLayout* controls = hbox(m_diagramControls, NoMargins, {});
+    if (traitsOf(m_index.settings().protocol).hasZnodes) {
+        QToolButton* button = makeToolButton(u"showOptions"_s, tr("Show"),
+                                             tr("Show heartbeats, or select the znode on the node cards"), this);
+        openMenuOnPress(*button);
+        button->setMenu(new QMenu(button));
+        connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillShowMenu(*button->menu()); });
+        controls->addWidget(button);
+    }
+    if (m_extras.createSideBySideControl) controls->addWidget(m_extras.createSideBySideControl());
 
     auto* bar = new QWidget;
-    hbox(bar, {12, ToolBarMargin, 10, 0}, {m_modes, Spacer{1}, pings, m_znodeButton});
+    QHBoxLayout* row = hbox(bar, {12, ToolBarMargin, 10, 0}, {m_modes, m_diagramControls, Spacer{}});
+    if (m_extras.createConnectString) row->addWidget(m_extras.createConnectString(), 1);
     return bar;
 }
 
-void ExploreView::fillZnodeMenu() {
-    QMenu& menu = *m_znodeButton->menu();
+void ExploreView::fillShowMenu(QMenu& menu) {
     menu.clear();
-    const auto add = [&](const QString& text, const QString& path) {
-        QAction* action = menu.addAction(text, this, [this, path] { m_state.displayZnode(path); });
-        action->setCheckable(true);
-        action->setChecked(path == m_state.displayedZnode());
+    addCheckableAction(menu, tr("Heartbeats"), m_state.arePingsShown(),
+                       [this] { m_state.setPingsShown(!m_state.arePingsShown()); });
+    if (m_state.isSequenceDiagramShown()) return;
+
+    const auto addZnode = [&](const QString& text, const QString& path) {
+        addCheckableAction(menu, text, path == m_state.displayedZnode(), [this, path] { m_state.displayZnode(path); });
     };
-    add(tr("Last written znode"), {});
     menu.addSeparator();
+    addZnode(tr("Last written znode"), {});
     for (const std::string& path : recentlyWrittenPaths(m_index, MaxZnodeMenuEntries))
-        add(toButtonText(TxnText::elidedPath(path)), toQString(path));
+        addZnode(toButtonText(TxnText::elidedPath(path)), toQString(path));
 }
 
 void ExploreView::showMode() {
-    const bool isSequence = m_state.isSequenceDiagramShown();
-    const Protocol protocol = m_index.settings().protocol;
-    m_modes->setCurrentIndex(isSequence);
+    const bool showsRecipes = m_state.areRecipesShown() && m_extras.recipes.createView;
+    const ViewSegment diagram = m_state.isSequenceDiagramShown() ? SequenceSegment : TopologySegment;
+    m_modes->setCurrentIndex(showsRecipes ? RecipesSegment : diagram);
     m_modes->parentWidget()->setVisible(!m_state.isPresenting());
-    m_pings->setVisible(traitsOf(protocol).hasZnodes);
-    m_znodeButton->setVisible(!isSequence && traitsOf(protocol).hasZnodes);
-}
+    m_diagramControls->setVisible(!showsRecipes);
 
-void ExploreView::showZnode() {
-    const std::string path = m_state.displayedZnode().toStdString();
-    m_znodeButton->setText(path.empty() ? tr("Last written znode") : toButtonText(TxnText::elidedPath(path)));
-}
+    if (showsRecipes && !m_recipes) {
+        m_recipes = m_extras.recipes.createView();
+        static_cast<QBoxLayout*>(layout())->addWidget(m_recipes, 1);
+    }
 
-void ExploreView::resizeEvent(QResizeEvent*) {
-    m_znodeButton->setFixedWidth(scaled(ZnodeButtonWidth));
+    const bool hadFocus = hasFocus();
+    if (m_recipes) m_recipes->setVisible(showsRecipes);
+    m_panes->setVisible(!showsRecipes);
+    setFocusProxy(showsRecipes ? m_recipes : m_panes);
+    if (hadFocus) setFocus();
 }
 
 }  // namespace qs::app

@@ -1,42 +1,48 @@
-// The main view of the Explore tab and of lessons. A switch selects either the topology, with the transaction log below
-// it, or the sequence diagram.
+// The main view of the Explore tab and of lessons. A switch selects the topology with the transaction log below it,
+// the sequence diagram, or the recipes.
 #pragma once
 
 #include <QWidget>
 
 #include "app/model/run/view_context.h"
+#include "app/ui/frame/workspace.h"
 #include "app/ui/widgets/segmented_control.h"
 
-class QToolButton;
+class QMenu;
 
 namespace qs::app {
 
 class BranchPanes;
 class TopologyCanvas;
 
+/// The optional parts of the view, which lessons leave out.
+struct ExploreExtras {
+    ViewFactory recipes = {};
+    std::function<QWidget*()> createSideBySideControl = {};
+    std::function<QWidget*()> createConnectString = {};
+};
+
 class ExploreView : public QWidget {
     Q_OBJECT
 public:
-    explicit ExploreView(const ViewContext& context, QWidget* parent = nullptr);
+    explicit ExploreView(const ViewContext& context, ExploreExtras extras = {});
 
     /// Returns the topology view of the current branch.
     TopologyCanvas& topology() const;
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     QWidget* createToolBar();
-    void fillZnodeMenu();
+    void createViewSwitch();
+    void fillShowMenu(QMenu& menu);
     void showMode();
-    void showZnode();
 
     const TraceIndex& m_index;
     ViewState& m_state;
+    const ExploreExtras m_extras;
     SegmentedControl* m_modes = nullptr;
-    QToolButton* m_znodeButton = nullptr;
-    QWidget* m_pings = nullptr;
+    QWidget* m_diagramControls = nullptr;
     BranchPanes* m_panes;
+    QWidget* m_recipes = nullptr;  ///< Created when it is first shown.
 };
 
 }  // namespace qs::app

@@ -15,8 +15,8 @@ struct LearnHooks {
     std::function<QList<LessonEntry>()> listLessons;                ///< Includes the demos and the guide.
     std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
     std::function<QWidget*()> createMainView;  ///< Creates the main view of the run, which contains a TopologyCanvas.
-    /// The workspace that visualizes a distributed lock. Used by lessons in which clients compete for a lock.
-    Workspace lockWorkspace;
+    /// The view of a distributed lock. Used by lessons in which clients compete for a lock.
+    ViewFactory lockView;
     std::function<void(const QString& link, const QString& search)> openGuide;
 };
 

@@ -86,14 +86,14 @@ void LessonView::showHint() {
 }
 
 void LessonView::showLock() {
-    if (m_lock || !m_hooks.lockWorkspace.createView ||
+    if (m_lock || !m_hooks.lockView.createView ||
         !m_context.run.index.liveState().recipes().recipeConfig(command::Recipe::Lock))
         return;
     m_lock = new QWidget;
-    QWidget* clients = m_hooks.lockWorkspace.createView();
+    QWidget* clients = m_hooks.lockView.createView();
     // Hide the recipe selector, because the lesson chooses the recipe.
     clients->findChild<QWidget*>(u"recipeHead"_s)->hide();
-    QWidget* buttons = m_hooks.lockWorkspace.createButtonRow();
+    QWidget* buttons = m_hooks.lockView.createButtonRow();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
     vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);
     delete m_player->layout()->replaceWidget(m_mainView, m_lock);

@@ -19,7 +19,7 @@ RecipeCanvas::RecipeCanvas(QWidget* parent)
     : QWidget(parent),
       m_fencing(named(new QCheckBox(tr("Reject stale fencing tokens"), this), QStringLiteral("lockFence"))),
       m_resume(named(new QPushButton(tr("Resume"), this), QStringLiteral("recipeGoOn"))),
-      m_start(named(new QPushButton(tr("Start clients"), this), QStringLiteral("recipeBegin"))) {
+      m_start(named(new QPushButton(tr("Run example"), this), QStringLiteral("recipeBegin"))) {
     setObjectName(QStringLiteral("recipeCanvas"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Clients"));

@@ -1,5 +1,5 @@
 // Displays the scene of a recipe. For a lock, it also has a check box that enables fencing. It shows a resume button
-// while the simulation is paused, and a start button for a recipe that does not start automatically. A card's tooltip
+// while the simulation is paused, and a button that runs the example of a recipe without clients. A card's tooltip
 // shows the full znode name and the session.
 #pragma once
 

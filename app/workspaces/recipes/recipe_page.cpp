@@ -8,6 +8,7 @@
 #include <QToolButton>
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "app/model/clients/semaphore_paths.h"
@@ -81,8 +82,10 @@ RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelecti
     });
     connect(m_canvas, &RecipeCanvas::resumeRequested, this, m_hooks.resume);
     connect(m_canvas, &RecipeCanvas::startRequested, this, [this] {
-        m_context.sink.submit(defaultRecipeCommand(m_shown->recipe));
-        m_hooks.fastForward(m_shown->recipe);
+        m_context.sink.whenLive([this, recipe = m_shown->recipe] {
+            m_context.sink.submit(defaultRecipeCommand(recipe));
+            if (m_context.live.capabilities().hasTimeControl) m_hooks.fastForward(recipe);
+        });
     });
     updateSidePanel();
     const TraceIndex& index = context.run.index;
@@ -155,7 +158,6 @@ void RecipePage::fitHeader() {
 
 void RecipePage::showPath(Recipe recipe, const std::string& path) {
     m_selectedPaths[recipe] = path;
-    m_autoStarted.insert(recipe);
     m_recipeButtons.at(recipe).button->click();
     emit m_context.live.refreshRequested();
 }
@@ -174,7 +176,6 @@ void RecipePage::selectRecipe(Recipe recipe) {
     m_code->showRecipe(recipe);
     updateSidePanel();
     refresh();
-    autoStart();
     emit m_context.live.refreshRequested();
 }
 
@@ -281,10 +282,11 @@ void RecipePage::refresh() {
     updatePathList(paths);
     m_context.run.viewState.showRecipe(m_shown->recipe);
     m_context.run.viewState.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
-    const QString prompt = canStart() && isRunInUse() && m_selectedPaths[m_shown->recipe].empty()
-                               ? tr("This recipe adds clients to the current run. These clients write under %1.")
-                                     .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
-                               : QString();
+    const QString prompt =
+        canStart() && m_selectedPaths[m_shown->recipe].empty()
+            ? tr("No client has been seen using this recipe. The example adds clients that write under %1.")
+                  .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
+            : QString();
     const auto scene = [make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](QSizeF size,
                                                                                                    qreal scale) {
         RecipeScene out = make(size, scale);
@@ -347,43 +349,19 @@ RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) 
         [lock, recipe, &index](QSizeF size, qreal scale) { return buildLockScene(lock, recipe, index, size, scale); };
 }
 
-/// Defers starting the recipe, because the page can be shown before the ensemble has started.
 void RecipePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    QTimer::singleShot(0, this, [this] {
-        refresh();
-        autoStart();
-    });
+    QTimer::singleShot(0, this, &RecipePage::refresh);
 }
 
 void RecipePage::hideEvent(QHideEvent*) {
     m_context.run.viewState.showRecipe({});
 }
 
-void RecipePage::autoStart() {
-    if (!isVisible() || !m_autoStarted.insert(m_shown->recipe).second) return;
-    if (canStart() && !isRunInUse() && !m_canvas->scene().placeholderText.isEmpty())
-        m_hooks.startRecipe(defaultRecipeCommand(m_shown->recipe));
-}
-
-/// Recipes are never started automatically on servers with persistent data.
 bool RecipePage::canStart() const {
     const TraceIndex& index = m_context.run.index;
-    return m_context.live.capabilities().isInMemory && index.isLive() &&
-           !index.shownState().recipes().recipeConfig(m_shown->recipe) &&
+    return !index.shownState().recipes().recipeConfig(m_shown->recipe) &&
            m_context.sink.disabledReason(defaultRecipeCommand(m_shown->recipe)).isEmpty();
-}
-
-bool RecipePage::isRunInUse() const {
-    if (m_hooks.isScenario) return true;
-    const TraceIndex& index = m_context.run.index;
-    const auto isStarted = [&index](Recipe recipe) {
-        return index.shownState().recipes().recipeConfig(recipe) != nullptr;
-    };
-    constexpr std::array All{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
-    const bool isUsed =
-        index.captions().isLastCommandFromUser(index.shownState().seq()) || !m_context.live.externalClients().isEmpty();
-    return isUsed && std::ranges::none_of(All, isStarted);
 }
 
 void RecipePage::resizeEvent(QResizeEvent* event) {

@@ -1,4 +1,4 @@
-// The page of the Recipes tab. The recipe buttons are at the top, and the clients that run the selected recipe are in
+// The page of the Recipes view. The recipe buttons are at the top, and the clients that run the selected recipe are in
 // the middle. For locks and elections, the herd effect panel is on the right. The page shows both built-in and external
 // clients.
 #pragma once
@@ -8,7 +8,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
 
 #include "app/model/recipes/recipe_paths.h"
 #include "app/model/run/view_context.h"
@@ -25,15 +24,11 @@ namespace qs::app {
 class CodePanel;
 class HerdPanel;
 
-/// Services that the main window provides to the Recipes tab.
+/// Services that the main window provides to the Recipes view.
 struct RecipeHooks {
-    /// Starts a recipe. Called when the recipe is first shown, unless the recipe is already running or the user has
-    /// already interacted with the simulation.
-    std::function<void(const command::RunRecipe&)> startRecipe;
     std::function<void()> resume;  ///< Resumes the simulation.
     /// Fast-forwards the simulation until the newly started clients appear in the scene.
     std::function<void(command::Recipe)> fastForward;
-    bool isScenario = false;  ///< The run plays a scenario, so recipes start only on request.
 };
 
 class RecipePage : public QWidget {
@@ -58,12 +53,8 @@ private:
     void selectRecipe(command::Recipe recipe);
     void refreshLater();
     void refresh();
-    void autoStart();
     /// Returns true if the selected recipe is not running and the built-in clients can start it.
     bool canStart() const;
-    /// Returns true if the run plays a scenario, or if the user or an external client has used the run but no recipe
-    /// has been started.
-    bool isRunInUse() const;
     /// Returns the path at which the built-in clients run the recipe, or an empty string if they do not.
     std::string builtInPath(command::Recipe recipe) const;
     bool isRecipeAt(const std::string& path) const;
@@ -88,7 +79,6 @@ private:
     const ViewContext m_context;
     const std::shared_ptr<RecipeSelection> m_shown;
     const RecipeHooks m_hooks;
-    std::set<command::Recipe> m_autoStarted;
     bool m_wasPaused = false;  ///< The last observed pause state.
     RecipePaths m_paths;
     std::map<command::Recipe, std::string> m_selectedPaths;

@@ -1,4 +1,4 @@
-// The Recipes tab. Demonstrates common uses of ZooKeeper with running clients.
+// The Recipes view. Demonstrates common uses of ZooKeeper with running clients.
 #pragma once
 
 #include "app/ui/frame/workspace.h"
@@ -6,9 +6,6 @@
 
 namespace qs::app {
 
-Workspace recipesWorkspace(const ViewContext& context, const RecipeHooks& hooks);
-/// A placeholder for runs that cannot run recipes. It is shown until a ZAB ensemble has replaced the run. If the user
-/// cancels that, its button calls `startZab` to try again.
-Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab);
+ViewFactory recipesView(const ViewContext& context, const RecipeHooks& hooks);
 
 }  // namespace qs::app

@@ -55,11 +55,13 @@ class TestBranches : public QObject {
         return m_host.findChild<T*>(name);
     }
     CaptionContent caption() { return find<CaptionBar>(u"sentenceBar"_s)->caption(); }
-    /// Selects an item of the branch menu.
-    void choose(const QString& text) {
-        QMenu* menu = find<QToolButton>(u"timeBranch"_s)->menu();
-        emit menu->aboutToShow();
-        const QList<QAction*> items = menu->actions();
+    /// Selects an item from the menus of a button.
+    void choose(const QString& text, const QString& buttonName = u"timeBranch"_s) {
+        const auto* button = find<QToolButton>(buttonName);
+        emit button->menu()->aboutToShow();
+        QList<QAction*> items;
+        for (const QMenu* menu : button->findChildren<QMenu*>())
+            items << menu->actions();
         const auto item = std::ranges::find(items, text, &QAction::text);
         QVERIFY(item != items.end());
         (*item)->trigger();
@@ -274,12 +276,27 @@ private slots:
 
     void anotherProtocolGetsSameCommands() {
         open("at 2s kill leader\nat 4s\n");
-        choose(u"Show beside Multi-Paxos"_s);
+        choose(u"Multi-Paxos"_s, u"sideBySideChooser"_s);
         QTRY_COMPARE(caption().explanation.count(u"has led since 2."_s), 2);
         const TraceIndex& other = branches().comparison()->context().run.index;
         QVERIFY(other.settings().protocol == Protocol::MultiPaxos);
         context().sink.submit(command::Restart{{command::NodeSelector::all()}});
         QTRY_COMPARE(other.liveState().runningVoters().size(), 3);
+    }
+
+    void secondRunDisplacesPanelUntilItIsClosed() {
+        open("at 1s\n");
+        PanelColumn& panels = m_session->window().frame().panelColumn();
+        panels.setOpenPanels({u"faults"_s});
+        auto* close = find<QToolButton>(u"closeSideBySide"_s);
+        QVERIFY(close->isHidden());
+
+        choose(u"Raft"_s, u"sideBySideChooser"_s);
+        QVERIFY(close->isVisible() && panels.openPanels().isEmpty());
+
+        close->click();
+        QVERIFY(!branches().comparison());
+        QCOMPARE(panels.openPanels(), QStringList{u"faults"_s});
     }
 
     void otherProtocolWaitsForCommandAtSameInstant() {
@@ -297,7 +314,7 @@ private slots:
         open("at 1s\n");
         const auto* banner = find<QLabel>(u"bugBanner"_s);
         QVERIFY(banner->isHidden());
-        choose(u"Show beside ZAB with the ZOOKEEPER-4643 bug"_s);
+        choose(u"ZAB with the ZOOKEEPER-4643 bug"_s, u"sideBySideChooser"_s);
         QTRY_VERIFY(banner->isVisible() && banner->text().contains(u"on the right"));
     }
 

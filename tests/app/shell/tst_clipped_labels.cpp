@@ -79,7 +79,7 @@ private slots:
         // The test screen is smaller than the minimum window size, so the Start tab would be too small.
         if (size.isValid()) {
             for (const QString& workspace : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
-                scene->window().frame().open(workspace);
+                scene->window().openPage(workspace);
                 scene->waitForStableLayout();
                 inspect();
             }

@@ -359,7 +359,7 @@ private:
             m_inspector->inspectMenus(window.frame().panelColumn());
         });
         for (const char* workspace : {"recipes", "debug", "learn"}) {
-            window.frame().open(QLatin1String(workspace));
+            window.openPage(QLatin1String(workspace));
             scene.waitForStableLayout();
             m_inspector->inspectPage(window);
             m_inspector->inspectMenus(window);

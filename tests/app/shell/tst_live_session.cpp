@@ -114,7 +114,7 @@ private slots:
         test::finishLayout();
         QVERIFY(!session.hasStarted());
         QCOMPARE(session.run().index.records().lastSeq(), std::size_t{0});
-        session.window().frame().open(workspace);
+        session.window().openPage(workspace);
         QTRY_VERIFY(session.run().index.liveState().leader());
     }
 

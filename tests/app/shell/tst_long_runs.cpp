@@ -323,7 +323,7 @@ private slots:
         for (int step = 0; step < 120; ++step) {
             for (int i = 0; i < 5; ++i)
                 if (const std::string text = pick(commands); command::parse(text)) paged.execute(text, 150);
-            if (config.protocol == Protocol::Zab) window.frame().open(pick(workspaces));
+            if (config.protocol == Protocol::Zab) window.openPage(pick(workspaces));
             if (const QString panel = pick(panels); window.frame().panelColumn().isAvailable(panel))
                 window.frame().panelColumn().open(panel);
             view.setSequenceDiagramShown(rng.withProbability(1, 3));
@@ -364,7 +364,7 @@ private slots:
         QVERIFY(index.violations().at(0).text == violation && !index.checkerStatuses().empty());
         QVERIFY(!index.extent().isIncomplete);
         for (const QString& workspace : {u"recipes"_s, u"debug"_s, u"explore"_s}) {
-            session->window().frame().open(workspace);
+            session->window().openPage(workspace);
             session->window().grab();
         }
         session.reset();

@@ -96,7 +96,7 @@ private slots:
         m_run.reset();
     }
 
-    /// The AP store has the same tabs as ZAB. Its Recipes tab starts a ZAB ensemble.
+    /// The AP store has the same tabs as ZAB, but no recipes.
     void apStoreKeepsAllTabs() {
         QStringList tabs;
         for (const Workspace& each : m_window->frame().workspaces())
@@ -110,9 +110,23 @@ private slots:
         for (const Workspace& each : m_window->frame().workspaces())
             storeTabs << each.title;
         QCOMPARE(storeTabs, tabs);
-        const QSignalSpy begins(&m_window->runFiles(), &RunFiles::openRequested);
-        m_window->frame().open(u"recipes"_s);
-        QCOMPARE(begins.size(), 1);
+        QVERIFY(!m_window->findChild<QWidget*>(u"showRecipes"_s)->isEnabled());
+        m_window->openPage(u"recipes"_s);
+        QCOMPARE(m_window->currentPage(), u"explore"_s);
+    }
+
+    void recipesViewChangesRunOnlyOnRequest() {
+        const auto button = [this](const QString& name) { return m_window->findChild<QAbstractButton*>(name); };
+        button(u"showRecipes"_s)->click();
+        QTRY_VERIFY(button(u"recipeBegin"_s)->isVisible());
+        QVERIFY(button(u"lockAdd"_s)->isVisible() && !button(u"largeWrite"_s)->isVisible());
+        QVERIFY(m_sink.commands.empty());
+
+        button(u"recipeBegin"_s)->click();
+        QCOMPARE(m_sink.commands, std::vector<std::string>{"recipe lock /lock"});
+
+        button(u"showTopology"_s)->click();
+        QVERIFY(!button(u"lockAdd"_s)->isVisible() && button(u"largeWrite"_s)->isVisible());
     }
 
     /// Every menu item is reachable from the keyboard, through a shortcut or through mnemonics.

@@ -59,7 +59,7 @@ private slots:
         };
         test::eachPage(*m_scene, visit);
         for (const QString& workspace : {u"recipes"_s, u"debug"_s, u"learn"_s}) {
-            m_scene->window().frame().open(workspace);
+            m_scene->window().openPage(workspace);
             m_scene->waitForStableLayout();
             visit();
         }

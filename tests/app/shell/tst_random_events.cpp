@@ -118,7 +118,7 @@ public:
     /// Returns to `workspace` if the last event switched to another one. Periodically leaves presenter mode.
     void stayIn(const QString& workspace, std::uint64_t number) {
         if (number % MaxPresenterModeEvents == 0) m_window.presenterMode().setPresenting(false);
-        m_window.frame().open(workspace);
+        m_window.openPage(workspace);
     }
 
     /// Returns a description of the last event.

@@ -142,6 +142,9 @@ private slots:
             if (workspace.hasRail && !presents) test::eachPage(*scene, inspect);
             window.frame().panelColumn().closeAll();
         }
+        window.openPage(u"recipes"_s);
+        inspect();
+        if (!presents) test::eachPage(*scene, inspect);
         QCOMPARE(window.size(), size);
         for (const QString& problem : problems)
             qWarning().noquote() << problem;

@@ -53,8 +53,7 @@ void BranchActions::addTo(QMenu& menu) {
 }
 
 QWidget* BranchActions::createButton() {
-    QToolButton* button = makeToolButton(
-        u"timeBranch"_s, {}, tr("Switch branches, or show another branch or protocol side by side"), nullptr);
+    QToolButton* button = makeToolButton(u"timeBranch"_s, {}, tr("Start a branch, or switch to another one"), nullptr);
     openMenuOnPress(*button);
     button->setMenu(new QMenu(button));
     connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillMenu(*button->menu()); });
@@ -72,33 +71,62 @@ QWidget* BranchActions::createButton() {
 
 void BranchActions::fillMenu(QMenu& menu) {
     const std::size_t current = m_branches.current();
-    const BranchComparison* comparison = m_branches.comparison();
-    const auto addChoice = [&](const QString& text, bool isChecked, const std::function<void()>& choose) {
-        QAction* action = menu.addAction(toButtonText(text), this, choose);
-        action->setCheckable(true);
-        action->setChecked(isChecked);
-    };
-    const auto addNeighbor = [&](const QString& name, bool isShown, const std::function<void()>& show) {
-        addChoice(tr("Show beside %1").arg(name), isShown, [=, this] { isShown ? m_sideBySide->trigger() : show(); });
-    };
-
     menu.clear();
     for (std::size_t i = 0; i < m_branches.all().size(); ++i)
-        addChoice(m_branches.labelOf(i), i == current, [this, i] { emit m_branches.switchRequested(i); });
+        addCheckableAction(menu, toButtonText(m_branches.labelOf(i)), i == current,
+                           [this, i] { emit m_branches.switchRequested(i); });
     menu.addSeparator();
     menu.addAction(m_fork);
     menu.addAction(tr("&Rename..."), this, [this, current] { promptForName(current); });
     menu.addAction(tr("&Delete..."), this, [this, current] { confirmRemove(current); })
         ->setEnabled(m_branches.all().size() > 1);
+}
+
+QWidget* BranchActions::createSideBySideControl() {
+    auto* control = new QWidget;
+    QToolButton* chooser = makeToolButton(u"sideBySideChooser"_s, tr("Side by side"), m_sideBySide->toolTip(), control);
+    auto* menu = new QMenu(chooser);
+    auto* variants = new QMenu(tr("&Variants and bugs"), chooser);
+    chooser->setMenu(menu);
+    openMenuOnPress(*chooser);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu, variants] { fillSideBySideMenu(*menu, *variants); });
+
+    QToolButton* close = makeToolButton(u"closeSideBySide"_s, {}, tr("Close the second run"), control);
+    close->setIcon(lineIcon(Icon::Close));
+    close->setAccessibleName(close->toolTip());
+    connect(close, &QToolButton::clicked, m_sideBySide, &QAction::trigger);
+    hbox(control, NoMargins, {chooser, close})->setSpacing(2);
+
+    const auto followAction = [this, control, close] {
+        control->setEnabled(m_sideBySide->isEnabled());
+        close->setVisible(m_sideBySide->isChecked());
+    };
+    connect(m_sideBySide, &QAction::changed, control, followAction);
+    followAction();
+    return control;
+}
+
+void BranchActions::fillSideBySideMenu(QMenu& menu, QMenu& variants) {
+    const BranchComparison* comparison = m_branches.comparison();
+    menu.clear();
+    variants.clear();
+
+    for (std::size_t i = 0; i < m_branches.all().size(); ++i) {
+        if (i == m_branches.current()) continue;
+        addCheckableAction(menu, toButtonText(m_branches.labelOf(i)), comparison && comparison->branch() == i,
+                           [this, i] { emit m_branches.comparisonRequested(i); });
+    }
+
     menu.addSeparator();
-    for (std::size_t i = 0; i < m_branches.all().size(); ++i)
-        if (i != current)
-            addNeighbor(m_branches.labelOf(i), comparison && comparison->branch() == i,
-                        [this, i] { emit m_branches.comparisonRequested(i); });
-    for (const RivalProtocol rival : m_branches.protocols())
-        if (rival != m_branches.protocols().front())
-            addNeighbor(BranchState::nameOf(rival), comparison && comparison->rival() == rival,
-                        [this, rival] { emit m_branches.rivalRequested(rival); });
+    for (const RivalProtocol rival : m_branches.protocols()) {
+        if (rival == m_branches.protocols().front()) continue;
+        QMenu& section = rival.variant == ProtocolVariant::None ? menu : variants;
+        addCheckableAction(section, BranchState::nameOf(rival), comparison && comparison->rival() == rival,
+                           [this, rival] { emit m_branches.rivalRequested(rival); });
+    }
+    if (!variants.isEmpty()) menu.addMenu(&variants);
+
+    menu.addSeparator();
     if (comparison && comparison->firstDifference())
         menu.addAction(tr("&Go to the first difference"), this,
                        [this, position = comparison->firstDifference()->position] { m_state.setCursor(position); });

@@ -18,12 +18,15 @@ public:
 
     /// Adds the actions that have shortcuts.
     void addTo(QMenu& menu);
-    /// Returns a button that names the current branch, with a menu of all branches and protocols.
+    /// Returns a button that names the current branch, with a menu of all branches.
     QWidget* createButton();
+    /// Returns a chooser of the run to show side by side, with a button that closes that run.
+    QWidget* createSideBySideControl();
 
 private:
     void refresh();
     void fillMenu(QMenu& menu);
+    void fillSideBySideMenu(QMenu& menu, QMenu& variants);
     void promptForName(std::size_t branch);
     void confirmRemove(std::size_t branch);
 

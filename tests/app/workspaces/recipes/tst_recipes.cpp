@@ -1,4 +1,4 @@
-// Tests the Recipes tab on a simulator: what each recipe's diagram shows, and what the buttons do.
+// Tests the Recipes view on a simulator: what each recipe's diagram shows, and what the buttons do.
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QLabel>
@@ -21,14 +21,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Fixture : RunFixture {
-    QStringList started;  ///< commands with which the page started recipes
     std::shared_ptr<RecipeSelection> shown = std::make_shared<RecipeSelection>();
     int resumed = 0;
     int hurried = 0;
-    RecipePage page{context,
-                    shown,
-                    {[this](const command::RunRecipe& recipe) { started << commandText(recipe); },
-                     [this] { ++resumed; }, [this](command::Recipe) { ++hurried; }}};
+    RecipePage page{context, shown, {[this] { ++resumed; }, [this](command::Recipe) { ++hurried; }}};
     RecipeButtonRow row{context, shown};
 
     Fixture() {
@@ -71,13 +67,8 @@ private slots:
         QVERIFY(!canvas.grab().isNull());
     }
 
-    void startsRecipeOnceAndShowsQueue() {
+    void showsQueueOfLock() {
         Fixture b;
-        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});
-        b.page.hide();
-        b.page.show();
-        QCoreApplication::processEvents();
-        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});
         b.press("lockAdd");
         QCOMPARE(b.lines.last(), u"recipe lock /lock"_s);
         const RecipeScene& scene = b.after(2000);
@@ -108,15 +99,10 @@ private slots:
         QVERIFY(!titles.contains(u"bob holds the lock"_s));
     }
 
-    /// Merely viewing a recipe must not write to a run that the user is working with.
-    void asksBeforeStartingRecipeInModifiedRun() {
+    /// Merely viewing a recipe must not write to the run.
+    void runsExampleOnlyOnRequest() {
         Fixture b;
-        b.executeCommand("client eve at 1");
-        b.executeCommand("client eve: create /a");
-        b.pass(1000);
         b.press("recipe-registry");
-        // Started automatically while the run was unmodified.
-        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});
         const RecipeScene offered = b.after(0);
         QVERIFY2(offered.showsStartButton && offered.placeholderText.contains(u"/services"_s),
                  qPrintable(offered.placeholderText));
@@ -128,8 +114,6 @@ private slots:
         QCOMPARE(b.lines, QStringList{u"recipe registry /services"_s});
         QVERIFY(!b.after(2000).showsStartButton);
         QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
-        b.press("recipe-names");  // the user has already opted in to recipes
-        QCOMPARE(b.started.last(), u"recipe names /names"_s);
     }
 
     /// The holder freezes, loses the lock and thaws. Its write is then rejected by fencing.
@@ -344,7 +328,6 @@ private slots:
     void frozenLeaderStillBelievesItIsLeader() {
         Fixture b;
         b.press("recipe-election");
-        QCOMPARE(b.started.last(), u"recipe election /election"_s);
         b.executeCommand("recipe lock /lock clients=2");
         b.press("electionAdd");
         QCOMPARE(Fixture::cards(b.after(2000)).first(), u"cem: leader"_s);

@@ -1,0 +1,37 @@
+#include "app/views/common/connect_string_field.h"
+
+#include <QPushButton>
+
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/code_snippet_box.h"
+
+namespace qs::app {
+
+ConnectStringField::ConnectStringField(const LiveStatus& live, QString host, const QString& name)
+    : m_live(live),
+      m_host(std::move(host)),
+      m_address(named(new CodeSnippetBox(this), name)),
+      m_copy(m_address->makeCopyButton(tr("Copy the connect string"))) {
+    m_address->setAccessibleName(tr("Connect string"));
+    m_address->setPlaceholderText(tr("not listening"));
+    m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
+    hbox(this, NoMargins, {{m_address, 1}, m_copy})->setSpacing(6);
+
+    connect(&live, &LiveStatus::connectionsChanged, this, &ConnectStringField::refresh);
+    onFontChange(m_address, [this] { refresh(); });
+    refresh();
+}
+
+void ConnectStringField::refresh() {
+    m_endpoints = withLastKnownPorts(m_live.endpoints(), m_endpoints);
+    const QString address = connectString(m_endpoints, m_host);
+    if (m_address->toPlainText() != address) m_address->setPlainText(address);
+
+    constexpr int Padding = 24;  // The margins of the box, and the gap before the button.
+    const int textWidth =
+        m_address->fontMetrics().horizontalAdvance(address.isEmpty() ? m_address->placeholderText() : address);
+    setMaximumWidth(textWidth + scaled(Padding + m_copy->minimumWidth()));
+}
+
+}  // namespace qs::app

@@ -1,0 +1,29 @@
+// The connect string of the ensemble, with a button that copies it. Nodes that are down remain in the string.
+#pragma once
+
+#include <QCoreApplication>
+#include <QWidget>
+
+#include "app/model/run/live_status.h"
+
+namespace qs::app {
+
+class CodeSnippetBox;
+
+class ConnectStringField : public QWidget {
+    Q_DECLARE_TR_FUNCTIONS(ConnectStringField)
+public:
+    /// `host` is the ensemble's listen address. `name` becomes the object name of the text box.
+    ConnectStringField(const LiveStatus& live, QString host, const QString& name);
+
+private:
+    void refresh();
+
+    const LiveStatus& m_live;
+    const QString m_host;
+    QList<ReplicaEndpoint> m_endpoints;  ///< An endpoint's port is 0 if its node has never opened a client port.
+    CodeSnippetBox* m_address;
+    QWidget* m_copy;
+};
+
+}  // namespace qs::app
