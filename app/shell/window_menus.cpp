@@ -56,6 +56,7 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     if (traits.hasZnodes) m_createZnode = targets.panels.znodePanel().createAction();
     addViewMenu(traits.hasLeader);
     addHelpMenu();
+    targets.frame.showNoticesIn(*bar);
     connect(&targets.frame, &WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
     updateFor(targets.frame.currentWorkspace());
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.

@@ -76,9 +76,13 @@ void NoticeBar::setNotice(const QString& message) {
     QAccessible::updateAccessibility(&alert);
 }
 
+bool NoticeBar::hasTwoLines() const {
+    return height() >= scaled(TwoLineHeight);
+}
+
 int NoticeBar::textWidth() const {
     const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_message) + 1;
-    return whole <= scaled(MaxLineWidth) ? whole : whole / 2 + scaled(WrapSlack);
+    return !hasTwoLines() || whole <= scaled(MaxLineWidth) ? whole : whole / 2 + scaled(WrapSlack);
 }
 
 int NoticeBar::preferredWidth() const {
@@ -89,7 +93,7 @@ QRect NoticeBar::noticeRect() const {
     const int wide = std::min(width(), preferredWidth());
     const bool isLong =
         wide < preferredWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_message) >= textWidth();
-    const int high = scaled(isLong ? TwoLineHeight : OneLineHeight);
+    const int high = std::min(height(), scaled(isLong ? TwoLineHeight : OneLineHeight));
     return {width() - wide, (height() - high) / 2, wide, high};
 }
 
@@ -113,7 +117,8 @@ void NoticeBar::paintEvent(QPaintEvent*) {
     paintRoundedBox(p, around, theme.surface, theme.mutedText);
     const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
     drawText(p, noticeFont(), theme.text, textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
-             elideToTwoLines(m_message, textRect.width()));
+             hasTwoLines() ? elideToTwoLines(m_message, textRect.width())
+                           : elideWords(m_message, noticeFont(), textRect.width()));
 }
 
 bool NoticeBar::event(QEvent* event) {

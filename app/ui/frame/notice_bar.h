@@ -1,5 +1,5 @@
-// Shows notices that are unrelated to the events of the run, such as a port being in use. The bar is part of the tab
-// strip. Its size is the same with or without a notice, so the layout never shifts.
+// Shows notices that are unrelated to the events of the run, such as a port being in use. The size of the bar
+// is the same with or without a notice, so the layout never shifts.
 #pragma once
 
 #include <QWidget>
@@ -32,6 +32,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
+    bool hasTwoLines() const;
     int textWidth() const;
     void updateLayout();
 

@@ -1,10 +1,12 @@
 #include "app/ui/frame/tab_strip.h"
 
 #include <QHBoxLayout>
+#include <QMenuBar>
 #include <QPushButton>
 #include <QSignalBlocker>
 
 #include "app/ui/frame/notice_bar.h"
+#include "app/ui/style/event_watcher.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/painting.h"
 #include "app/ui/style/theme.h"
@@ -65,6 +67,7 @@ TabStrip::TabStrip(QWidget* parent)
     m_row->setContentsMargins(TabMargin, 0, TabMargin, 0);
     m_row->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_row->addWidget(m_notice, 1, Qt::AlignVCenter);
+    m_row->addStretch();
     m_row->addWidget(m_exitButton, 0, Qt::AlignVCenter);
     m_exitButton->setToolTip(tr("Exit presenter mode (Esc)"));
     m_exitButton->setFocusPolicy(Qt::TabFocus);
@@ -94,6 +97,29 @@ void TabStrip::setCornerVisible(bool shown) {
 void TabStrip::setPresenterMode(bool on) {
     m_exitButton->setVisible(on);
     if (on) setCornerVisible(false);
+    placeNotice();
+}
+
+void TabStrip::showNoticesIn(QMenuBar& menuBar) {
+    if (menuBar.isNativeMenuBar()) return;  // The desktop draws it outside the window.
+
+    m_menuBar = &menuBar;
+    onEvent(m_menuBar, QEvent::Resize, [this] { placeNotice(); });
+    placeNotice();
+}
+
+void TabStrip::placeNotice() {
+    if (!m_menuBar) return;
+
+    m_row->removeWidget(m_notice);
+    const bool isPresenting = !m_exitButton->isHidden();
+    if (isPresenting) {
+        m_row->insertWidget(1, m_notice, 1, Qt::AlignVCenter);
+    } else {
+        m_notice->setParent(m_menuBar);
+        m_notice->setGeometry(m_menuBar->rect().adjusted(m_menuBar->sizeHint().width() + TabMargin, 2, -TabMargin, 0));
+    }
+    m_notice->show();
 }
 
 void TabStrip::paintEvent(QPaintEvent*) {

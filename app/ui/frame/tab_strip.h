@@ -5,6 +5,7 @@
 #include <QTabBar>
 
 class QHBoxLayout;
+class QMenuBar;
 class QPushButton;
 
 namespace qs::app {
@@ -24,6 +25,8 @@ public:
     void setCornerWidget(QWidget* corner);
     void setCornerVisible(bool shown);
     NoticeBar& noticeBar() { return *m_notice; }
+    /// Moves the notice to the free end of the menu bar, which has more space. Presenter mode moves it back.
+    void showNoticesIn(QMenuBar& menuBar);
     void setPresenterMode(bool on);
 
 signals:
@@ -34,11 +37,14 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    void placeNotice();
+
     QTabBar* m_tabs;
     QHBoxLayout* m_row;
     NoticeBar* m_notice;
     QPushButton* m_exitButton;
     QWidget* m_corner = nullptr;
+    QMenuBar* m_menuBar = nullptr;
 };
 
 }  // namespace qs::app

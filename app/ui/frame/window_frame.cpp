@@ -66,6 +66,10 @@ void WindowFrame::setCornerWidget(QWidget* corner) {
     m_tabs->setCornerWidget(corner);
 }
 
+void WindowFrame::showNoticesIn(QMenuBar& menuBar) {
+    m_tabs->showNoticesIn(menuBar);
+}
+
 void WindowFrame::open(int workspace) {
     if (std::exchange(m_current, workspace) == workspace) return;
     m_body->saveOpenPanels();  // Save the list of open panels first, because the new view may embed one of them.

@@ -11,6 +11,8 @@
 #include "app/ui/frame/frame_body.h"
 #include "app/ui/frame/workspace.h"
 
+class QMenuBar;
+
 namespace qs::app {
 
 class TabStrip;
@@ -26,6 +28,8 @@ public:
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
     void addWorkspace(const Workspace& workspace);
     void setCornerWidget(QWidget* corner);
+    /// See TabStrip::showNoticesIn().
+    void showNoticesIn(QMenuBar& menuBar);
 
     const QList<Workspace>& workspaces() const { return m_workspaces; }
     /// Opens the workspace, creating its view on first use.
