@@ -144,7 +144,8 @@ qs_module(workspaces/clusters USES engine/server/control engine/simulation/simul
 qs_module(workspaces/data_directory USES engine/zookeeper/tree common ui/*
           backend/data_directory model/store model/znodes views/znodes/editor views/znodes/browser)
 
-qs_module(shell USES engine/base engine/base/platform engine/trace/command common ui/* backend backend/*
+qs_module(shell USES engine/base engine/base/platform engine/trace/command engine/server/control
+          engine/simulation/simulator engine/simulation/scenario common ui/* backend backend/*
           model/* views/* cli workspaces/* LINKS PkgConfig::libdeflate)
 
 qs_module(web USES common ui/* backend/simulator model/store shell)

@@ -33,14 +33,28 @@ void ClusterLauncher::promptForLocalCluster(const QString& workspace) {
 }
 
 void ClusterLauncher::startDefaultCluster() {
-    const QString name = u"default"_s;
+    const QString name = DefaultClusterName;
     if (Cluster::names().contains(name)) return openCluster(name, {}, true);
-    const quint16 port = Cluster::suggestPort(ClusterPlan{}.voters, m_files.defaultPort(), m_files.simulatorPorts());
-    runClusterProcess({u"create"_s, name, u"--port"_s, QString::number(port), u"--skip-port-check"_s}, this,
-                      [this, name](bool ok, const QString& message) {
-                          if (ok) return openCluster(name, {}, true);
-                          emit m_files.noticePosted(message);
-                      });
+    createCluster(name, {}, {}, [this, name](bool ok) {
+        if (ok) openCluster(name, {}, true);
+    });
+}
+
+void ClusterLauncher::createCluster(const QString& name, const EnsembleChoice& choice, const QString& apacheHome,
+                                    const std::function<void(bool ok)>& done) {
+    const quint16 firstPort = m_files.defaultPort() != 0 ? m_files.defaultPort() : Cluster::DefaultClientPort;
+    const quint16 port =
+        Cluster::suggestPort(choice.voterCount + choice.observerCount, firstPort, m_files.simulatorPorts());
+    QStringList arguments{u"create"_s, name, u"--port"_s, QString::number(port), u"--skip-port-check"_s};
+    arguments << u"--protocol"_s << toQString(choice.protocol.protocol);
+    arguments << u"--servers"_s << QString::number(choice.voterCount);
+    arguments << u"--observers"_s << QString::number(choice.observerCount);
+    if (choice.usesApache()) arguments << u"--apache"_s << apacheHome;
+
+    runClusterProcess(arguments, this, [this, done](bool ok, const QString& message) {
+        if (!ok) emit m_files.noticePosted(message);
+        done(ok);
+    });
 }
 
 void ClusterLauncher::openCluster(const QString& name, const QString& workspace, bool starts) {

@@ -1,9 +1,12 @@
 // Creates and starts named clusters for the main window, and asks before it stops them.
 #pragma once
 
+#include "app/shell/ensemble_choice.h"
 #include "app/shell/run_files.h"
 
 namespace qs::app {
+
+inline constexpr QLatin1String DefaultClusterName("default");
 
 class ClusterLauncher : public QObject {
     Q_DECLARE_TR_FUNCTIONS(ClusterLauncher)
@@ -13,18 +16,22 @@ public:
 
     /// Creates and starts a cluster, and shows it in `workspace`, or in the default tab if that is empty.
     void promptForLocalCluster(const QString& workspace = {});
+    /// Creates a stopped cluster on free ports, and posts a notice if that fails. `apacheHome` applies only to Apache's
+    /// servers.
+    void createCluster(const QString& name, const EnsembleChoice& choice, const QString& apacheHome,
+                       const std::function<void(bool ok)>& done);
     /// Shows a named cluster in `workspace`. With `starts`, starts the cluster if it is stopped.
     void openCluster(const QString& name, const QString& workspace, bool starts);
     /// Like RunFiles::confirmEndRun(), but also asks before the clusters that this window owns stop. `shownCluster` may
     /// be empty.
     void confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed);
+    /// Returns the names of the connected external clients.
+    QStringList connectedClients() const;
 
 private:
     /// Starts the cluster named "default", which is created with three servers if it does not exist.
     void startDefaultCluster();
     void exportConfigs(const EnsembleOptions& ensemble);
-    /// Returns the names of the connected external clients.
-    QStringList connectedClients() const;
 
     RunFiles& m_files;
     const Run& m_run;

@@ -20,9 +20,12 @@ void Confirmation::ask(const QString& title, const QString& text, const QString&
         m_dialog.clear();
         ignoreSecondClick();
         const auto action = std::exchange(m_confirmed, {});
-        if (box->clickedButton() == confirm) action();
+        if (box->clickedButton() != confirm) return emit canceled();
+        action();
     });
     openConfirmation(box);
 }
 
 }  // namespace qs::app
+
+#include "moc_confirmation.cpp"

@@ -9,11 +9,15 @@
 namespace qs::app {
 
 class Confirmation : public QObject {
+    Q_OBJECT
 public:
     /// `window` is the parent of the dialog, and `name` is its object name.
     Confirmation(QWidget& window, QString name) : m_window(window), m_name(std::move(name)) {}
 
     void ask(const QString& title, const QString& text, const QString& button, std::function<void()> onConfirmed);
+
+signals:
+    void canceled();
 
 private:
     QWidget& m_window;

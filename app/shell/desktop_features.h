@@ -1,6 +1,7 @@
 // The parts of the main window that need processes or sockets: local clusters, remote ensembles and fault tests.
 #pragma once
 
+#include <QStringList>
 #include <memory>
 
 namespace qs::app {
@@ -14,6 +15,8 @@ class WindowPanels;
 struct DesktopState {
     std::shared_ptr<RemoteEnsembles> remotes;
     std::shared_ptr<FaultTestSession> faultTest;
+    QStringList shownClusters = {};     ///< The clusters that the window has shown, the latest first.
+    QStringList stoppingClusters = {};  ///< The clusters that ClusterSwitcher is stopping.
 };
 
 /// Adds the Debug and Clusters tabs, and handles the requests that RunFiles emits for them. In a build without local

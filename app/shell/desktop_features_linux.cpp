@@ -3,7 +3,7 @@
 #include <QFileInfo>
 
 #include "app/backend/cluster/cluster.h"
-#include "app/shell/cluster_launcher_linux.h"
+#include "app/shell/cluster_switcher_linux.h"
 #include "app/shell/main_window.h"
 #include "app/shell/window_panels.h"
 #include "app/ui/frame/panel_column.h"
@@ -31,7 +31,7 @@ void addDebugTab(MainWindow& window, WindowPanels& panels) {
     const FaultTestHooks faultTest{window.info().desktop->faultTest,
                                    [&files](const QString& file) { files.openScenarioFile(file, false); },
                                    std::bind_front(&WindowFrame::setEnsembleShown, &frame)};
-    const auto startZab = [&files] { files.startSimulator(simulator::SimulatorConfig().voterCount); };
+    const auto startZab = [&files] { files.startSimulator({}); };
     frame.addWorkspace(traitsOf(run.index.settings().protocol).hasLeader
                            ? debugWorkspace(window.context(), debug, faultTest)
                            : debugPlaceholderWorkspace(startZab, faultTest));
@@ -62,6 +62,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     if (!state.remotes) state = {std::make_shared<RemoteEnsembles>(), std::make_shared<FaultTestSession>()};
     RemoteEnsembles* remotes = state.remotes.get();
     auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
+    new ClusterSwitcher(window, *launcher);
     addDebugTab(window, panels);
 
     constexpr int ClustersTabNumber = 6;

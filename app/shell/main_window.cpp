@@ -6,8 +6,8 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
-#include "app/shell/backend_button.h"
 #include "app/shell/ensemble_actions.h"
+#include "app/shell/ensemble_controls.h"
 #include "app/shell/exported_run.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
@@ -178,7 +178,8 @@ WindowFrame* MainWindow::makeFrame() {
 
 /// Adds the workspaces in tab order.
 void MainWindow::addWorkspaces() {
-    m_frame->setCornerWidget(new BackendButton(m_info, m_run, *m_files));
+    m_ensembleControls = new EnsembleControls(m_info, m_context, *m_files);
+    m_frame->setCornerWidget(m_ensembleControls);
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
 
     const RecipeHooks recipeHooks{

@@ -18,6 +18,7 @@ namespace qs::app {
 
 class BranchActions;
 class EnsembleActions;
+class EnsembleControls;
 class CaptionController;
 class PresenterMode;
 class ProposalController;
@@ -62,6 +63,7 @@ public:
     PresenterMode& presenterMode() { return *m_presenter; }
     PlaybackController& playbackController() { return *m_playback; }
     const Preferences& preferences() const { return m_preferences; }
+    EnsembleControls& ensembleControls() { return *m_ensembleControls; }
     RunFiles& runFiles() { return *m_files; }
 
 signals:
@@ -103,6 +105,7 @@ private:
     BranchActions* m_branchActions;
     WindowFrame* m_frame;
     PresenterMode* m_presenter;
+    EnsembleControls* m_ensembleControls = nullptr;
     WindowPanels* m_panels = nullptr;
     QPointer<QWidget> m_settings;
     bool m_isClosing = false;  ///< Set while closed() is emitted, so that close events are accepted.

@@ -31,6 +31,8 @@ using namespace Qt::StringLiterals;
 RunFiles::RunFiles(Run& run, Preferences& preferences, QWidget& window)
     : QObject(&window), m_run(run), m_preferences(preferences), m_window(window) {
     createNewActions();
+    for (const Confirmation* each : {&m_confirmLoseRun, &m_confirmDiscard})
+        connect(each, &Confirmation::canceled, this, &RunFiles::openCanceled);
 }
 
 void RunFiles::createNewActions() {
@@ -182,18 +184,9 @@ std::set<quint16> RunFiles::simulatorPorts() const {
     return out;
 }
 
-void RunFiles::startSimulator(int voters, Protocol protocol) {
-    EnsembleOptions wanted;
-    wanted.simulatorConfig.protocol = protocol;
-    wanted.simulatorConfig.voterCount = voters;
-    wanted.clientPort = defaultPort();
-    confirmEndRun([this, wanted] { emit openRequested(wanted); });
-}
-
-void RunFiles::startPaxos() {
-    EnsembleOptions wanted;
-    wanted.simulatorConfig.protocol = Protocol::Paxos;
-    wanted.clientPort = 0;
+void RunFiles::startSimulator(const simulator::SimulatorConfig& config) {
+    EnsembleOptions wanted{config, defaultPort()};
+    if (!traitsOf(config.protocol).hasZnodes) wanted.clientPort = 0;
     confirmEndRun([this, wanted] { emit openRequested(wanted); });
 }
 

@@ -38,6 +38,7 @@ public:
     QList<QAction*> addSaveActionsTo(QMenu& menu);
     /// Sets the options of the running simulator. Exporting zoo.cfg files is disabled until this is called.
     void setInitialOptions(const EnsembleOptions& ensemble);
+    const std::optional<EnsembleOptions>& initialOptions() const { return m_initialOptions; }
     /// Sets the client port from the command line, which replaces the default port.
     void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
@@ -77,10 +78,7 @@ public:
     /// which a lesson starts.
     void openScenarioFile(const QString& file, bool replay, std::size_t page = 1);
     void openRecentFile(const RecentFile& file);
-    /// Starts a simulated ensemble with `voters` voters and default settings.
-    void startSimulator(int voters, Protocol protocol = DefaultProtocol);
-    /// Starts a Paxos ensemble with two proposers, three acceptors and one learner.
-    void startPaxos();
+    void startSimulator(const simulator::SimulatorConfig& config);
     /// Starts an attempt at the challenge.
     void startChallenge(const Challenge& challenge);
     /// Sets whether saving is disabled. If it is, the run is not kept when it ends. Saving is
@@ -98,6 +96,8 @@ public:
 signals:
     void recentFilesChanged();
     void openRequested(const qs::app::OpenRequest& request);
+    /// Emitted if the current run continues after all, because the user has canceled or the next run is unavailable.
+    void openCanceled();
     /// Emitted to request the current run as scenario text. The receiver responds by calling save().
     void scenarioTextRequested();
     void linkRequested();

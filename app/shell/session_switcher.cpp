@@ -4,6 +4,8 @@
 #include <QSettings>
 #include <QTimer>
 
+#include "app/shell/ensemble_controls.h"
+#include "app/shell/main_window.h"
 #include "app/ui/frame/window_frame.h"
 
 namespace qs::app {
@@ -38,7 +40,9 @@ void SessionSwitcher::reopen(const OpenRequest& request) {
     const AnyBackendOptions options = backendOptionsFor(request, m_simulator);
     const auto* cluster = std::get_if<ClusterRequest>(&request);
     QTimer::singleShot(0, this, [this, options, workspace = cluster ? cluster->workspace : QString()] {
+        const EnsembleControls::Handover handover = m_session->window().ensembleControls().handover();
         start(options, LiveSession::StartMode::Immediately);
+        m_session->window().ensembleControls().continueFrom(handover);
         if (!workspace.isEmpty()) m_session->window().frame().open(workspace);
         emit sessionReplaced(options);
     });

@@ -123,8 +123,9 @@ StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString
     auto* page = new StartPage;
     new StartContent(*page, files, showCluster);
     QObject::connect(page, &StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
-        if (traitsOf(protocol).hasRoles) return files.startPaxos();
-        files.startSimulator(simulator::SimulatorConfig().voterCount, protocol);
+        simulator::SimulatorConfig config;
+        config.protocol = protocol;
+        files.startSimulator(config);
     });
     QObject::connect(page, &StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
     QObject::connect(page, &StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);

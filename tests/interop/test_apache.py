@@ -28,7 +28,7 @@ class Inference(ApacheCase):
     def test_election_write_crash_diff_and_partition(self):
         self.create()
         window = Window(self, self.cluster.environment, "cluster", "open", "real")
-        window.shows("backendButton", "Apache ZooKeeper: real")
+        window.shows("protocolChooser", "Apache (state inferred)")
         first = self.cluster.leader()["id"]
         self.assertFalse(any(each["needsRestart"] for each in self.cluster.servers()))
         others = [id for id in (1, 2, 3) if id != first]
@@ -66,7 +66,7 @@ class Inference(ApacheCase):
 
         recording = os.path.join(self.home, "run.qsrec")
         self.cluster.ok("record", recording)
-        Window(self, self.cluster.environment, recording).shows("backendButton", "Recording: Apache ZooKeeper")
+        Window(self, self.cluster.environment, recording).shows("protocolChooser", "Apache (state inferred)")
         self.assertEqual(sorted(self.processes().values()), ["java"] * 3 + ["quorumscope-proxy"] * 3)
 
         proxy = next(pid for pid, name in self.processes().items() if name != "java")

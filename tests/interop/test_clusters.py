@@ -104,7 +104,7 @@ class Subcommands(Case):
 
         recording = os.path.join(self.home, "run.qsrec")
         demo.ok("record", recording)
-        Window(self, self.cluster.environment, recording).shows("backendButton", "Recording: 3 nodes")
+        Window(self, self.cluster.environment, recording).shows("nodeCount", "3 nodes")
         lines = [json.loads(line) for line in demo.ok("logs", 3, "--json").splitlines()]
         self.assertEqual({line["server"] for line in lines}, {3})
         with subprocess.Popen([PROGRAM, "cluster", "logs", "demo", "--follow"], env=demo.environment, text=True,
@@ -143,15 +143,38 @@ class Subcommands(Case):
         self.refused(2, "has no server 1", "remove-server", 1)
         recording = os.path.join(self.home, "run.qsrec")
         demo.ok("record", recording)
-        Window(self, self.cluster.environment, recording).shows("backendButton", "Recording: ")
+        Window(self, self.cluster.environment, recording).shows("recorded", "Recording")
         late = Window(self, self.cluster.environment, "cluster", "open", "demo")
-        late.shows("backendButton", "Local cluster: demo")
+        late.shows("nodeCount", "3 + 1 nodes")
         done = self.statements("expect voters 3\nexpect role 5 observing\nexpect converged\n", "--cluster", "demo")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         demo.ok("restart")
         self.assertEqual([(s["id"], s["state"], s["member"]) for s in demo.servers()], [(n, "serving", True) for n in (2, 3, 4, 5)])
         demo.ok("remove")
         self.assertFalse(os.path.exists(demo.directory))
+
+    def test_header_switches_clusters_and_loses_no_data(self):
+        address = self.create().strip()
+        self.znode("create", "/kept", "mine")
+        window = Window(self, self.cluster.environment, "cluster", "open", "demo")
+        window.shows("exploreAddress", address)
+
+        five = Cluster(self.home, "default-%s-5" % PROTOCOL)
+        self.addCleanup(five, "stop")
+        window.send("@click moreNodes", "@click moreNodes")
+        window.shows("title", five.name)
+        require(lambda: five("status").returncode == 0, "five servers serve")
+        self.assertEqual(len(five.servers()), 5)
+
+        window.send("@click fewerNodes", "@click fewerNodes")
+        window.shows("exploreAddress", address)
+        require(lambda: not os.path.exists(five.directory + "/socket"), "the default cluster stops")
+
+        window.send("@click simulated")
+        window.shows("sideBySideChooser", "Side by side")
+        window.send("@click realProcesses")
+        window.shows("exploreAddress", address)
+        self.assertIn(b"mine", self.znode("get", "/kept"))
 
     def test_gui_manages_its_own_cluster(self):
         window = Window(self, self.cluster.environment, "--port", str(self.port))

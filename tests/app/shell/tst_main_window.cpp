@@ -848,10 +848,10 @@ private slots:
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());
-        QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Local cluster: one"_s);
+        QVERIFY(m_window->findChild<QAbstractButton*>(u"realProcesses"_s)->isChecked());
         m_live = std::make_unique<LiveStatus>();
         build();
-        QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Simulator: ZAB, 3 nodes"_s);
+        QVERIFY(m_window->findChild<QAbstractButton*>(u"simulated"_s)->isChecked());
         QVERIFY(entryOf(u"Space"_s)->isEnabled() && entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
     }
 

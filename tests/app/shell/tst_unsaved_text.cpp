@@ -160,7 +160,7 @@ private slots:
 
     void replacingEnsembleAsksFirst() {
         QSignalSpy opened(&m_window->runFiles(), &RunFiles::openRequested);
-        m_window->runFiles().startSimulator(3);
+        m_window->runFiles().startSimulator({});
         QCOMPARE(opened.count(), 0);
         discard();
         QCOMPARE(opened.count(), 1);

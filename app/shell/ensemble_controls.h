@@ -1,0 +1,76 @@
+// The controls at the top right that select what is running: the protocol, the number of nodes, and whether the nodes
+// are simulated or real processes. A change replaces the run, and with it the main window and these controls.
+#pragma once
+
+#include <QToolButton>
+
+#include "app/model/run/view_context.h"
+#include "app/shell/ensemble_choice.h"
+#include "app/shell/window_info.h"
+#include "app/ui/widgets/segmented_control.h"
+#include "app/ui/widgets/single_shot_timer.h"
+
+namespace qs::app {
+
+class RunFiles;
+
+class EnsembleControls : public QWidget {
+    Q_OBJECT
+public:
+    /// What the controls of the next window continue with.
+    struct Handover {
+        std::optional<EnsembleChoice> pendingChoice;  ///< Chosen after that window was requested.
+        QString focusedControl;                       ///< An object name, or empty.
+        QString notice;                               ///< Says where the previous run is. May be empty.
+    };
+
+    /// All references must outlive the controls.
+    EnsembleControls(const WindowInfo& info, const ViewContext& context, RunFiles& files);
+
+    /// Returns the user's latest choice, which may not be running yet.
+    const EnsembleChoice& choice() const { return m_choice; }
+    /// Returns whether the controls have requested another ensemble.
+    bool isSwitching() const { return m_isSwitching; }
+    /// Offers Apache's servers beside the protocols. `unavailableReason` is empty if they are installed.
+    void offerApache(std::function<QString()> unavailableReason) { m_apacheReason = std::move(unavailableReason); }
+
+    Handover handover() const;
+    void continueFrom(const Handover& previous);
+
+signals:
+    void processesRequested(const qs::app::EnsembleChoice& choice);
+
+private:
+    QLayout* createStepper();
+    QWidget* createNodeSwitch();
+    void fillProtocolMenu();
+    void addApacheTo(QMenu& menu);
+
+    EnsembleChoice runningChoice() const;
+    void showRunningChoice();
+    void choose(const EnsembleChoice& choice, int delayMs = 0);
+    void apply();
+
+    void refresh();
+    QString protocolText() const;
+    QString nodeCountText() const;
+    QString summaryText() const;
+
+    const WindowInfo& m_info;
+    const ViewContext& m_context;
+    RunFiles& m_files;
+    EnsembleChoice m_choice;
+    bool m_isSwitching = false;
+    QString m_notice;  ///< See Handover::notice.
+    std::function<QString()> m_apacheReason;
+    SingleShotTimer m_applyTimer{this, &EnsembleControls::apply};
+
+    QToolButton* m_protocol;
+    QPushButton* m_fewer = nullptr;
+    QPushButton* m_count = nullptr;
+    QPushButton* m_more = nullptr;
+    SegmentedControl* m_nodeSwitch = nullptr;
+    QPushButton* m_processes = nullptr;
+};
+
+}  // namespace qs::app
