@@ -4,6 +4,7 @@
 #include <QStandardPaths>
 #include <utility>
 
+#include "app/model/run/branch_comparison.h"
 #include "engine/base/phrases.h"
 
 #include "app/model/store/text.h"

@@ -89,7 +89,7 @@ void BrowserWindow::open(const QString& address, const std::optional<OpenRequest
         m_sessions.start(backendOptionsFor(*request, simulator), LiveSession::StartMode::Immediately);
     } else {
         m_sessions.start(simulator, LiveSession::StartMode::OnDemand);
-        if (!address.isEmpty()) window().frame().open(address);
+        if (!address.isEmpty()) window().openPage(address);
     }
     m_link = isTabName(address) ? QString() : address;
     m_isSavedRun = simulator.isReplay;
@@ -111,7 +111,8 @@ void BrowserWindow::addHistoryEntry(const AnyBackendOptions& options) {
 void BrowserWindow::updatePage() {
     if (std::exchange(m_adaptedWindow, &window()) != &window()) adaptToPage(window());
     const Workspace& tab = window().frame().currentWorkspace();
-    const QString address = tab.name == u"start" ? QString() : tab.hasTimeBar && !m_link.isEmpty() ? m_link : tab.name;
+    QString address = tab.hasTimeBar && !m_link.isEmpty() ? m_link : window().currentPage();
+    if (address == u"start") address.clear();
     const bool hasUnsavedRun = window().runFiles().hasUnsaved();
     // A demo starts again, because a saved run would end where the demo has got to.
     const bool isUntouchedDemo = !m_link.isEmpty() && !window().lesson() && !m_isSavedRun && !hasUnsavedRun;

@@ -164,6 +164,7 @@ test("Compare and Recipes work offline, in Chinese and in the dark theme", async
   await tab.click("compareStart");
   await waitFor("the metrics", async () => differenceOf(await tab.pixelsOf("metrics"), before) > 0.005);
   await tab.open(server.url + "#recipes");
+  await tab.click("recipeBegin");
   await waitFor("a lock holder", async () => shareOf(await tab.pixelsOf("recipeCanvas"), isCorrectGreen) > 0.001);
 });
 

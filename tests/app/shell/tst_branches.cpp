@@ -202,7 +202,7 @@ private slots:
         QTRY_COMPARE(caption().explanation.section(u',', 0, 0), u"First difference at 1.500 s: B runs \"kill 2\""_s);
         const TraceIndex& other = branches().comparison()->context().run.index;
         QTRY_COMPARE(other.now().ms(), 1200);
-        choose(u"&Go to the first difference"_s);
+        choose(u"&Go to the first difference"_s, u"sideBySideChooser"_s);
         QCOMPARE(other.now().ms(), 1500);
         QVERIFY(!index().node(NodeId{2}).isAlive && other.node(NodeId{2}).isAlive);
     }
