@@ -29,51 +29,6 @@
     </message>
 </context>
 <context>
-    <name>BackendButton</name>
-    <message numerus="yes">
-        <source>Simulator: Paxos, %n node(s)</source>
-        <translation>
-            <numerusform>Simulator: Paxos, %n node</numerusform>
-            <numerusform>Simulator: Paxos, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulator: AP store, %n node(s)</source>
-        <translation>
-            <numerusform>Simulator: AP store, %n node</numerusform>
-            <numerusform>Simulator: AP store, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulator: leaderless, %n node(s)</source>
-        <translation>
-            <numerusform>Simulator: leaderless, %n node</numerusform>
-            <numerusform>Simulator: leaderless, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulate &amp;%n node(s)</source>
-        <translation>
-            <numerusform>Simulate &amp;%n node</numerusform>
-            <numerusform>Simulate &amp;%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Recording: %n node(s)</source>
-        <translation>
-            <numerusform>Recording: %n node</numerusform>
-            <numerusform>Recording: %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulator: %1, %n node(s)</source>
-        <translation>
-            <numerusform>Simulator: %1, %n node</numerusform>
-            <numerusform>Simulator: %1, %n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>BranchController</name>
     <message numerus="yes">
         <source>Changing the branch closes %n external connection(s). Clients will try to reconnect, but their sessions and writes may not exist in the other branch. A client that has seen a later write is refused until you restart it.
@@ -456,6 +411,23 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>EnsembleControls</name>
+    <message numerus="yes">
+        <source>%n acceptor(s)</source>
+        <translation>
+            <numerusform>%n acceptor</numerusform>
+            <numerusform>%n acceptors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EnsembleForm</name>
     <message numerus="yes">
         <source>%1: not enough ports below 65536 for %n node(s).</source>
@@ -699,10 +671,10 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>MessageCardLayer</name>
     <message numerus="yes">
-        <source>%n more in the Messages panel</source>
+        <source>%n more in the Events panel</source>
         <translation>
-            <numerusform>%n more in the Messages panel</numerusform>
-            <numerusform>%n more in the Messages panel</numerusform>
+            <numerusform>%n more in the Events panel</numerusform>
+            <numerusform>%n more in the Events panel</numerusform>
         </translation>
     </message>
 </context>

@@ -396,105 +396,6 @@
     </message>
 </context>
 <context>
-    <name>BackendButton</name>
-    <message numerus="yes">
-        <source>Simulator: Paxos, %n node(s)</source>
-        <translation>
-            <numerusform>模拟器：Paxos，%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Simulator: Paxos, 3 roles</source>
-        <translation>模拟器：Paxos，3 种角色</translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulator: AP store, %n node(s)</source>
-        <translation>
-            <numerusform>模拟器：AP 存储，%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulator: leaderless, %n node(s)</source>
-        <translation>
-            <numerusform>模拟器：无主复制，%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 - bug enabled</source>
-        <translation>%1 - 已启用缺陷</translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulate &amp;%n node(s)</source>
-        <translation>
-            <numerusform>模拟 &amp;%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Simulate &amp;Paxos</source>
-        <translation>模拟 Paxos(&amp;P)</translation>
-    </message>
-    <message>
-        <source>The nodes are simulated in this process using virtual time. The same seed and commands always produce the same run.</source>
-        <translation>各节点在本进程中以虚拟时间模拟运行。相同的种子和命令总会产生相同的运行结果。</translation>
-    </message>
-    <message>
-        <source>The nodes are server processes on this computer and run in real time.</source>
-        <translation>各节点是本机上实时运行的服务器进程。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Recording: %n node(s)</source>
-        <translation>
-            <numerusform>录制文件：%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The window shows a file. No node is running.</source>
-        <translation>窗口显示的是一个文件，没有节点在运行。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Simulator: %1, %n node(s)</source>
-        <translation>
-            <numerusform>模拟器：%1，%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Simulate &amp;Multi-Paxos</source>
-        <translation>模拟 Multi-Paxos(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Local cluster: %1</source>
-        <translation>本地集群：%1</translation>
-    </message>
-    <message>
-        <source>Apache ZooKeeper: %1</source>
-        <translation>Apache ZooKeeper：%1</translation>
-    </message>
-    <message>
-        <source>%1 (state inferred)</source>
-        <translation>%1（状态为推断）</translation>
-    </message>
-    <message>
-        <source>Recording: Apache ZooKeeper</source>
-        <translation>录制文件：Apache ZooKeeper</translation>
-    </message>
-    <message>
-        <source>Roles, logs and data are inferred from the servers&apos; network traffic. Inferred events are italic in the Events panel and have a dashed border in the sequence diagram. Disk syncs and timers are not observable.</source>
-        <translation>角色、日志和数据均根据服务器的网络流量推断。推断出的事件在事件面板中以斜体显示，在时序图中带虚线边框。磁盘同步和定时器无法观测。</translation>
-    </message>
-    <message>
-        <source>Simulate &amp;Raft</source>
-        <translation>模拟 Raft(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Simulate &amp;basic Raft, as in its paper</source>
-        <translation>模拟论文中的基础 Raft(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Simulate &amp;ZAB</source>
-        <translation>模拟 ZAB(&amp;Z)</translation>
-    </message>
-</context>
-<context>
     <name>BackgroundTask</name>
     <message>
         <source>&amp;Cancel</source>
@@ -649,20 +550,28 @@
         <translation>用同一个播放头显示两个分支或两种协议（Ctrl+Shift+B）</translation>
     </message>
     <message>
-        <source>Switch branches, or show another branch or protocol side by side</source>
-        <translation>切换分支，或并排显示另一个分支或协议</translation>
-    </message>
-    <message>
         <source>Branch %1</source>
         <translation>分支 %1</translation>
     </message>
     <message>
-        <source>Show beside %1</source>
-        <translation>并排显示 %1</translation>
-    </message>
-    <message>
         <source>&amp;Go to the first difference</source>
         <translation>转到第一处差异(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Start a branch, or switch to another one</source>
+        <translation>创建分支，或切换到另一个分支</translation>
+    </message>
+    <message>
+        <source>Side by side</source>
+        <translation>并排显示</translation>
+    </message>
+    <message>
+        <source>&amp;Variants and bugs</source>
+        <translation>变体与缺陷(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Close the second run</source>
+        <translation>关闭第二个运行</translation>
     </message>
 </context>
 <context>
@@ -4038,10 +3947,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>配置</translation>
     </message>
     <message>
-        <source>Metrics</source>
-        <translation>指标</translation>
-    </message>
-    <message>
         <source>Recordings</source>
         <translation>录制文件</translation>
     </message>
@@ -4090,20 +3995,12 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>重启集群</translation>
     </message>
     <message>
-        <source>Server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
         <source>The cluster %1 will stop. Its logs, its recordings and the data in its directory will be deleted.</source>
         <translation>集群 %1 将停止。其日志、录制文件及其目录中的数据将被删除。</translation>
     </message>
     <message>
         <source>The cluster %1 will stop. Its logs and recordings will be deleted. Your own configuration files and data directories will be kept.</source>
         <translation>集群 %1 将停止。其日志和录制文件将被删除。你自己的配置文件和数据目录将被保留。</translation>
-    </message>
-    <message>
-        <source>To enable Prometheus metrics, set metricsProvider.httpPort=7000 under Configuration.</source>
-        <translation>如需启用 Prometheus 指标，请在“配置”中设置 metricsProvider.httpPort=7000。</translation>
     </message>
     <message>
         <source>Prometheus: %1</source>
@@ -4140,6 +4037,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Server %1 cannot start: %2</source>
         <translation>服务器 %1 无法启动：%2</translation>
+    </message>
+    <message>
+        <source>To enable Prometheus metrics, set metricsProvider.httpPort=7000.</source>
+        <translation>如需启用 Prometheus 指标，请设置 metricsProvider.httpPort=7000。</translation>
     </message>
 </context>
 <context>
@@ -5714,10 +5615,6 @@ is running</source>
         <translation>程序连接地址</translation>
     </message>
     <message>
-        <source>Copy the connect string</source>
-        <translation>复制连接串</translation>
-    </message>
-    <message>
         <source>No programs connected</source>
         <translation>没有已连接的程序</translation>
     </message>
@@ -5726,6 +5623,17 @@ is running</source>
         <translation>
             <numerusform>已连接 %n 个程序</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ConnectStringField</name>
+    <message>
+        <source>Copy the connect string</source>
+        <translation>复制连接串</translation>
+    </message>
+    <message>
+        <source>Connect string</source>
+        <translation>连接串</translation>
     </message>
     <message>
         <source>not listening</source>
@@ -6578,6 +6486,136 @@ Select one of the last two items in the Partition menu.</source>
         <source>Any action starts a branch.</source>
         <translation>任何操作都会创建分支。</translation>
     </message>
+    <message>
+        <source>Partition</source>
+        <translation>网络分区</translation>
+    </message>
+</context>
+<context>
+    <name>EnsembleChoice</name>
+    <message>
+        <source>An ensemble has %1 to %2 voters.</source>
+        <translation>集群可以有 %1 到 %2 个投票节点。</translation>
+    </message>
+    <message>
+        <source>This bug requires an even number of acceptors.</source>
+        <translation>此缺陷要求接受者的数量为偶数。</translation>
+    </message>
+    <message>
+        <source>Real processes require the desktop application for Linux.</source>
+        <translation>真实进程需要 Linux 桌面应用。</translation>
+    </message>
+    <message>
+        <source>%1 runs only in the simulator.</source>
+        <translation>%1 只能在模拟器中运行。</translation>
+    </message>
+</context>
+<context>
+    <name>EnsembleControls</name>
+    <message>
+        <source>Switch to an ensemble with one node fewer</source>
+        <translation>切换到少一个节点的集群</translation>
+    </message>
+    <message>
+        <source>Switch to an ensemble with one more node</source>
+        <translation>切换到多一个节点的集群</translation>
+    </message>
+    <message>
+        <source>Simulated</source>
+        <translation>模拟</translation>
+    </message>
+    <message>
+        <source>The nodes are simulated in this process using virtual time. The same seed and commands always produce the same run.</source>
+        <translation>各节点在本进程中以虚拟时间模拟运行。相同的种子和命令总会产生相同的运行结果。</translation>
+    </message>
+    <message>
+        <source>Real processes</source>
+        <translation>真实进程</translation>
+    </message>
+    <message>
+        <source>Recording</source>
+        <translation>录制文件</translation>
+    </message>
+    <message>
+        <source>The window shows a file. No node is running.</source>
+        <translation>窗口显示的是一个文件，没有节点在运行。</translation>
+    </message>
+    <message>
+        <source>%1 (simulated only)</source>
+        <translation>%1（仅限模拟）</translation>
+    </message>
+    <message>
+        <source>Raft as in its paper, without PreVote and CheckQuorum</source>
+        <translation>论文中的 Raft，不含 PreVote 和 CheckQuorum</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper</source>
+        <translation>Apache ZooKeeper</translation>
+    </message>
+    <message>
+        <source>%1 (real processes only)</source>
+        <translation>%1（仅限真实进程）</translation>
+    </message>
+    <message>
+        <source>Apache&apos;s servers cannot be simulated. Select Real processes first.</source>
+        <translation>无法模拟 Apache 的服务器。请先选择“真实进程”。</translation>
+    </message>
+    <message>
+        <source>%1 (not installed)</source>
+        <translation>%1（未安装）</translation>
+    </message>
+    <message>
+        <source>Your previous run was saved under File &gt; Open recent.</source>
+        <translation>上一个运行已保存到“文件 &gt; 最近打开”。</translation>
+    </message>
+    <message>
+        <source>The cluster &quot;%1&quot; and its data remain on the Clusters tab.</source>
+        <translation>集群“%1”及其数据仍保留在“集群”标签页中。</translation>
+    </message>
+    <message>
+        <source>A recording cannot be changed. Select Simulated or Real processes first.</source>
+        <translation>录制文件无法更改。请先选择“模拟”或“真实进程”。</translation>
+    </message>
+    <message>
+        <source>Select the number of voters</source>
+        <translation>选择投票节点的数量</translation>
+    </message>
+    <message>
+        <source>The nodes are server processes on this computer and run in real time.</source>
+        <translation>各节点是本机上实时运行的服务器进程。</translation>
+    </message>
+    <message>
+        <source>Apache (state inferred)</source>
+        <translation>Apache（状态为推断）</translation>
+    </message>
+    <message>
+        <source>%1 with a bug</source>
+        <translation>带缺陷的 %1</translation>
+    </message>
+    <message>
+        <source>Leaderless store</source>
+        <translation>无 Leader 存储</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acceptor(s)</source>
+        <translation>
+            <numerusform>%n 个接受者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 + %2 nodes</source>
+        <translation>%1 + %2 个节点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roles, logs and data are inferred from the servers&apos; network traffic. Inferred events are italic in the Events panel and have a dashed border in the sequence diagram. Disk syncs and timers are not observable.</source>
+        <translation>角色、日志和数据均根据服务器的网络流量推断。推断出的事件在事件面板中以斜体显示，在时序图中带虚线边框。磁盘同步和定时器无法观测。</translation>
+    </message>
 </context>
 <context>
     <name>EnsembleForm</name>
@@ -6828,6 +6866,17 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>EventsPanel</name>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Pending messages</source>
+        <translation>待处理消息</translation>
+    </message>
+</context>
+<context>
     <name>EventualPresenter</name>
     <message>
         <source>Node %1 serves clients without a leader.</source>
@@ -6876,16 +6925,32 @@ Select one of the last two items in the Partition menu.</source>
         <translation>按顺序显示所有消息（Ctrl+D）</translation>
     </message>
     <message>
-        <source>Select the znode whose value each node shows</source>
-        <translation>选择在各节点上显示哪个 znode 的值</translation>
-    </message>
-    <message>
         <source>Last written znode</source>
         <translation>最近写入的 znode</translation>
     </message>
     <message>
-        <source>Show heartbeats</source>
-        <translation>显示心跳</translation>
+        <source>Show locks, service discovery and other uses of ZooKeeper (Ctrl+Shift+D)</source>
+        <translation>显示分布式锁、服务发现等 ZooKeeper 用法（Ctrl+Shift+D）</translation>
+    </message>
+    <message>
+        <source>Recipes need sessions and ordered writes. Select a protocol with a leader.</source>
+        <translation>典型应用需要会话和有序写入。请选择有 Leader 的协议。</translation>
+    </message>
+    <message>
+        <source>Recipes</source>
+        <translation>典型应用</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Show heartbeats, or select the znode on the node cards</source>
+        <translation>显示心跳，或选择节点卡片上的 znode</translation>
+    </message>
+    <message>
+        <source>Heartbeats</source>
+        <translation>心跳</translation>
     </message>
 </context>
 <context>
@@ -9624,10 +9689,6 @@ token (czxid) %4</source>
         <translation>有外部客户端连接，因此速度已切换为实时。在其他速度下，客户端可能会超时。</translation>
     </message>
     <message>
-        <source>The Recipes tab cannot show this run.</source>
-        <translation>“典型应用”标签页无法显示此次运行。</translation>
-    </message>
-    <message>
         <source>Page Down steps. Space or the period key plays to your next caption.</source>
         <translation>按 Page Down 逐步前进。按空格或句点键播放到你的下一条解说。</translation>
     </message>
@@ -9740,9 +9801,9 @@ token (czxid) %4</source>
 <context>
     <name>MessageCardLayer</name>
     <message numerus="yes">
-        <source>%n more in the Messages panel</source>
+        <source>%n more in the Events panel</source>
         <translation>
-            <numerusform>另有 %n 条消息，见消息面板</numerusform>
+            <numerusform>另有 %n 条，见“事件”面板</numerusform>
         </translation>
     </message>
 </context>
@@ -10483,10 +10544,6 @@ token (czxid) %4</source>
         <translation>制造活锁：阻止任何值被选定(&amp;S)</translation>
     </message>
     <message>
-        <source>Perform the step suggested in the Messages panel</source>
-        <translation>执行“消息”面板中提示的操作</translation>
-    </message>
-    <message>
         <source>No messages are in flight. Propose a value.</source>
         <translation>当前没有在途消息。请先发起一个提案。</translation>
     </message>
@@ -10497,6 +10554,10 @@ token (czxid) %4</source>
     <message>
         <source>Crash %1. Click the arrow to select a different node.</source>
         <translation>让 %1 崩溃。单击箭头可选择其他节点。</translation>
+    </message>
+    <message>
+        <source>Perform the step suggested in the Events panel</source>
+        <translation>执行“事件”面板中建议的步骤</translation>
     </message>
 </context>
 <context>
@@ -13685,10 +13746,6 @@ token (czxid) %4</source>
         <translation>从该节点的本地副本读取 %1</translation>
     </message>
     <message>
-        <source>This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.</source>
-        <translation>此客户端正在运行典型应用示例，不能手动发送请求。请在“典型应用”标签页中操作。</translation>
-    </message>
-    <message>
         <source>This client is frozen.</source>
         <translation>该客户端已冻结。</translation>
     </message>
@@ -13739,6 +13796,10 @@ token (czxid) %4</source>
     <message>
         <source>Set a one-time watch on %1</source>
         <translation>在 %1 上设置一次性 Watch</translation>
+    </message>
+    <message>
+        <source>This client is running a recipe and does not accept requests. Use the Recipes view to control the client.</source>
+        <translation>此客户端正在运行典型应用，不接受请求。请在“典型应用”视图中控制它。</translation>
     </message>
 </context>
 <context>
@@ -14257,10 +14318,6 @@ token (czxid) %4</source>
         <translation>继续</translation>
     </message>
     <message>
-        <source>Start clients</source>
-        <translation>启动客户端</translation>
-    </message>
-    <message>
         <source>Clients</source>
         <translation>客户端</translation>
     </message>
@@ -14268,6 +14325,10 @@ token (czxid) %4</source>
         <source>%1: %2</source>
         <comment>client name, state</comment>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Run example</source>
+        <translation>运行示例</translation>
     </message>
 </context>
 <context>
@@ -14561,10 +14622,6 @@ token (czxid) %4</source>
         <source>Show code</source>
         <translation>显示代码</translation>
     </message>
-    <message>
-        <source>This recipe adds clients to the current run. These clients write under %1.</source>
-        <translation>此应用会在本次运行中添加客户端，这些客户端将在 %1 下写入数据。</translation>
-    </message>
     <message numerus="yes">
         <source>Paused. %n client(s) still connecting.</source>
         <translation>
@@ -14579,24 +14636,9 @@ token (czxid) %4</source>
         <source>Invalid path: %1.</source>
         <translation>路径无效：%1。</translation>
     </message>
-</context>
-<context>
-    <name>Recipes</name>
     <message>
-        <source>Locks, leader election and service discovery rely on sessions, ephemeral znodes and totally ordered writes. A ZAB ensemble provides all three.</source>
-        <translation>分布式锁、Leader 选举和服务发现依赖会话、临时节点和全局有序的写入。ZAB 集群支持这三项特性。</translation>
-    </message>
-    <message>
-        <source>Start a 3-node ZAB ensemble</source>
-        <translation>启动 3 节点 ZAB 集群</translation>
-    </message>
-    <message>
-        <source>Recipes</source>
-        <translation>典型应用</translation>
-    </message>
-    <message>
-        <source>Recipes need their own ZAB ensemble</source>
-        <translation>典型应用需要单独的 ZAB 集群</translation>
+        <source>No client has been seen using this recipe. The example adds clients that write under %1.</source>
+        <translation>尚未发现使用此典型应用的客户端。示例会添加在 %1 下写入的客户端。</translation>
     </message>
 </context>
 <context>
@@ -20161,6 +20203,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>Press ? for shortcuts or Esc to exit.</source>
         <translation>按 ? 查看快捷键，按 Esc 退出。</translation>
     </message>
+    <message>
+        <source>&amp;Recipes</source>
+        <translation>典型应用(&amp;R)</translation>
+    </message>
 </context>
 <context>
     <name>WindowPanels</name>
@@ -20189,20 +20235,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>注入故障并查看当前生效的故障</translation>
     </message>
     <message>
-        <source>Messages</source>
-        <translation>消息</translation>
-    </message>
-    <message>
-        <source>Pending messages and timers</source>
-        <translation>待处理的消息和定时器</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>事件</translation>
-    </message>
-    <message>
-        <source>The event log and the console</source>
-        <translation>事件日志和控制台</translation>
     </message>
     <message>
         <source>Charts</source>
@@ -20229,12 +20263,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>各接受者已承诺和已接受的提案</translation>
     </message>
     <message>
-        <source>Server logs</source>
-        <translation>服务器日志</translation>
-    </message>
-    <message>
-        <source>The log output of each server process</source>
-        <translation>各服务器进程的日志输出</translation>
+        <source>The event log, the console and pending messages</source>
+        <translation>事件日志、控制台和待处理消息</translation>
     </message>
 </context>
 <context>
@@ -20281,10 +20311,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Crash leader</source>
         <translation>让 Leader 崩溃</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>网络分区</translation>
     </message>
     <message>
         <source>Via node &amp;%1</source>
