@@ -117,7 +117,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     if (m_run.viewState.isReplayingAction()) m_run.viewState.setCursor({});  // The previous window was playing it.
     m_run.seekToCursor();
     connect(&m_run.viewState, &ViewState::replayRequested, this, [this](quint64 callSeq) {
-        m_frame->open(u"explore"_s);
+        openPage(u"explore"_s);
         m_playback->replayRequest(callSeq);
     });
 
