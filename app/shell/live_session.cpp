@@ -230,8 +230,7 @@ void LiveSession::connectBackendSignals() {
     connect(&backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
         const QString message = translated(text);
         m_live.reportCommandResult(command, ok, message);
-        if (ok) m_run.markModifiedBy(command.toStdString());
-        if (ok) return;
+        if (ok) return m_run.markModified();
         const bool isOffTask = m_lesson && text.english == scenario::OffTaskError;
         emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
     });

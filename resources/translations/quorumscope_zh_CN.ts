@@ -6594,7 +6594,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Leaderless store</source>
-        <translation>无 Leader 存储</translation>
+        <translation>无主复制</translation>
     </message>
     <message numerus="yes">
         <source>%n acceptor(s)</source>

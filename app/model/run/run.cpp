@@ -48,7 +48,7 @@ bool Run::isUnsavedChange(const trace::Record& record) const {
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
         const bool given =
             issued->source == trace::CommandSource::User || issued->source == trace::CommandSource::Campaign;
-        return !m_isReplay && given && index.tables().text(issued->text) != m_automaticCommand;
+        return !m_isReplay && given;
     }
     const auto* proposed = trace::as<trace::Proposed>(record);
     const auto* chosen =

@@ -27,17 +27,12 @@ struct Run {
     bool hasUnsavedChanges() const { return m_unsaved; }
     void markSaved() { m_unsaved = false; }
     void markModified() { m_unsaved = true; }
-    /// Marks the run as modified by the command `text`, unless the GUI issued that command automatically. Do not call
-    /// this for replayed commands.
-    void markModifiedBy(const std::string& text) { m_unsaved = m_unsaved || text != m_automaticCommand; }
     /// Marks the run as a replay of a file, whose commands are already saved. `lastConnection` is the last external
     /// connection in that file, or 0 if there is none.
     void markAsReplay(ConnectionId lastConnection) {
         m_isReplay = true;
         m_lastReplayedConnection = lastConnection;
     }
-    /// Marks a command that the GUI issues automatically, so that it does not count as an unsaved change.
-    void markCommandAsAutomatic(const command::Command& command) { m_automaticCommand = command::format(command); }
 
     TraceIndex index;
     EventLogModel eventLog;
@@ -54,8 +49,6 @@ private:
     bool m_unsaved = false;
     bool m_isReplay = false;
     ConnectionId m_lastReplayedConnection;
-    /// The text of the command that the GUI issues automatically, or empty if there is none.
-    std::string m_automaticCommand;
 };
 
 }  // namespace qs::app

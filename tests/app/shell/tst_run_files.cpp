@@ -236,7 +236,7 @@ private slots:
             m_files->confirmEndRun([] {});
         }
         QCOMPARE(asked.count(), 0);
-        m_run->markModifiedBy("kill 2");
+        m_run->markModified();
         m_files->confirmEndRun([] {});
         QCOMPARE(asked.count(), 1);
     }

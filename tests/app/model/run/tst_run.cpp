@@ -28,10 +28,6 @@ private slots:
         ensemble.settle();
         QVERIFY(run.hasUnsavedChanges());
         run.markSaved();
-        run.markCommandAsAutomatic(command::RunRecipe{command::Recipe::Lock, "/lock"});
-        ensemble.run("recipe lock /lock");
-        ensemble.settle();
-        QVERIFY(!run.hasUnsavedChanges());
         ensemble.run("client ada: create /by-the-user");
         ensemble.settle();
         QVERIFY(run.hasUnsavedChanges());
@@ -53,7 +49,7 @@ private slots:
         ensemble.run("client ada: create /by-the-user-of-the-file");
         write(51, "/by-a-program-of-the-file");
         QVERIFY(!run.hasUnsavedChanges());
-        run.markModifiedBy("client ada: create /now");
+        run.markModified();
         QVERIFY(run.hasUnsavedChanges());
         run.markSaved();
         write(53, "/by-a-program");
