@@ -116,8 +116,10 @@ public:
     const trace::Tables& tables() const override { return m_model.tables; }
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
         command::NodeRoles roles{m_model.state.membership(), leader(), {}, {}};
-        for (const auto& [id, node] : m_model.state.nodes())
+        for (const auto& [id, node] : m_model.state.nodes()) {
             if (node.isAlive && node.role == trace::Role::Following) roles.followers.insert(id);
+            if (!node.isAlive || node.isFrozen) roles.stopped.insert(id);
+        }
         const auto found = command::select(roles, selection);
         return found ? *found : std::vector<NodeId>();
     }

@@ -141,8 +141,11 @@ void LocalFaultTarget::advanceMembership() {
 
 command::NodeRoles LocalFaultTarget::nodeRoles() const {
     command::NodeRoles out{m_servers.membership(), m_servers.leader(), {}, {}};
-    for (const NodeId id : out.membership.allMembers().nodes())
-        if (m_servers.process(id).status().role == trace::Role::Following) out.followers.insert(id);
+    for (const NodeId id : out.membership.allMembers().nodes()) {
+        const ServerProcess& process = m_servers.process(id);
+        if (process.status().role == trace::Role::Following) out.followers.insert(id);
+        if (!process.isAlive() || process.isFrozen()) out.stopped.insert(id);
+    }
     return out;
 }
 

@@ -40,8 +40,9 @@ std::vector<command::Command> ringOrChain(NetworkShape shape, const std::vector<
     return out;
 }
 
-std::vector<command::Command> bridge(const std::vector<NodeId>& nodes) {
-    const auto middle = nodes.begin() + static_cast<std::ptrdiff_t>(nodes.size() / 2);
+/// The bridge is the middle one of the running voters.
+std::vector<command::Command> bridge(const std::vector<NodeId>& nodes, const std::vector<NodeId>& running) {
+    const auto middle = std::ranges::find(nodes, running[running.size() / 2]);
     return {cutBetween(toNodeSelection(std::vector<NodeId>(nodes.begin(), middle)),
                        toNodeSelection(std::vector<NodeId>(middle + 1, nodes.end())))};
 }
@@ -83,6 +84,8 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, c
                                                                                                  : 2;
     if (n < minNodes) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
     if (shape == NetworkShape::IsolatedLeader && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
+
+    const std::vector<NodeId> running = index.shownState().runningVoters().nodes();
     NetworkShapePlan out;
     const command::NodeSelection all{NodeSelector::all()};
     if (!index.cutLinks().empty()) out.commands.emplace_back(command::clear(FaultKind::Cut, all, all, true));
@@ -95,11 +98,13 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, c
             break;
         case NetworkShape::Partition:
             if (index.membership().voters.size() < 3) return {{}, Shapes::tr("Requires at least three voters.")};
+            if (running.size() < 2) return {{}, Shapes::tr("Requires at least two running voters.")};
             add({cutBetween({NodeSelector{NodeSelector::Kind::Minority, {}}},
                             {NodeSelector{NodeSelector::Kind::Majority, {}}})});
             break;
         case NetworkShape::Bridge:
-            add(bridge(nodes));
+            if (running.size() < 3) return {{}, Shapes::tr("Requires at least three running voters.")};
+            add(bridge(nodes, running));
             break;
         case NetworkShape::Ring:
         case NetworkShape::Chain:

@@ -49,8 +49,10 @@ NodeId NodeManager::leader() const {
 command::NodeRoles NodeManager::nodeRoles() const {
     command::NodeRoles out{membership(), leader(), {}, {}};
     if (traitsOf(m_config.protocol).hasRoles) out.paxos = m_config.paxosSettings.rules;
-    for (const auto& [id, node] : m_nodes)
+    for (const auto& [id, node] : m_nodes) {
         if (node.process && node.process->status().role == trace::Role::Following) out.followers.insert(id);
+        if (!node.process || node.isFrozen) out.stopped.insert(id);
+    }
     if (!traitsOf(m_config.protocol).isLeaderless() || out.followers.empty()) return out;
     // This protocol has no leader, so "leader" selects the live node with the highest ID.
     out.leader = out.followers.nodes().back();

@@ -1,5 +1,7 @@
 #include "engine/trace/command/select.h"
 
+#include <algorithm>
+
 #include "engine/base/phrases.h"
 
 namespace qs::command {
@@ -68,20 +70,25 @@ private:
     NodeSet first(NodeSet set, Phrase emptyError) {
         return set.empty() ? fail({emptyError, {}}) : NodeSet::of(set.nodes().front());
     }
-    /// Returns a set of voters that does not form a quorum, while the remaining voters do. The set includes the leader,
-    /// if there is one, followed by other voters in ID order.
+    /// Returns running voters that do not form a quorum, while the other running voters do. The set includes the
+    /// leader, if there is one, followed by other voters in ID order. If the quorum cannot spare any voter, returns
+    /// only the first one.
     NodeSet minority() const {
         const Membership& membership = m_roles.membership;
+        const NodeSet running = membership.voters.without(m_roles.stopped);
+        std::vector<NodeId> candidates = running.nodes();
+        std::ranges::stable_partition(candidates, [this](NodeId n) { return n == m_roles.leader; });
+
         NodeSet out;
-        const auto add = [&](NodeId n) {
-            NodeSet more = out;
-            more.insert(n);
-            if (!membership.isQuorum(more) && membership.isQuorum(membership.voters.without(more))) out = more;
-        };
-        if (m_roles.leader) add(m_roles.leader);
-        for (const NodeId n : membership.voters.nodes())
-            add(n);
-        return out;
+        for (const NodeId n : candidates) {
+            const NodeSet more = out.unite(NodeSet::of(n));
+            if (!membership.isQuorum(more) && membership.isQuorum(running.without(more))) out = more;
+        }
+        if (!out.empty()) return out;
+
+        for (const NodeId n : candidates)
+            if (membership.isQuorum(membership.voters.without(NodeSet::of(n)))) return NodeSet::of(n);
+        return {};
     }
     /// Records the first error and returns an empty set.
     NodeSet fail(Text text) {

@@ -19,6 +19,7 @@ struct NodeRoles {
     NodeId leader;  ///< None if there is no leader.
     NodeSet followers;
     PaxosRules paxos = {};  ///< The Paxos roles. Empty unless the ensemble runs Paxos.
+    NodeSet stopped = {};   ///< The nodes that are down or frozen.
 };
 
 /// Returns the selected nodes in ascending order. Ignores NodeSelection::firstEligibleOnly, because only the caller

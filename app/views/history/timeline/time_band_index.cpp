@@ -283,8 +283,12 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
     }
 }
 
-/// Returns the sizes of the groups of nodes that cannot reach each other in either direction, even indirectly.
+/// Counts the running nodes of each group that cannot reach the others in either direction, even indirectly.
 std::vector<int> TimeBandIndex::sides() const {
+    const auto isRunning = [this](NodeId id) {
+        const NodeSpan& node = m_intervals->spanAt(id, m_read);
+        return node.isAlive && !node.isFrozen;
+    };
     std::vector<NodeId> left = m_membership.servers().allMembers().nodes();
     std::vector<int> out;
     while (!left.empty()) {
@@ -298,7 +302,7 @@ std::vector<int> TimeBandIndex::sides() const {
             side.insert(side.end(), reachable, left.end());
             left.erase(reachable, left.end());
         }
-        out.push_back(static_cast<int>(side.size()));
+        if (const auto running = std::ranges::count_if(side, isRunning)) out.push_back(static_cast<int>(running));
     }
     std::sort(out.rbegin(), out.rend());
     return out;

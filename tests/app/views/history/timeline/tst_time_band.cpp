@@ -200,6 +200,13 @@ private slots:
         QCOMPARE(b.count(Kind::Recovered), 1);
     }
 
+    void partitionCountsOnlyRunningNodes() {
+        Fixture b;
+        b.execute("kill 4");
+        b.execute("cut minority<->majority");
+        QCOMPARE(b.stops().back().sideSizes, (std::vector{3, 1}));
+    }
+
     /// A mark covers one kind of fault, so two simultaneous commands produce two marks, each with space for its label.
     void differentFaultKindsGetSeparateMarks() {
         Fixture b;
