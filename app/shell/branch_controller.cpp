@@ -31,7 +31,7 @@ public:
         start(&ComparedRun::keepAhead);
     }
 
-    /// Runs another protocol just behind the current branch, with the same commands at the same virtual times.
+    /// Runs another protocol just behind the current branch, with equivalent commands at the same virtual times.
     ComparedRun(BranchController& owner, RivalProtocol rival, const SimulatorBackendOptions& options)
         : m_owner(owner),
           m_handle(pausedSimulator(options)),
@@ -99,6 +99,7 @@ private:
         bool hasExecuted = false;
         for (; m_nextSeq <= index.records().lastSeq(); ++m_nextSeq) {
             const trace::Record& record = index.records().at(m_nextSeq);
+            m_pattern.apply(record, index.tables());
             const auto* issued = trace::as<trace::CommandIssued>(record);
             if (!issued) continue;
             if (record.at > reached) {
@@ -107,7 +108,11 @@ private:
             }
             const std::string& text = index.tables().text(issued->text);
             const auto command = command::parse(text);
-            command ? m_handle.execute(*command, issued->source) : m_comparison.noteRefusal(reached, toQString(text));
+            if (command) {
+                m_handle.call(&SimulatorBackend::repeat, *command, issued->source, m_pattern);
+            } else {
+                m_comparison.noteRefusal(reached, toQString(text));
+            }
             m_commandTime = reached;
             hasExecuted = true;
         }
@@ -121,6 +126,7 @@ private:
     BackendHandle m_handle;
     BranchComparison m_comparison;
     StopCondition m_goal;
+    FaultPattern m_pattern;       ///< The state of the current branch at m_nextSeq.
     VirtualTime m_commandTime;    ///< The time of the commands that mirrorCommands() has executed last.
     std::uint64_t m_nextSeq = 1;  ///< The first record of the current branch that mirrorCommands() has not handled.
     bool m_isRunning = false;     ///< Whether mirrorCommands() waits for the simulator to reach m_goal.

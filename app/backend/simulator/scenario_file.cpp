@@ -4,6 +4,7 @@
 #include <QDir>
 #include <QFile>
 
+#include "app/backend/simulator/fault_pattern.h"
 #include "app/backend/simulator/simulator_run.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/save_file.h"
@@ -150,12 +151,15 @@ trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables
                             const simulator::SimulatorConfig& config,
                             const std::function<void(VirtualTime, const QString&)>& onRefusal) {
     SimulatorRun other(config);
+    FaultPattern pattern;
     for (const trace::Record& record : run.records) {
+        pattern.apply(record, tables);
         const auto* issued = trace::as<trace::CommandIssued>(record);
         if (!issued) continue;
         other.runUntil(record.at);
         const auto command = command::parse(tables.text(issued->text));
-        if (!command || !other.execute(*command, issued->source, false))
+        if (!command ||
+            !other.execute(pattern.equivalentIn(other.simulator(), *command, issued->source), issued->source, false))
             onRefusal(record.at, QString::fromStdString(tables.text(issued->text)));
     }
     other.runUntil(run.endTime);

@@ -194,6 +194,13 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
                          result.ok() ? result.value() : result.error().text);
 }
 
+void SimulatorBackend::repeat(const command::Command& command, trace::CommandSource source,
+                              const FaultPattern& pattern) {
+    command::Command equivalent = command;
+    guarded([&] { equivalent = pattern.equivalentIn(simulator(), command, source); });
+    execute(equivalent, source);
+}
+
 void SimulatorBackend::reportStatus() {
     QString text = QStringLiteral("the cluster is not running");
     guarded([&] {

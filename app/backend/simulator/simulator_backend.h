@@ -13,6 +13,7 @@
 
 #include "app/backend/api/backend.h"
 #include "app/backend/simulator/client_ports.h"
+#include "app/backend/simulator/fault_pattern.h"
 #include "app/backend/simulator/run_checkpoints.h"
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/backend/simulator/simulator_reporter.h"
@@ -63,6 +64,8 @@ public:
     void stop() override;
     void execute(const command::Command& command, trace::CommandSource source) override;
     void reportStatus() override;
+    /// Executes the equivalent of a command that another run has executed in the state `pattern`.
+    void repeat(const command::Command& command, trace::CommandSource source, const FaultPattern& pattern);
 
     void setSpeed(const SpeedSettings& speed) override;
     void resumeAfter(quint64 record) override;

@@ -138,6 +138,12 @@ bool Simulator::hasConverged() const {
 bool Simulator::isLinkCut(NodeId from, NodeId to) const {
     return m_simulation->network.isCut(from, to);
 }
+std::vector<Fault> Simulator::faults() const {
+    std::vector<Fault> out;
+    for (const trace::ActiveFaults* each : {&m_simulation->nodes.faults(), &m_simulation->network.faults()})
+        out.insert(out.end(), each->all().begin(), each->all().end());
+    return out;
+}
 bool Simulator::isClientPartitioned(ConnectionId connection) const {
     return m_simulation->clientNetwork.isCutOff(connection);
 }
